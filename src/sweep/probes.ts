@@ -1,5 +1,5 @@
 /**
- * *Probes* are searches at budgets above the usual ones, which need not end: a search by levels meets a violation long before it
+ * *Probes* are searches at budgets or sizes above the usual ones, which need not end: a search by levels meets a violation long before it
  * has seen all states. Each probe gets a little time, and twice as much whenever its turn comes again.
  */
 
@@ -16,6 +16,12 @@ interface Probe {
 /** How much odder a probe is than the one that it adds to, if that has ended and if it was cut. */
 const [STEP_AFTER_END, STEP_AFTER_CUT] = [1.5, 3];
 
+/** How far one bound is raised alone. Two more nodes make a larger quorum, with a larger minority. */
+const LEAP = 2;
+
+/** Whether it is a budget of ordinary steps that a check uses by default. */
+const isInUse = ({ kind, isFault, min, usual }: Axis): boolean => kind === "budget" && !isFault && usual > min;
+
 export class Probes {
   readonly #axes: readonly Axis[];
   readonly #known = new Map<string, Probe>();
@@ -24,17 +30,15 @@ export class Probes {
   /** @param usual the choice of a check with no bound given */
   constructor(axes: readonly Axis[], usual: Choice) {
     this.#axes = axes;
-    let roots = [{ choice: this.#moreGenerous(usual), oddness: 1 }];
+    this.#offerRestricted(this.#moreGenerous(usual));
+    const least = axes.map((axis, i) => (isInUse(axis) ? axis.min : usual[i]!));
+    const larger = axes.map(({ kind, max }, i) => (kind === "size" ? Math.min(max, least[i]! + LEAP) : least[i]!));
+    // One budget alone leaves room for more of it, or for a larger system.
     for (const [i, axis] of axes.entries()) {
-      if (axis.kind !== "restriction" || axis.min > 0 || axis.max === 0) continue;
-      // A restriction that is merely on or off loses few defects. One with degrees loses more.
-      const [off, on] = axis.max === 1 ? [4, 1] : [1, 2];
-      roots = roots.flatMap(({ choice, oddness }) => [
-        { choice, oddness: off * oddness },
-        { choice: choice.with(i, 1), oddness: on * oddness },
-      ]);
+      if (!isInUse(axis)) continue;
+      this.#offerRestricted(least.with(i, Math.min(axis.max, axis.usual + LEAP)));
+      this.#offer(larger.with(i, axis.usual), 1);
     }
-    for (const { choice, oddness } of roots) this.#offer(choice, oddness);
   }
 
   next(): Turn | undefined {
@@ -47,7 +51,7 @@ export class Probes {
   }
 
   settle({ choice }: Turn, ending: Report["ending"]): void {
-    if (ending === "refused" || ending === "failed") return;
+    if (ending !== "complete" && ending !== "cut") return;
     const probe = this.#known.get(choice.join())!;
     const oddness = probe.oddness * (ending === "cut" ? STEP_AFTER_CUT : STEP_AFTER_END);
     for (const [i, axis] of this.#axes.entries())
@@ -59,11 +63,23 @@ export class Probes {
     this.#waiting.add(probe);
   }
 
-  /** With one more of each budget that is usually in use. */
+  /** With one more of each budget that is in use, usually and in this choice. */
   #moreGenerous(choice: Choice): Choice {
-    return this.#axes.map(({ kind, min, max, usual }, i) =>
-      kind === "budget" && usual > min ? Math.min(max, choice[i]! + 1) : choice[i]!,
+    return this.#axes.map((axis, i) =>
+      isInUse(axis) && choice[i]! > axis.min ? Math.min(axis.max, choice[i]! + 1) : choice[i]!,
     );
+  }
+
+  /** Offers a choice with each set of restrictions, the empty one too. */
+  #offerRestricted(choice: Choice, oddness = 1, from = 0): void {
+    const i = this.#axes.findIndex(({ kind, max }, j) => j >= from && kind === "restriction" && choice[j] === 0 && max > 0);
+    if (i < 0) this.#offer(choice, oddness);
+    else {
+      // A restriction that is merely on or off loses few defects. One with degrees loses more.
+      const [off, on] = this.#axes[i]!.max === 1 ? [4, 1] : [1, 2];
+      this.#offerRestricted(choice, off * oddness, i + 1);
+      this.#offerRestricted(choice.with(i, 1), on * oddness, i + 1);
+    }
   }
 
   #offer(choice: Choice, oddness: number): void {
