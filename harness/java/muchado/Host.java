@@ -47,10 +47,12 @@ public final class Host {
 
   /** Writes all the values at once. */
   public void store(Map<String, ?> values) {
-    if (!link.records() || values.isEmpty()) return;
+    boolean records = link.records();
+    if (values.isEmpty() || (link.hasStarted && !records)) return;
     Map<String, Object> encoded = new LinkedHashMap<>();
     values.forEach((key, value) -> encoded.put(key, link.encoder.stored(value)));
-    link.add("kind", "store", "values", encoded);
+    if (!link.hasStarted) link.stored.putAll((Map<?, ?>) Json.parse(Json.print(encoded)));
+    if (records) link.add("kind", "store", "values", encoded);
   }
 
   /** Hands a job to one of the model's queues. It comes back through {@link Node#work}, unless the node crashes. */
@@ -65,7 +67,7 @@ public final class Host {
     if (link.records()) link.add("kind", "answer", "id", id, "result", link.encoder.shown(result));
   }
 
-  /** The stored value of a key, or null. Only a node that is starting may ask. */
+  /** The value that was last stored under a key, or null. Only a node that is starting may ask. */
   public <Value> Value load(String key, Class<Value> type) {
     if (link.hasStarted)
       throw Failures.misuse("load(\"" + key + "\") is called after the node has started: keep the value in a field");

@@ -1,12 +1,14 @@
 package muchado;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** What passes between Muchado and one node. It is no part of the node's state. */
 final class Link {
-  final Map<?, ?> stored;
+  /** A copy, to which a node adds while it starts. */
+  final Map<Object, Object> stored;
   final Map<?, ?> settings;
   final Encoder encoder = new Encoder();
   final List<Map<String, Object>> effects = new ArrayList<>();
@@ -17,7 +19,7 @@ final class Link {
   private boolean isLast;
 
   Link(Map<?, ?> stored, Map<?, ?> settings, Class<?> messageType) {
-    this.stored = stored;
+    this.stored = new HashMap<>(stored);
     this.settings = settings;
     this.messageType = messageType;
   }

@@ -76,6 +76,12 @@ describe.skipIf(lacksJava)("with a JDK", () => {
     expect(host.run([START, failed])).toMatchObject({ observed: { term: 25 } });
   });
 
+  test.for([2, 0])("a load sees the store of %i before it, also in a replay", (correction) => {
+    const start = { ...START, stored: { sum: 1, correction } };
+    for (const inputs of [[start, { kind: "timer", name: "pass" }], [start]] as Input[][])
+      expect(host.run(inputs)).toMatchObject({ observed: { term: correction } });
+  });
+
   test("a node is described by its fields, with or without the omitted ones", () => {
     expect(host.describe!(firing("await"))).toMatch(/^node.sum = 7$/m);
     expect(host.omissions).toContain("Sum.serial");
