@@ -32,7 +32,8 @@ final class Futures {
 
   /**
    * A future also wraps what it was completed with on purpose, to pass it on. If a stage has thrown the cause, the two
-   * stacks part within the method of the future that has called the stage.
+   * stacks part within the method of the future that has called the stage. They also do in {@code cancel}, which makes
+   * the cause itself.
    */
   private static boolean isFromStage(CompletionException wrapper) {
     // Its trace is cut off before that method.
@@ -45,6 +46,7 @@ final class Futures {
       StackTraceElement other = throwing[throwing.length - depth];
       if (one.equals(other)) continue;
       return isOfFuture(one)
+          && !one.getMethodName().equals("cancel")
           && one.getClassName().equals(other.getClassName())
           && one.getMethodName().equals(other.getMethodName());
     }

@@ -3,6 +3,7 @@ package muchado;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -47,7 +48,7 @@ public final class Scheduler extends AbstractExecutorService implements Schedule
    */
   public void fire(String... names) {
     List<Task<?>> due = new ArrayList<>();
-    for (String name : names) due.addAll(timersNamed(name));
+    for (String name : new LinkedHashSet<>(List.of(names))) due.addAll(timersNamed(name));
     if (!ignoresDelays) due.sort(Comparator.comparingLong(task -> task.delayNanos));
     for (Task<?> task : due) {
       // An earlier one may have cancelled it, or shut the executor down.

@@ -37,6 +37,10 @@ describe.skipIf(lacksJava)("an exception in a future", () => {
       expect(after(...timers).failure).toBeUndefined();
   });
 
+  test("is no failure if the future is cancelled", () => {
+    expect(sentAfter("thenApply", "thenRunAsync", "cancel")).toEqual([]);
+  });
+
   test("is no failure if the harness allows it, or the future is completed with it", () => {
     expect(sentAfter("allowed")).toEqual([]);
     expect(sentAfter("thenApply", "thenRunAsync", "refuse", "join")).toEqual([]);
@@ -51,6 +55,10 @@ describe.skipIf(lacksJava)("timers that are fired together", () => {
 
   test("run by name if the harness ignores delays", () => {
     expect(sentAfter("careless", "beat", "long", "short", "fire")).toEqual(["long", "short", "beat"]);
+  });
+
+  test("run once if they are named twice", () => {
+    expect(sentAfter("beat", "twice")).toEqual(["beat"]);
   });
 
   test("do not run once an earlier one has shut the executor down", () => {
