@@ -9,9 +9,10 @@ import { codeStart, type DebugInfo, debugInfoOf } from "./debug/debug-info.ts";
 import { type Host, importsOf, textAt } from "./host.ts";
 import { allocatorOf, Heap, NeedsRoom, PAGE } from "./memory/heap.ts";
 import { HiddenState } from "./memory/hidden-state.ts";
+import { NO_STACK, refuseNull, type Stack, stackOf } from "./memory/stack.ts";
 import { selfDescribedStructs } from "./struct-layouts.ts";
 import { ImpureCode, TRACED_FRAMES, Trap, trapOf } from "./trap.ts";
-import { EXPORTED, installHook, instrument } from "./wasm/instrument.ts";
+import { EVENT, EXPORTED, installHook, instrument } from "./wasm/instrument.ts";
 import { outlineOf } from "./wasm/outline.ts";
 
 /** How many iterations all loops of one call may take together. */
@@ -35,6 +36,7 @@ export class Machine {
   readonly #rounds: WebAssembly.Global;
   readonly #heap: Heap;
   readonly #hidden: HiddenState;
+  readonly #stack: Stack = NO_STACK;
   /** A mask of the bits of the node's struct that are not padding. */
   readonly #significant: Uint8Array;
   /** The bytes at the end of the memory that hold the input, the state before the call, and the state. */
@@ -51,7 +53,7 @@ export class Machine {
     host: Host,
   ) {
     const outline = outlineOf(module);
-    const instrumented = instrument(module, outline, { allocator: allocatorOf(outline.functionNames) });
+    const instrumented = instrument(module, outline, allocatorOf(outline.functionNames));
     const start = codeStart(module);
     this.#place = (place) => instrumented.originalPlace(place) - start;
     const compiled = new WebAssembly.Module(instrumented.module);
@@ -62,14 +64,20 @@ export class Machine {
     this.#exports = exports;
     this.#memory = exports.memory;
     this.#heap = new Heap(this.#memory);
-    installHook(exports, (first, second, event) => this.#heap.notice(event, first, second));
+    installHook(exports, (first, second, event) => {
+      if (event !== EVENT.nearNull) return this.#heap.notice(event, first, second);
+      refuseNull(this.#stack);
+      return first;
+    });
     this.#rounds = exports[EXPORTED.rounds] as WebAssembly.Global;
     this.#rounds.value = MAX_ROUNDS;
     // A module without `_initialize` may export its constructors, and leave them to its host.
     const constructors = "_initialize" in exports ? "_initialize" : "__wasm_call_ctors";
     for (const name of [EXPORTED.start, constructors]) (exports[name] as Handler | undefined)?.();
     this.debug = debugInfoOf(module) ?? selfDescribedStructs(exports, (place) => textAt(view(), place));
-    this.#hidden = new HiddenState({ exports, outline, debug: this.debug, heap: this.#heap });
+    const loaded = { exports, outline, debug: this.debug };
+    this.#stack = stackOf(loaded);
+    this.#hidden = new HiddenState({ ...loaded, heap: this.#heap, stack: this.#stack });
     this.#heap.seal();
     const { struct, inputSize } = layout(this.debug);
     this.#significant = markBits(new Uint8Array(struct.size), 0, struct);

@@ -3,7 +3,7 @@
 import type { DebugInfo } from "../debug/debug-info.ts";
 import { EXPORTED } from "../wasm/instrument.ts";
 import type { Heap } from "./heap.ts";
-import { type LoadedModule, numberOf, type Stack, stackOf } from "./stack.ts";
+import { type LoadedModule, numberOf, type Stack } from "./stack.ts";
 
 /** How much of the stack is filled before a run. */
 const FILLED = 16384;
@@ -28,10 +28,10 @@ export class HiddenState {
   readonly #heapBase: number | undefined;
   readonly #debug: DebugInfo | undefined;
 
-  constructor(module: LoadedModule & { readonly heap: Heap }) {
-    const { exports, outline, debug, heap } = module;
+  constructor(module: LoadedModule & { readonly heap: Heap; readonly stack: Stack }) {
+    const { exports, outline, debug, heap, stack } = module;
     this.#image = new Uint8Array((exports.memory as WebAssembly.Memory).buffer).slice();
-    this.#stack = stackOf(module);
+    this.#stack = stack;
     this.#watched = [
       [0, this.#stack.bottom],
       [this.#stack.top, this.#image.length],

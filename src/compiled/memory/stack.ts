@@ -1,7 +1,8 @@
 /** Finds the stack on which compiled code keeps its local variables. */
 
 import type { DebugInfo } from "../debug/debug-info.ts";
-import { EXPORTED } from "../wasm/instrument.ts";
+import { Halt } from "../trap.ts";
+import { EXPORTED, NULL_BYTES } from "../wasm/instrument.ts";
 import type { Outline } from "../wasm/outline.ts";
 
 /** The addresses of the stack, which grows down from `top`. */
@@ -38,6 +39,13 @@ export function stackOf(module: LoadedModule): Stack {
     top,
   };
 }
+
+/** Answers the event `nearNull`.  @throws Halt if no variable lies where a null pointer leads, since the stack ends there */
+export function refuseNull({ bottom, top }: Stack): void {
+  if (bottom === 0 && top > NULL_BYTES) throw new Halt("an access through a null pointer, or a full stack,");
+}
+
+export const NO_STACK: Stack = { bottom: 0, top: 0 };
 
 function pointerOf({ exports, outline, debug }: LoadedModule): number | undefined {
   if (POINTER in exports) return numberOf(exports[POINTER]);

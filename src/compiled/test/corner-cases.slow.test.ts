@@ -145,3 +145,11 @@ test("a state tells which code changes it, also as part of a larger one", () => 
   const { root } = instanceOf(({ called }) => ({ actions: { rest: called() } }));
   expect(foreignCodeIn(record({ part: root }))).toEqual([codeDigest(code)]);
 });
+
+test("an access through a null pointer within the C library traps", () => {
+  expect(outcomeOf(({ called }) => ({ actions: { parse: called() } }))).toContain("through a null pointer");
+});
+
+test("such an access is blamed on its own function", () => {
+  expect(outcomeOf(({ called }) => ({ actions: { peek: called() } }))).toContain("stack, in peek,");
+});

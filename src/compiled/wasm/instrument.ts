@@ -66,6 +66,8 @@ interface Shift {
   readonly at: number;
   /** How many bytes the code there has moved. */
   readonly moved: number;
+  /** The offset of the next edit in the original module, which stands for all bytes of that edit. */
+  readonly edited: number;
 }
 
 const HOOK_TYPE = [TYPE.function, 3, TYPE.i32, TYPE.i32, TYPE.i32, 1, TYPE.i32];
@@ -83,18 +85,11 @@ const STORES = new Map([
   [0x3e, { size: 4, isWide: true }],
 ]);
 
-/** What the hook is told besides the size of the memory. */
-export interface Watched {
-  /** The roles of the allocator's functions, by function index. */
-  readonly allocator: ReadonlyMap<number, AllocatorRole>;
-  /** Whether there is the event `nearNull`. */
-  readonly nulls?: boolean;
-}
-
+/** @param allocator the roles of the allocator's functions, by function index */
 export function instrument(
   original: Uint8Array,
   outline: Outline,
-  { allocator, nulls = false }: Watched,
+  allocator: ReadonlyMap<number, AllocatorRole>,
 ): InstrumentedCode {
   const out = new Output();
   out.write(original.subarray(0, 8));
@@ -110,7 +105,7 @@ export function instrument(
     else if (id !== SECTION.code) out.section(id, contentsOf(section));
     else {
       const edit = (body: ByteReader, i: number) =>
-        editsOf(body, outline, allocator.get(outline.importCount + i), nulls);
+        editsOf(body, outline, allocator.get(outline.importCount + i));
       shifts = writeCode(out, new ByteReader(original, section.start, section.end), edit);
     }
   }
@@ -118,7 +113,10 @@ export function instrument(
   if (names) out.section(SECTION.custom, [...named("name"), ...contentsOf(names)]);
   return {
     module: out.bytes,
-    originalPlace: (place) => place - (shifts.findLast(({ at }) => at <= place)?.moved ?? 0),
+    originalPlace(place) {
+      const shift = shifts.findLast(({ at }) => at <= place);
+      return shift ? Math.min(place - shift.moved, shift.edited) : place;
+    },
   };
 }
 
@@ -155,12 +153,7 @@ function additionsTo(outline: Outline, start: Uint8Array | undefined): Map<numbe
 }
 
 /** The edits to the body of a function, in order. */
-function editsOf(
-  body: ByteReader,
-  outline: Outline,
-  role: AllocatorRole | undefined,
-  nulls: boolean,
-): Edit[] {
+function editsOf(body: ByteReader, outline: Outline, role: AllocatorRole | undefined): Edit[] {
   const { typeCount, tableCount, globalCount } = outline;
   const number = (value: number): number[] => [OP.i32Const, ...signedLeb(value)];
   const call = [...number(0), OP.callIndirect, ...leb(typeCount), ...leb(tableCount)];
@@ -198,7 +191,7 @@ function editsOf(
       operands.unsigned(); // the alignment
       const offset = operands.unsigned();
       const told = [
-        ...(nulls && offset < NULL_BYTES ? testForNull(offset) : []),
+        ...(offset < NULL_BYTES ? testForNull(offset) : []),
         ...(role && store ? tell(EVENT.storing + store.size, offset) : []),
       ];
       const value = leb(globalCount + (store?.isWide ? 2 : 1));
@@ -232,7 +225,7 @@ function writeCode(out: Output, code: ByteReader, edit: (body: ByteReader, i: nu
     out.write(leb(size));
     let copied = start;
     for (const { from, to, bytes } of [...edits, { from: end, to: end, bytes: [] }]) {
-      shifts.push({ at: out.length, moved: out.length - copied });
+      shifts.push({ at: out.length, moved: out.length - copied, edited: from });
       out.write(code.bytes.subarray(copied, from));
       out.write(bytes);
       copied = to;

@@ -2,15 +2,14 @@
 
 import { codeStart, type DebugInfo, debugInfoOf } from "../../../compiled/debug/debug-info.ts";
 import { PAGE } from "../../../compiled/memory/heap.ts";
-import { type Stack, stackOf } from "../../../compiled/memory/stack.ts";
-import { Halt, TRACED_FRAMES, trapOf, withLinesOfChecks } from "../../../compiled/trap.ts";
+import { NO_STACK, refuseNull, type Stack, stackOf } from "../../../compiled/memory/stack.ts";
+import { TRACED_FRAMES, trapOf, withLinesOfChecks } from "../../../compiled/trap.ts";
 import {
   EVENT,
   EXPORTED,
   type InstrumentedCode,
   installHook,
   instrument,
-  NULL_BYTES,
 } from "../../../compiled/wasm/instrument.ts";
 import { type Outline, outlineOf } from "../../../compiled/wasm/outline.ts";
 import { isRuntimeFile } from "./load-code.ts";
@@ -55,8 +54,7 @@ export class Sandbox {
   readonly #module: WebAssembly.Module;
   readonly #imports: { [module: string]: { [name: string]: WasmFunction } } = {};
   readonly #image: MemoryImage;
-  /** Whether no variable lies where a null pointer leads, since the stack ends there. */
-  readonly #refusesNull: boolean;
+  readonly #stack: Stack = NO_STACK;
   readonly #watcher: HeapWatcher | undefined;
   /** A memory cannot shrink, and an access behind its end must trap. So a snapshot needs an instance of its own size. */
   #instances: Instance[] = [];
@@ -69,14 +67,13 @@ export class Sandbox {
     this.#outline = outlineOf(module);
     this.#watcher = watcher;
     const allocator = watcher ? watchingAll(this.#outline.functionNames) : new Map();
-    this.#instrumented = instrument(module, this.#outline, { allocator, nulls: true });
+    this.#instrumented = instrument(module, this.#outline, allocator);
     this.#module = new WebAssembly.Module(this.#instrumented.module);
     for (const { module: from, name } of WebAssembly.Module.imports(this.#module))
       this.#imports[from] = { ...this.#imports[from], [name]: link(from, name) };
     this.#current = this.#instantiate();
-    const stack = this.#certainStack();
-    this.#image = new MemoryImage(this.memory, stack);
-    this.#refusesNull = stack.bottom === 0 && stack.top > NULL_BYTES;
+    this.#stack = this.#certainStack();
+    this.#image = new MemoryImage(this.memory, this.#stack);
     this.first = this.snapshot();
   }
 
@@ -85,7 +82,7 @@ export class Sandbox {
     const [{ exports }, outline] = [this.#current, this.#outline];
     if ("__data_end" in exports) return stackOf({ exports, outline, debug: undefined });
     const stack = stackOf({ exports, outline, debug: this.debugInfo() });
-    return outline.dataEnds.some((end) => end > stack.top) ? stack : { bottom: 0, top: 0 };
+    return outline.dataEnds.some((end) => end > stack.top) ? stack : NO_STACK;
   }
 
   /** It is detached when the memory grows. */
@@ -162,7 +159,7 @@ export class Sandbox {
       if (event === EVENT.grow) return tryToGrow(memory, first >>> 0);
       if (event === EVENT.freeing) this.#watcher!.freeing(first);
       else if (event > EVENT.storing) this.#watcher!.storing(first + offset, event - EVENT.storing);
-      else if (this.#refusesNull) throw new Halt("an access through a null pointer, or a full stack,");
+      else refuseNull(this.#stack);
       return first;
     });
     const global = (name: string) => exports[name] as WebAssembly.Global;
