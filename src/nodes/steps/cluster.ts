@@ -140,8 +140,9 @@ export class Cluster {
       return numberIn(types.requests, withRequest(types.requests.decode(requests), request));
     });
     this.#answered = new MemoTable((requests, answers) => {
-      const after = withAnswers(types.requests.decode(requests), this.moves.answers[answers]!);
-      return after === undefined ? -1 : numberIn(types.requests, after);
+      const [before, given] = [types.requests.decode(requests), this.moves.answers[answers]!];
+      const after = numberIn(types.requests, withAnswers(before, given));
+      return given.every(({ id }) => before[id - 1] !== undefined) ? after : ~after;
     });
   }
 
@@ -169,7 +170,7 @@ export class Cluster {
     const used = this.state.subarray(this.used, this.schedule).reduce((sum, one) => sum + one, 0);
     const kinds = kindsOf(this.world).filter(([, kind]) => kind < 0);
     const isBusy = (at: number): boolean =>
-      kinds.some(([, kind]) => this.offers(at, kind).some((input) => this.moveFor(at, kind, input)));
+      kinds.some(([, kind]) => this.offers(at, kind).some((input) => this.#changesState(at, kind, input)));
     this.phase = phaseOf(this.world.script, used, ![...this.locals.keys()].some(isBusy));
     if (this.phase === FREE) this.calls.notePrepared();
   }
@@ -236,7 +237,7 @@ export class Cluster {
     state[ADO] = this.observed(move.sight);
     const requests = this.requestsAfter(kind, input, move.answers);
     if (requests < 0) state[ADO] = this.withStrayAnswer(state[ADO]!, at);
-    else state[REQUESTS] = requests;
+    state[REQUESTS] = requests < 0 ? ~requests : requests;
     return true;
   }
 
@@ -254,7 +255,7 @@ export class Cluster {
     return this.#drops && this.#dropped.at(local, message) === 1 ? inbox : this.#network.with(inbox, message);
   }
 
-  /** The requests after an input and some answers; −1 if one of these is for no request. */
+  /** The requests after an input and some answers; their complement, which is negative, if one of these is for no request. */
   requestsAfter(kind: number, input: number, answers: number): number {
     const before = this.state[REQUESTS]!;
     const asked = kind === this.#request ? this.#requested.at(before, input) : before;
@@ -292,6 +293,13 @@ export class Cluster {
     return requests.map(({ request }, i) =>
       numberIn(this.calls.nodes.inputs, { kind: "request", id: i + 1, request, to }),
     );
+  }
+
+  /** The network `messages` keeps a message that has arrived. */
+  #changesState(at: number, kind: number, input: number): boolean {
+    if (kind !== RECEIVE || this.world.network !== "messages")
+      return this.moveFor(at, kind, input) !== undefined;
+    return !this.moves.of(this.state[LOCALS + at]!, input).isIgnored;
   }
 
   #isDropped(local: number, message: number): boolean {

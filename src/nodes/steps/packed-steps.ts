@@ -5,7 +5,7 @@
 
 import type { Instance } from "../../model/instance.ts";
 import type { PackedSteps } from "../../model/packed-steps.ts";
-import { ADO, type Cluster, kindsOf, NETWORK_FAULTS, REQUESTS, RESTART } from "./cluster.ts";
+import { ADO, type Cluster, kindsOf, NETWORK_FAULTS, RESTART } from "./cluster.ts";
 import { type Field, fieldAt, slotsOf } from "./fields.ts";
 import { NO_ANSWERS } from "./moves.ts";
 import { NO_SIGHT } from "./observer-table.ts";
@@ -70,7 +70,7 @@ class StepsSource {
         locals[at] = local;
         if (kind >= 0 || answers !== ${NO_ANSWERS}) {
           let requests = cluster.requestsAfter(kind, input, answers);
-          if (requests < 0) [ado, requests] = [cluster.withStrayAnswer(ado, at), state[${REQUESTS}]];
+          if (requests < 0) [ado, requests] = [cluster.withStrayAnswer(ado, at), ~requests];
           ${write(this.#field("requests"), "requests")}
         }
         if (ado !== state[${ADO}]) ${write(this.#field("ado"), "ado")}

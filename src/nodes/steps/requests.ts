@@ -43,12 +43,12 @@ export interface Answered {
   readonly result: Json;
 }
 
-/** `undefined` if no client has made one of the requests. Only the first two different results of each are kept. */
-export function withAnswers(before: Requests, answers: readonly Answered[]): Requests | undefined {
+/** It passes over the answers to requests that no client has made. Only the first two different results of each are kept. */
+export function withAnswers(before: Requests, answers: readonly Answered[]): Requests {
   const requests = [...before];
   for (const { id, result } of answers) {
     const asked = requests[id - 1];
-    if (asked === undefined) return undefined;
+    if (asked === undefined) continue;
     const { results } = asked;
     if (results.length < 2 && !results.some((known) => isSame(known, result)))
       requests[id - 1] = { ...asked, results: [...results, result] };

@@ -42,6 +42,18 @@ test("an answer to a request that nobody has made is a failure of the node", asy
   expect((await check(model)).counterexample?.why).toBe("n1 answers a request that no client has made");
 });
 
+test.for([0, 1])(
+  "such an answer hides neither the request nor the other answers: %i deviations",
+  async (deviations) => {
+    const answers = [9, 1].map((id): Effect => ({ kind: "answer", id, result: 0 }));
+    const model = single(
+      { step: (_, __, effects) => void effects.push(...answers) },
+      { request: 1, properties: ({ always }) => ({ open: always((s) => !s.requests[0]?.results.length) }) },
+    );
+    expect((await check(model, { bounds: { deviations }, properties: ["open"] })).verdict).toBe("violated");
+  },
+);
+
 test("a node that always leads is not credited with an entry that a crash kept it from storing", async () => {
   const primary: Partial<PlainNode<{ log: { term: number; value: number }[] }>> = {
     start: ({ stored }) => ({ log: (stored.log ?? []) as never }),
@@ -82,6 +94,13 @@ describe("a prepared start", () => {
     const isUnprepared = async (answers: boolean) =>
       (await prepared({ timers: { tick: 1 } }, answers)).vacuous.some((why) => why.includes("script"));
     expect([await isUnprepared(true), await isUnprepared(false)]).toEqual([true, false]);
+  });
+
+  test("gets quiet on a network that keeps all messages, if a property counts steps", async () => {
+    const properties: NodeOptions["properties"] = ({ always }) => ({
+      few: always((s) => Object(s).used.tick < 9),
+    });
+    expect((await prepared({ network: "messages", properties })).verdict).toBe("violated");
   });
 
   test("sets symmetric nodes apart", async () => {
