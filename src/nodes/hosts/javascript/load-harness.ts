@@ -7,10 +7,10 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { isEngineFile, packageFolder } from "../../../model/stack.ts";
 import { HostError } from "../host.ts";
 import { keepNotes } from "./graph/notes.ts";
-import { installProbe, noteExports } from "./graph/probe.ts";
+import { installProbe, modules, noteExports } from "./graph/probe.ts";
 import { asHarness, type Harness } from "./harness.ts";
 import { Places } from "./places.ts";
-import { type RevealedFiles, revealFile } from "./reveal-file.ts";
+import { portableName, type RevealedFiles, revealFile } from "./reveal-file.ts";
 import { bundleOf, type Setup } from "./setup.ts";
 import { dropOutput, guardIo, type OnIo } from "./world/refuse-io.ts";
 import { replaceRandomness } from "./world/replace-randomness.ts";
@@ -58,18 +58,23 @@ export async function loadHarness(setup: Setup, onIo?: OnIo): Promise<Loaded> {
 /** Gives CommonJS modules the code of `reveal.ts`. Node 20 has no public hook for `require`.  @returns their files so far */
 function revealRequired(revealed: RevealedFiles): readonly string[] {
   const files: string[] = [];
-  const modules = Module.prototype as unknown as {
+  const prototype = Module.prototype as unknown as {
     readonly exports: unknown;
     _compile(code: string, file: string, ...rest: unknown[]): unknown;
   };
-  const compile = modules._compile;
-  modules._compile = function (code, file, ...rest) {
+  const compile = prototype._compile;
+  prototype._compile = function (code, file, ...rest) {
     if (isEngineFile(file) || file.startsWith(`${packageFolder}bin${sep}`))
       return compile.call(this, code, file, ...rest);
     files.push(file);
-    const result = compile.call(this, revealFile(code, revealed), file, ...rest);
-    // Dumps must not depend on the folder of the project.
-    noteExports(/node_modules.*/.exec(file)?.[0] ?? basename(file), this.exports);
+    let result: unknown;
+    modules.loading.push(this);
+    try {
+      result = compile.call(this, revealFile(code, revealed), file, ...rest);
+    } finally {
+      modules.loading.pop();
+    }
+    noteExports(portableName(file), this.exports);
     return result;
   };
   return files;

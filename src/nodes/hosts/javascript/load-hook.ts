@@ -3,7 +3,8 @@
 import type { LoadHook } from "node:module";
 import { fileURLToPath } from "node:url";
 import { isEngineFile } from "../../../model/stack.ts";
-import { type RevealedFiles, revealFile } from "./reveal-file.ts";
+import { PROBE } from "./graph/probe.ts";
+import { portableName, type RevealedFiles, revealFile } from "./reveal-file.ts";
 
 let files: RevealedFiles;
 
@@ -17,5 +18,7 @@ export const load: LoadHook = async (url, context, nextLoad) => {
     url.includes("/node_modules/") && url.startsWith("file:") && !isEngineFile(fileURLToPath(url));
   if (!isPackage || loaded.format !== "module") return loaded;
   const code = typeof loaded.source === "string" ? loaded.source : new TextDecoder().decode(loaded.source);
-  return { ...loaded, source: revealFile(code, files) };
+  const [name, self] = [portableName(url), url].map((text) => JSON.stringify(text));
+  const note = `\n;import * as ${PROBE}Self from ${self};${PROBE}.noteExports(${name},${PROBE}Self);`;
+  return { ...loaded, source: revealFile(code, files) + note };
 };

@@ -2,7 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { reveal } from "./graph/reveal.ts";
 
 export function revealFile(code: string, { folder, mayWrite }: RevealedFiles): string {
@@ -13,6 +13,9 @@ export function revealFile(code: string, { folder, mayWrite }: RevealedFiles): s
   if (mayWrite) writeFileSync(kept, revealed);
   return revealed;
 }
+
+/** Dumps must not depend on the folder of the project. */
+export const portableName = (file: string): string => /node_modules.*/.exec(file)?.[0] ?? basename(file);
 
 export interface RevealedFiles {
   readonly folder: string;

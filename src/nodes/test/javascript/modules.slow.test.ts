@@ -61,6 +61,10 @@ const made = ((count) => () => ++count)(0);`,
 describe("a dump tells apart, alike in every process, two", () => {
   const COMMON_SYMBOLS =
     "exports.A = Symbol(); exports.B = Symbol(); exports.pick = (i) => (i ? exports.A : exports.B);";
+  const BESIDE_NODE = 'module.exports = [require("node:os").constants, {}];';
+  const SHARED_SYMBOLS = 'module.exports = [Symbol.for("key"), Symbol.asyncIterator];';
+  const importing = (file: string): string =>
+    `import * as other from "${file}"; export const role = {}, get = () => other;`;
   const roles = (name: string) => ({
     [`node_modules/${name}/package.json`]: '{ "type": "module", "main": "index.js" }',
     [`node_modules/${name}/a.js`]: "export const limit = 1;",
@@ -72,6 +76,13 @@ describe("a dump tells apart, alike in every process, two", () => {
     "symbols among a file's exports": "common.pick(i)",
     "such symbols of a file that a call loads": 'require("late").pick(i)',
     "equal objects of a file that a call loads": 'require("later").pick(i)',
+    "exports of files that require each other": 'require(i ? "cycle/a.js" : "cycle/b.js")',
+    "exports of modules that import each other":
+      'lazy.load(i ? "./c.js" : "./d.js").then(({ role }) => role)',
+    "symbols that a module only exports":
+      'lazy.load("./symbols.js").then((all) => (i ? all.A : all.default))',
+    "lists with symbols that all files share": '[i, ...require(i ? "shared/a.js" : "shared/b.js")]',
+    "objects beside one of Node's that two files hold": 'require(i ? "beside/a.js" : "beside/b.js")[1]',
     "symbols in a global": "globalThis.roles[i]",
     "functions that Node has made": "promised[i]",
   };
@@ -93,7 +104,17 @@ export const node = {
     "node_modules/esm/index.js":
       'import * as a from "./a.js"; import * as b from "./b.js"; export const pick = (i) => (i ? a : b);',
     ...roles("lazy"),
-    "node_modules/lazy/index.js": 'export const pick = (i) => import(i ? "./a.js" : "./b.js");',
+    "node_modules/lazy/index.js":
+      'export const load = (file) => import(file), pick = (i) => load(i ? "./a.js" : "./b.js");',
+    "node_modules/lazy/c.js": `${importing("./d.js")} export * from "./d.js"; export const last = 1;`,
+    "node_modules/lazy/d.js": `${importing("./c.js")} export * from "./c.js";`,
+    "node_modules/lazy/symbols.js": "export const A = Symbol(); export default Symbol();",
+    "node_modules/cycle/a.js": 'const b = require("./b.js"); exports.other = () => b;',
+    "node_modules/cycle/b.js": 'const a = require("./a.js"); exports.other = () => a;',
+    "node_modules/beside/a.js": BESIDE_NODE,
+    "node_modules/beside/b.js": BESIDE_NODE,
+    "node_modules/shared/a.js": SHARED_SYMBOLS,
+    "node_modules/shared/b.js": SHARED_SYMBOLS,
     "node_modules/common/index.js": 'exports.pick = require("./roles.js").pick;',
     "node_modules/common/roles.js": COMMON_SYMBOLS,
     "node_modules/late/index.js": COMMON_SYMBOLS,

@@ -1,5 +1,6 @@
 /** Gives each node its own values of the module-level variables that functions assign, such as a counter of ids. */
 
+import { types } from "node:util";
 import type { Origins } from "./constants.ts";
 import { type Held, heldBy, ModuleWalk } from "./module-walk.ts";
 import { type Accessor, modules, readSafely } from "./probe.ts";
@@ -23,13 +24,13 @@ export class ModuleState {
   constructor(harness: Held) {
     const files = modules.loaded.toSorted(([a], [b]) => Number(a > b) - Number(a < b));
     const topLevel = files.flatMap(([, accessors]) => accessors);
-    const { numbers, captured } = new ModuleWalk([...topLevel.map(heldBy), harness]);
-    this.#origins = new Map(numbers);
+    const { paths, captured } = new ModuleWalk([...topLevel.map(heldBy), harness]);
+    this.#origins = new Map([...paths.keys()].map((value, number) => [value, number]));
     this.#add("", [...topLevel, ...captured]);
-    for (const exported of modules.exported) this.#reach(exported);
+    for (const exported of modules.exported) this.#reach(exported, exported[1]);
     for (const [name, { value, enumerable }] of Object.entries(Object.getOwnPropertyDescriptors(globalThis)))
       if (enumerable) this.#reach([name, value]);
-    modules.onExport = (exported) => this.#reach(exported);
+    modules.onExport = (exported) => this.#reach(exported, exported[1]);
     modules.onLoad = (file, accessors) => {
       this.#add(file, accessors);
       for (const [i, [read]] of accessors.entries()) this.#reach([`${file}:${i}`, readSafely(read)]);
@@ -50,10 +51,15 @@ export class ModuleState {
     return this.#changed().flatMap(({ id, read }) => [id, read()]);
   }
 
-  /** Names after a root what only that leads to. One count for all would depend on the order in which calls load files. */
-  #reach(root: Held): void {
-    const { numbers, captured } = new ModuleWalk([root], { beyond: this.#origins });
-    for (const [value, number] of numbers) this.#origins.set(value, ` ${root[0]} ${number}`);
+  /**
+   * Names what only a root leads to by the path from there. A count would depend on the order in which calls load files.
+   * @param exports those of the file that has just loaded. Other files name their own, whichever of a cycle comes first
+   */
+  #reach(root: Held, exports?: unknown): void {
+    const skips = (value: unknown): boolean =>
+      this.#origins.has(value) || isSharedSymbol(value) || (value !== exports && isExports(value));
+    const { paths, captured } = new ModuleWalk([root], { skips });
+    for (const [value, path] of paths) this.#origins.set(value, ` ${root[0]}${path}`);
     this.#add(root[0], captured);
   }
 
@@ -69,3 +75,12 @@ export class ModuleState {
     this.#variables.sort((a, b) => Number(a.id > b.id) - Number(a.id < b.id));
   }
 }
+
+const isExports = (value: unknown): boolean =>
+  types.isModuleNamespaceObject(value) || modules.loading.some(({ exports }) => exports === value);
+
+const WELL_KNOWN = new Set(Object.getOwnPropertyNames(Symbol).map((name) => Reflect.get(Symbol, name)));
+
+/** Such a symbol belongs to no file, and its description tells it apart. */
+const isSharedSymbol = (value: unknown): boolean =>
+  typeof value === "symbol" && (WELL_KNOWN.has(value) || Symbol.keyFor(value) !== undefined);

@@ -1,7 +1,7 @@
 /** Finds the objects and the captured variables that module-level variables lead to. */
 
 import { types } from "node:util";
-import { type Origins, sourceOf } from "./constants.ts";
+import { sourceOf } from "./constants.ts";
 import { partsOfBound } from "./notes.ts";
 import { type Accessor, capturedBy, privateFields, readSafely, siteIn } from "./probe.ts";
 
@@ -20,8 +20,8 @@ const CONTAINERS = new Set([
 
 /** Its lists have the same order in every process. No code of the modules runs. */
 export class ModuleWalk {
-  /** Numbers every object and symbol that it has reached. */
-  readonly numbers = new Map<unknown, number>();
+  /** Every object and symbol that it has reached, with the indices of the parts that lead there. */
+  readonly paths = new Map<unknown, string>();
   /** The objects that it has looked into. */
   readonly entered: Held<object>[] = [];
   /** The variables that closures have captured, such as those of a CommonJS file in a bundle. */
@@ -30,23 +30,29 @@ export class ModuleWalk {
 
   /**
    * @param only.file if given, only the functions and classes of this file are looked into, and their instances
-   * @param only.beyond what it neither numbers nor looks into
+   * @param only.skips tells what it neither lists nor looks into
    */
-  constructor(roots: readonly Held[], only: { readonly file?: string; readonly beyond?: Origins } = {}) {
-    const { file, beyond } = only;
+  constructor(
+    roots: readonly Held[],
+    only: { readonly file?: string; readonly skips?: (value: unknown) => boolean } = {},
+  ) {
+    const { file, skips } = only;
     this.#file = file === undefined ? "" : `${file}:`;
-    const queue = [...roots];
-    for (const [variable, value] of queue) {
-      if ((Object(value) !== value && typeof value !== "symbol") || this.numbers.has(value)) continue;
-      if (beyond?.has(value)) continue;
-      this.numbers.set(value, this.numbers.size);
+    const queue = roots.map((held, index) => ({ held, from: "", index }));
+    for (const { held, from, index } of queue) {
+      const [variable, value] = held;
+      if ((Object(value) !== value && typeof value !== "symbol") || this.paths.has(value)) continue;
+      if (skips?.(value)) continue;
+      const path = `${from}.${index}`;
+      this.paths.set(value, path);
       if (typeof value === "symbol" || !this.#enters(value as object)) continue;
       this.entered.push([variable, value as object]);
-      for (const part of partsOf(value as object)) queue.push([variable, part]);
+      const parts = partsOf(value as object).map((part): Held => [variable, part]);
       for (const accessor of variablesOf(value as object)) {
         this.captured.push(accessor);
-        queue.push(heldBy(accessor));
+        parts.push(heldBy(accessor));
       }
+      for (const [index, held] of parts.entries()) queue.push({ held, from: path, index });
     }
   }
 
@@ -55,7 +61,9 @@ export class ModuleWalk {
     if (types.isModuleNamespaceObject(object)) return this.#file === "";
     const isOurs = (code: object): boolean => siteIn(sourceOf(code))?.id.startsWith(this.#file) ?? false;
     if (typeof object === "function") return partsOfBound(object) !== undefined || isOurs(object);
-    return CONTAINERS.has(Object.getPrototypeOf(object)) || classesOf(object).some(isOurs);
+    const prototype = Object.getPrototypeOf(object);
+    // Node puts a proxy there while the exports of a file in a cycle are unfinished.
+    return CONTAINERS.has(prototype) || types.isProxy(prototype) || classesOf(object).some(isOurs);
   }
 }
 
@@ -69,7 +77,7 @@ export const COMPUTED = Symbol("computed");
 export function contentsOf(object: object): unknown[] {
   const contents: unknown[] = [];
   for (const key of Reflect.ownKeys(object)) {
-    const property = Reflect.getOwnPropertyDescriptor(object, key)!;
+    const property = propertyOf(object, key);
     contents.push(key, "value" in property ? property.value : COMPUTED);
   }
   if (types.isMap(object)) Map.prototype.forEach.call(object, (value, key) => contents.push(key, value));
@@ -79,9 +87,15 @@ export function contentsOf(object: object): unknown[] {
   return contents;
 }
 
+/** In a cycle, a module can export what has not been initialized. */
+function propertyOf(object: object, key: PropertyKey): PropertyDescriptor {
+  if (types.isModuleNamespaceObject(object)) return { value: readSafely(() => Reflect.get(object, key)) };
+  return Reflect.getOwnPropertyDescriptor(object, key)!;
+}
+
 function partsOf(object: object): unknown[] {
   const accessors = Reflect.ownKeys(object).flatMap((key) => {
-    const { get, set } = Reflect.getOwnPropertyDescriptor(object, key)!;
+    const { get, set } = propertyOf(object, key);
     return [get, set];
   });
   return [

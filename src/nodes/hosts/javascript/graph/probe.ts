@@ -45,16 +45,18 @@ export const imports = new Set<Promise<unknown>>();
 /** The id of a file, and the variables of its top level that its functions use. */
 type TopLevel = readonly [file: string, variables: readonly Accessor[]];
 
-/** A CommonJS file, and its exports. Its functions reach these through `exports`, which is no variable of the file. */
+/** A file that is not in the bundle, and its exports. Its variables need not lead to these. */
 type Exported = readonly [file: string, exports: unknown];
 
 /** The files that have loaded, and who is told of the next. */
 export const modules: {
   readonly loaded: TopLevel[];
   readonly exported: Exported[];
+  /** The CommonJS files that have begun to load, and have not ended. */
+  readonly loading: { readonly exports: unknown }[];
   onLoad?: (...file: TopLevel) => void;
   onExport?: (exported: Exported) => void;
-} = { loaded: [], exported: [] };
+} = { loaded: [], exported: [], loading: [] };
 
 export function noteExports(...exported: Exported): void {
   modules.exported.push(exported);
@@ -83,6 +85,7 @@ const probe = {
     modules.loaded.push([file, variables]);
     modules.onLoad?.(file, variables);
   },
+  noteExports,
   importing(module: Promise<unknown>): Promise<unknown> {
     const tracked = module.finally(() => imports.delete(tracked));
     imports.add(tracked);
