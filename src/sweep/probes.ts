@@ -20,7 +20,8 @@ const [STEP_AFTER_END, STEP_AFTER_CUT] = [1.5, 3];
 const LEAP = 2;
 
 /** Whether it is a budget of ordinary steps that a check uses by default. */
-const isInUse = ({ kind, isFault, min, usual }: Axis): boolean => kind === "budget" && !isFault && usual > min;
+const isInUse = ({ kind, isFault, min, usual }: Axis): boolean =>
+  kind === "budget" && !isFault && usual > min;
 
 export class Probes {
   readonly #axes: readonly Axis[];
@@ -32,7 +33,9 @@ export class Probes {
     this.#axes = axes;
     this.#offerRestricted(this.#moreGenerous(usual));
     const least = axes.map((axis, i) => (isInUse(axis) ? axis.min : usual[i]!));
-    const larger = axes.map(({ kind, max }, i) => (kind === "size" ? Math.min(max, least[i]! + LEAP) : least[i]!));
+    const larger = axes.map(({ kind, max }, i) =>
+      kind === "size" ? Math.min(max, least[i]! + LEAP) : least[i]!,
+    );
     // One budget alone leaves room for more of it, or for a larger system.
     for (const [i, axis] of axes.entries()) {
       if (!isInUse(axis)) continue;
@@ -72,7 +75,9 @@ export class Probes {
 
   /** Offers a choice with each set of restrictions, the empty one too. */
   #offerRestricted(choice: Choice, oddness = 1, from = 0): void {
-    const i = this.#axes.findIndex(({ kind, max }, j) => j >= from && kind === "restriction" && choice[j] === 0 && max > 0);
+    const i = this.#axes.findIndex(
+      ({ kind, max }, j) => j >= from && kind === "restriction" && choice[j] === 0 && max > 0,
+    );
     if (i < 0) this.#offer(choice, oddness);
     else {
       // A restriction that is merely on or off loses few defects. One with degrees loses more.

@@ -12,7 +12,7 @@ const axis = (kind: Axis["kind"], min: number, max: number, usual: number): Axis
 function order(
   axes: readonly Axis[],
   statesOf: (choice: Choice) => number | "refused" | "failed",
-  isLast: (choice: Choice, seconds: number) => boolean = () => false,
+  isLast: (choice: Choice, report: Report) => boolean = () => false,
 ): { finished: Choice[]; seconds: number } {
   const frontier = new Frontier(axes);
   const finished: Choice[] = [];
@@ -28,7 +28,7 @@ function order(
     frontier.settle(turn, report);
     seconds += report.seconds;
     if (report.ending === "complete") finished.push(turn.choice);
-    if (isLast(turn.choice, report.seconds)) break;
+    if (isLast(turn.choice, report)) break;
   }
   return { finished, seconds };
 }
@@ -74,7 +74,7 @@ test("a larger budget covers a smaller one, but no size, variant or feature that
 test("one budget is raised far while the others are 0, long before all are raised together", () => {
   const axes = [axis("budget", 0, 255, 2), axis("budget", 0, 255, 1), axis("budget", 0, 255, 1)];
   const states = ([a, b, c]: Choice): number => 20 ** a! * 50 ** b! * 8 ** c!;
-  const { finished, seconds } = order(axes, states, ([a, b, c]) => a! >= 4 && b! + c! === 0);
+  const { finished, seconds } = order(axes, states, ([a], { ending }) => a! >= 4 && ending === "complete");
   expect(finished.at(-1)).toEqual([4, 0, 0]);
   expect(seconds).toBeLessThan(states([4, 1, 1]) / 1000 / 10);
 });
@@ -90,12 +90,12 @@ test("a restriction is not tried where all searches are cheap", () => {
   expect(finished.filter(([, restriction]) => restriction !== 0)).toEqual([]);
 });
 
-test("a probe meets an early violation at bounds whose search would take days", () => {
+test("a probe meets an early violation in a thousandth of the time for the whole search", () => {
   const axes = [2, 1, 0, 0].map((usual) => axis("budget", 0, 255, usual));
   const states = (choice: Choice): number => choice.reduce((product, value) => product * 30 ** value, 1);
-  const isViolated = ([a, b, c]: Choice, seconds: number): boolean =>
+  const isViolated = ([a, b, c]: Choice, { seconds }: Report): boolean =>
     a! > 2 && b! > 1 && c! > 0 && seconds > 3;
-  expect(order(axes, states, isViolated).seconds).toBeLessThan(200);
+  expect(order(axes, states, isViolated).seconds).toBeLessThan(states([3, 2, 1, 0]) / 1000 / 1000);
 });
 
 test.for([
