@@ -114,7 +114,8 @@ export class Frontier {
         continue;
       }
       lane.seconds += guess.seconds;
-      return { choice, seconds: Math.max(MIN_SHARE_SECONDS, PATIENCE * guess.seconds) };
+      const leastShare = lane === this.#mixes ? PATIENCE * CHEAP_SECONDS : MIN_SHARE_SECONDS;
+      return { choice, seconds: Math.max(leastShare, PATIENCE * guess.seconds) };
     }
     return undefined;
   }
@@ -166,7 +167,9 @@ export class Frontier {
     const most = Math.max(2 * CHEAP_SECONDS, MIX_PART * this.#mixes.seconds);
     const bases = this.#bases.filter(({ guess, oddness }) => oddness <= 2 && guess.seconds <= most);
     if (bases.length === 0) return;
-    let { choice, guess } = bases[this.#below(bases.length)]!;
+    // The smaller of two bases has room for more features.
+    const [one, other] = [bases[this.#below(bases.length)]!, bases[this.#below(bases.length)]!];
+    let { choice, guess } = one.guess.states < other.guess.states ? one : other;
     const left = [...this.#axes.entries()].filter(
       ([, axis]) => axis.usual < axis.max && isFeature(axis, axis.usual + 1),
     );
@@ -261,7 +264,7 @@ function oddnessOf(axes: readonly Axis[], choice: Choice): number {
 }
 
 function stepsOf({ kind, min, usual }: Axis, value: number): number {
-  if (kind === "size") return value < usual ? 1 : 2 * (value - usual);
+  if (kind === "size") return 2 * Math.max(0, value - usual);
   if (kind === "restriction") return value - usual;
   return Math.max(0, value - Math.max(usual, min + 1));
 }
