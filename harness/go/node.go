@@ -59,17 +59,25 @@ type Entry struct {
 	Value any `json:"value"`
 }
 
-// EntryOf makes an entry whose value is its data as text, or as {"$bytes": "ff01"} if that is no
-// UTF-8. Without data, it is a no-op.
+// EntryOf makes an entry whose value is its data as text, in hex if that is no UTF-8. Without data,
+// it is a no-op.
 func EntryOf(term uint64, data []byte) Entry {
 	if len(data) == 0 {
 		return Entry{Term: term}
 	}
-	if !utf8.Valid(data) {
-		return Entry{term, map[string]string{"$bytes": hex.EncodeToString(data)}}
+	value, isHex := string(data), !utf8.Valid(data)
+	if isHex {
+		value = hex.EncodeToString(data)
 	}
-	return Entry{term, string(data)}
+	if wasHex, isKnown := entryValues[value]; isKnown && wasHex != isHex {
+		refuse("EntryOf gives %q both for a text and for the bytes with this hex: make the Entry yourself", value)
+	}
+	entryValues[value] = isHex
+	return Entry{term, value}
 }
+
+// entryValues tells of each value that EntryOf has given whether it stands for bytes.
+var entryValues = map[string]bool{}
 
 // Host is the world of one node. A crash can come between any two of its effects: Send,
 // TrySend, Store, Later and Answer.

@@ -21,9 +21,14 @@ func TestALoadSeesTheStoresBeforeIt(t *testing.T) {
 	}
 }
 
-func TestEntriesWithDifferentDataDiffer(t *testing.T) {
-	text := encode([]Entry{EntryOf(1, []byte{0xff, 0x01}), EntryOf(1, []byte("ff01"))})
-	if string(text) != `[{"term":1,"value":{"$bytes":"ff01"}},{"term":1,"value":"ff01"}]` {
-		t.Error(string(text))
+func TestOneValueForTwoKindsOfDataIsRefused(t *testing.T) {
+	defer func() {
+		if noted.Swap(nil) == nil || recover() == nil {
+			t.Error("the text ff01 passes for the bytes ff 01")
+		}
+	}()
+	if value := EntryOf(1, []byte{0xff, 0x01}).Value; value != "ff01" {
+		t.Error(value)
 	}
+	EntryOf(1, []byte("ff01"))
 }
