@@ -41,6 +41,8 @@ const [PROBE_PART, PROBE_DELAY_SECONDS] = [0.4, 3];
 const [COSTLY_SECONDS, RESTRICTION_SAVING] = [2, 8];
 /** A mix may cost this part of what all earlier ones have. */
 const MIX_PART = 1 / 100;
+/** A base is at most one step beyond the usual bounds. One of so few states replaces those that it covers. */
+const [MAX_BASE_ODDNESS, TINY_STATES] = [3, 100];
 /** Searches below this time count as equally cheap. The largest of them goes first, since it covers others. */
 const CHEAP_SECONDS = 0.25;
 /** A search may take this many times its guess. */
@@ -55,7 +57,7 @@ export class Frontier {
   /** All choices that have been candidates. */
   readonly #known = new Map<string, Candidate>();
   /** The finished choices without a feature that are not dull. Mixes add their features to these. */
-  readonly #bases: Candidate[] = [];
+  #bases: Candidate[] = [];
   readonly #below = randomBelow();
   /** The finished choices that no other covers. */
   #largest: Choice[] = [];
@@ -146,8 +148,15 @@ export class Frontier {
     const isNew = ending !== "refused" && this.#growth.measure(choice, states, ending === "vacuous");
     if (ending !== "refused") candidate.guess = { states, seconds };
     candidate.dullness = isNew && ending === "complete" ? 0 : Math.min(MAX_DULLNESS, candidate.dullness + 1);
-    if (candidate.dullness === 0 && lane === this.#lanes[0]) this.#bases.push(candidate);
+    if (candidate.dullness === 0 && lane === this.#lanes[0]) this.#addBase(candidate);
     this.#offerNeighbours(candidate);
+  }
+
+  #addBase(base: Candidate): void {
+    if (base.oddness > MAX_BASE_ODDNESS) return;
+    const isNeedless = ({ choice }: Candidate): boolean =>
+      base.guess.states <= TINY_STATES && covers(this.#axes, base.choice, choice);
+    this.#bases = [...this.#bases.filter((other) => !isNeedless(other)), base];
   }
 
   #isCovered(choice: Choice): boolean {
@@ -165,7 +174,7 @@ export class Frontier {
   /** Switches on half of the features, as far as the cost allows. */
   #offerMix(): void {
     const most = Math.max(2 * CHEAP_SECONDS, MIX_PART * this.#mixes.seconds);
-    const bases = this.#bases.filter(({ guess, oddness }) => oddness <= 2 && guess.seconds <= most);
+    const bases = this.#bases.filter(({ guess }) => guess.seconds <= most);
     if (bases.length === 0) return;
     // The smaller of two bases has room for more features.
     const [one, other] = [bases[this.#below(bases.length)]!, bases[this.#below(bases.length)]!];

@@ -22,7 +22,7 @@ export async function plainFirst(
   };
   const signal = AbortSignal.any([resources.signal, givenUp.signal]);
   const run = await searchPlainly({ ...resources, signal, line: { ...resources.line, show } });
-  const isGivenUp = run.limit === "interrupted" && !resources.signal.aborted;
+  const isGivenUp = givenUp.signal.aborted && !resources.signal.aborted;
   if (isGivenUp || run.limit === "states" || run.limit === "memory") return undefined;
   return run.failure
     ? run
