@@ -87,6 +87,11 @@ describe("the check of a translation", () => {
   });
 });
 
+test("a proof of a model in hand prints once what it assumes", async () => {
+  const printed = String(await prove(modelWith(""), OPTIONS));
+  expect(printed.match(/assumed: the model keeps nothing/g)).toHaveLength(1);
+});
+
 test("a proof prints the sizes that it leaves out", async () => {
   const before = `if (2 * nodes > 15 && nodes !== 9) throw new BoundsError("no"); if (nodes > 20) throw new BoundsError("no");`;
   const result = await prove(modelWith("", before), OPTIONS);

@@ -30,11 +30,7 @@ export function proofFigures({ conjuncts, obligations, recalled, solver }: Proof
 }
 
 /** The lines below the head of a run, without their indent. */
-export function proofLines(
-  { theorem, limit, vacuous, assumptions = [] }: Run,
-  proof: Proof,
-  options: TraceOptions,
-): string[] {
+export function proofLines({ theorem, limit, vacuous }: Run, proof: Proof, options: TraceOptions): string[] {
   const { verdict, free, properties, conjuncts, uncovered, unlimited, counterexample, open, refusal } = proof;
   const wrapped = (lines: readonly string[]): string[] =>
     lines.flatMap((line) => wrap(printable(line), (options.width ?? Infinity) - 2, 2));
@@ -48,7 +44,6 @@ export function proofLines(
       ...items("but not where system throws:", proof.leftOut),
       ...listing("not covered, so check these", uncovered),
       ...listing("taken to have no capacity", unlimited),
-      ...assumptions.map((assumption) => `assumed: ${assumption}`),
       ...vacuous.map((what) =>
         what === NO_COUNTEREXAMPLE
           ? `vacuous: ${what}`
