@@ -66,8 +66,8 @@ function destructureArray({ elements }: ArrayPattern, items: List, to: Destinati
   const { version } = items;
   for (const [i, element] of elements.entries()) {
     const read = (): Value => {
-      // The items of a part of the state are a copy, which does not see later writes.
-      if (items.source !== undefined && items.hasChangedSince(version))
+      // The items of a part of the state are a copy, and a real pattern reads no more once it has met the end.
+      if (items.hasChangedSince(version))
         refuse("this changes the array that it takes apart: take apart a copy, such as values()");
       return element!.type === "RestElement" ? slice(items, literal(i)) : items.at(literal(i));
     };

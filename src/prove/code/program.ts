@@ -2,7 +2,6 @@
 
 import { types } from "node:util";
 import type { Function as FunctionNode } from "acorn";
-import type { Substitution } from "../logic/quantifiers.ts";
 import { literal, type Term } from "../logic/term.ts";
 import { Callable, type Source } from "../values/callable.ts";
 import { CHANGES_OUTSIDE, execution, refuse, Unprovable } from "../values/execution.ts";
@@ -10,7 +9,7 @@ import { ANCIENT, Cell, Journal } from "../values/journal.ts";
 import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
 import { Fields } from "../values/record.ts";
-import { Opaque, type Thing, type Value } from "../values/value.ts";
+import { Opaque, type Value } from "../values/value.ts";
 import { declare, evaluate } from "./expressions.ts";
 import { globalNamed } from "./globals.ts";
 import { slice } from "./lists.ts";
@@ -36,14 +35,17 @@ export class Program {
     if (Object(real) !== real) return new Opaque(`the ${typeof real} ${String(real)}`, typeof real);
     if (!this.#values.has(real)) {
       this.#values.set(real, new Opaque("an object that contains itself"));
-      this.#values.set(real, this.#known(real as object) ?? this.#objectValue(real as object));
+      this.#values.set(
+        real,
+        Journal.outside(() => this.#known(real as object) ?? this.#objectValue(real as object)),
+      );
     }
     return this.#values.get(real);
   }
 
   #objectValue(real: object): Value {
     if (types.isProxy(real)) return new Opaque("a proxy", typeof real);
-    if (typeof real === "function") return new Closure(() => this.#open(real as RealFunction), false);
+    if (typeof real === "function") return new Closure(() => this.#open(real as RealFunction));
     const fields = Object.getOwnPropertyDescriptors(real);
     const names = Reflect.ownKeys(fields).filter((name) => !(Array.isArray(real) && name === "length"));
     const isData = names.every(
@@ -81,7 +83,7 @@ export class Program {
         );
       },
       placeOf: reflection.placeOf,
-      close: (syntax, scope) => new Closure(() => ({ syntax, scope }), Journal.current !== undefined),
+      close: (syntax, scope) => new Closure(() => ({ syntax, scope })),
     };
     const name = reflection.syntax.id?.name ?? "";
     // In a declaration the name means the outer variable, in an expression the function itself, and both have the same text.
@@ -128,13 +130,10 @@ const MAX_NOTED_CALLS = 8;
 class Closure extends Callable {
   readonly #define: () => Definition;
   #definition: Definition | undefined;
-  /** Whether it may close over the variables of a loop that is being summarized. */
-  readonly #isOfIteration: boolean;
   #depth = 0;
 
-  constructor(define: () => Definition, isOfIteration: boolean) {
+  constructor(define: () => Definition) {
     super();
-    this.#isOfIteration = isOfIteration;
     this.#define = define;
   }
 
@@ -160,10 +159,6 @@ class Closure extends Callable {
     };
   }
 
-  override replaced(_replace: Substitution): Thing {
-    return this.#isOfIteration ? refuse("a proof cannot keep a function that was made in a loop") : this;
-  }
-
   call(self: Value, given: List): Value {
     const [{ place }, { syntax, scope: outer, own = this }] = [execution, this.#defined];
     const scope = new Scope(outer);
@@ -185,7 +180,7 @@ class Closure extends Callable {
           scope,
         );
       return syntax.body.type === "BlockStatement"
-        ? runBody(syntax.body.body, new Scope(scope))
+        ? runBody(syntax.body, new Scope(scope))
         : evaluate(syntax.body, scope);
     } catch (error) {
       if (!(error instanceof Unprovable) || error.hasPlace || place.locate() === undefined) throw error;

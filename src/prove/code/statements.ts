@@ -1,15 +1,20 @@
 /** Runs the statements of JavaScript on symbolic values. A jump removes its states from the path, until its target is reached. */
 
 import type {
+  AnyNode,
+  BlockStatement,
   DoWhileStatement,
   Expression,
   ForOfStatement,
   ForStatement,
   IfStatement,
+  Pattern,
   Statement,
   SwitchStatement,
   WhileStatement,
 } from "acorn";
+import { entry } from "../../schema/plain/entry.ts";
+import { childrenOf } from "../../schema/plain/function-source.ts";
 import { and, given, not, or } from "../logic/formulas.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";
 import { iterateAsWritten } from "../loops/iterate.ts";
@@ -33,10 +38,20 @@ interface Jumps {
 
 const noJumps = (): Jumps => ({ returns: [], breaks: [], continues: [] });
 
+const hoisted = new WeakMap<AnyNode, Pattern[]>();
+
+/** What a function declares with `var`, which hides outer variables even if that line never runs. */
+function hoistedIn(node: AnyNode): Pattern[] {
+  if (node.type === "VariableDeclaration" && node.kind === "var")
+    return node.declarations.map(({ id }) => id);
+  return "params" in node ? [] : childrenOf(node).flatMap(hoistedIn);
+}
+
 /** Runs the body of a function.  @returns its result */
-export function runBody(statements: readonly Statement[], scope: Scope): Value {
+export function runBody(body: BlockStatement, scope: Scope): Value {
   const [{ path }, jumps] = [execution, noJumps()];
-  runAll(statements, scope, jumps);
+  for (const pattern of entry(hoisted, body, () => hoistedIn(body))) scope.reserve(pattern);
+  runAll(body.body, scope, jumps);
   const exits = [...jumps.returns, { when: execution.path, value: undefined }].filter(
     ({ when }) => when !== FALSE,
   );
@@ -208,7 +223,8 @@ function runFor(node: ForStatement, scope: Scope, jumps: Jumps): void {
   else if (init) evaluate(init, scope);
   const loop = counting(node, scope);
   scope.visit(node);
-  if (loop === undefined) unroll(node, scope, jumps);
+  // A function that `init` has made keeps the variables from before the first iteration.
+  if (loop === undefined) unroll(node, scope.copy(), jumps);
   else
     runOver(loop.items, jumps, (item, inner) =>
       loop.within(item, (own) => {

@@ -1,12 +1,13 @@
 import { below, not } from "../logic/formulas.ts";
 import type { Span } from "../logic/sizes.ts";
 import { minus, shifted } from "../logic/sums.ts";
-import { type Term, variable } from "../logic/term.ts";
+import type { Term } from "../logic/term.ts";
 import { instanceOf, lookUp, methods } from "../values/built-in.ts";
 import { hazard, noteExtent, refuse } from "../values/execution.ts";
+import { Unique } from "../values/journal.ts";
 import { Fields } from "../values/record.ts";
 import { SOME_TEXT } from "../values/texts.ts";
-import { contentsOf, fixed, Thing, type Value } from "../values/value.ts";
+import { contentsOf, fixed, type Value } from "../values/value.ts";
 import { allValues, rangeScalar, recordScalar, type Scalar } from "./scalars.ts";
 
 /** The indices of an array. */
@@ -34,7 +35,7 @@ export type Form =
   | { readonly kind: "list"; readonly scalar: Scalar }
   | { readonly kind: "volatile"; readonly type: Type };
 
-export class Type extends Thing {
+export class Type extends Unique {
   readonly noun = "a type";
   readonly form: Form;
   #scalar: Scalar | undefined;
@@ -60,17 +61,6 @@ export class Type extends Thing {
     return this.form.kind === "record"
       ? new Map([...this.form.fields].map(([name, { scalar }]) => [name, scalar]))
       : undefined;
-  }
-
-  /** Its scalar would keep the variables of the loop. */
-  override replaced(): this {
-    const { form } = this;
-    if (form.kind === "record") for (const type of form.fields.values()) type.replaced();
-    if (form.kind !== "value") return this;
-    const own = form.scalar.shape.sorts.map(variable);
-    if (form.scalar.allows(own).free.some((one) => !own.includes(one)))
-      refuse("a proof cannot keep a type that depends on the item of a loop: use it within the loop");
-    return this;
   }
 
   override read(key: Term): Value {

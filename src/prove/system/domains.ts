@@ -13,21 +13,12 @@ import type { StatePart } from "../state/layout.ts";
 import { rangeScalar, type Scalar, symbolsFor } from "../state/scalars.ts";
 import { asType, type Type } from "../state/types.ts";
 import { call } from "../values/callable.ts";
-import { forked, hazard, refuse, where as within } from "../values/execution.ts";
+import { forked, hazard, refuse, seal, where as within } from "../values/execution.ts";
+import { Unique } from "../values/journal.ts";
 import type { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { asFamily, family, variablesOf } from "../values/segment.ts";
-import {
-  distribute,
-  firstOf,
-  holdsOf,
-  kindOf,
-  NEVER,
-  replaced,
-  Thing,
-  truth,
-  type Value,
-} from "../values/value.ts";
+import { distribute, firstOf, holdsOf, kindOf, NEVER, replaced, truth, type Value } from "../values/value.ts";
 
 /** A value, and the condition under which the parameter can have it. */
 export interface Choice {
@@ -39,7 +30,7 @@ export interface Choice {
   readonly source: Scalar | ((world: World) => Datum[][]);
 }
 
-class Domain extends Thing {
+class Domain extends Unique {
   readonly noun = "the domain of a parameter";
   readonly choose: (name: string, state: Draft) => Choice;
 
@@ -88,6 +79,8 @@ function anyItem({ segments }: List, name: string): Choice {
 export const where = (domain: Value, test: Value): Value =>
   new Domain((name, state) => {
     const choice = choose(domain, name, state);
+    // The real test runs for each choice in turn, so it must not change what they share.
+    seal();
     const ask = (): Value => {
       const answer = call(test, state, choice.value);
       const isBoolean = holdsOf(answer, (one) => literal(kindOf(one) === "Bool"));

@@ -21,12 +21,13 @@ import { functions } from "../values/built-in.ts";
 import { call, native } from "../values/callable.ts";
 import { equal, sameData } from "../values/equality.ts";
 import { refuse } from "../values/execution.ts";
+import { Unique } from "../values/journal.ts";
 import { isListed } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
-import { distribute, expecting, fixedText, Thing, type Value } from "../values/value.ts";
+import { distribute, expecting, fixedText, type Value } from "../values/value.ts";
 import { chosen, drawnFrom, where } from "./domains.ts";
 
-export class AdoSpecification extends Thing {
+export class AdoSpecification extends Unique {
   readonly noun = "the specification of the ADO";
   readonly options: Value;
 
@@ -97,11 +98,9 @@ const EXPORTS = functions("muchado", {
   system: [
     "types callback",
     (fields, parts) => {
+      const made = call(parts, new Fields(WORDS));
       const state = recordType(entriesIn(fields));
-      return distribute(
-        call(parts, new Fields(WORDS)),
-        (made) => new Fields([["state", state], ...entriesIn(made)]),
-      );
+      return distribute(made, (one) => new Fields([["state", state], ...entriesIn(one)]));
     },
   ],
   received: ["type text?", receivedFrom],

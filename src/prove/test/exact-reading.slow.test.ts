@@ -52,6 +52,10 @@ test.for([
     ["pair: array(2, bit)", "let i = 0; const own = [0, 0]; [own[i] = ++i] = []; s.pair = own;", ""],
   ],
   [
+    "a function from the head of a loop, which keeps the first counter",
+    ["bit", "for (let i = 0, first = () => i; i < 1; ) { i++; s.bit = first(); }", ""],
+  ],
+  [
     "an iterator over the parts of a record, which gets it as a field",
     [
       "pair: record({ rows: array(2, array(1, bit)) })",

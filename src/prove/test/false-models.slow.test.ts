@@ -109,6 +109,31 @@ test.for([
       (s, { take }) => void (s.ticket = take())) }`,
     "outside the state",
   ],
+  [
+    "a test of where that changes what its choices share",
+    "owner: id",
+    `actions: { pick: action({ next: where(chosen(() => { let count = 0; const next = () => count++; return [next, next]; }),
+      (s, next) => next() === 1) }, () => {}) }`,
+    "outside the state",
+  ],
+  [
+    "a pattern whose default extends its own array",
+    "owner: id",
+    "actions: { stay: action({}, (s) => { const all = []; const [one = void all.push(0, 1), two = 0] = all; s.owner = two; }) }",
+    "changes the array that it takes apart",
+  ],
+  [
+    "a name that a var in dead code hides",
+    "owner: id",
+    `${STAY}, properties: { known: always(() => { if (false) { var nodes; } return nodes !== undefined; }) }`,
+    "cannot use nodes here",
+  ],
+  ...["flag()", "chosen(() => [])", "always(() => true)", "adoSpecification()"].map((made) => [
+    `${made} that leaves the loop which has made it`,
+    "owner: id",
+    `${STAY}, properties: { few: always(() => id.values().map(() => ${made}).length > 0) }`,
+    "that was made in a loop",
+  ]),
 ] as const)("%s is refused", async ([, state, parts, message]) => {
   await expect(checkedWith({ state, parts })).rejects.toThrow(message);
 });

@@ -2,6 +2,7 @@
 
 import { TRUE } from "../logic/term.ts";
 import { execution, hazard, refuse } from "./execution.ts";
+import { Unique } from "./journal.ts";
 import { List } from "./list.ts";
 import { casesOf, distribute, NEVER, nounOf, Thing, type Value } from "./value.ts";
 
@@ -14,7 +15,7 @@ export interface Source {
   readonly length: number;
 }
 
-export abstract class Callable extends Thing {
+export abstract class Callable extends Unique {
   readonly noun = "a function";
   override readonly type = "function";
   /** How many arguments it looks at. */

@@ -3,7 +3,7 @@
 import { and, or } from "../logic/formulas.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";
 import { along, type Birth, birth, execution, pathSince, refuse } from "./execution.ts";
-import { merge, type Value } from "./value.ts";
+import { merge, Thing, type Value } from "./value.ts";
 
 /** A read or a write of something mutable other than a variable. */
 export interface Access {
@@ -56,6 +56,17 @@ export class Journal {
         refuse(READS_WHAT_IT_FILLS);
   }
 
+  /** Runs code that belongs to no iteration, even if one is the first to need it. */
+  static outside<T>(code: () => T): T {
+    const { current } = Journal;
+    Journal.current = undefined;
+    try {
+      return code();
+    } finally {
+      Journal.current = current;
+    }
+  }
+
   record<T>(code: () => T): T {
     this.#outer = Journal.current;
     Journal.current = this;
@@ -64,6 +75,15 @@ export class Journal {
     } finally {
       Journal.current = this.#outer;
     }
+  }
+}
+
+/** A thing that cannot be copied. If a summarized loop makes it, it stands for one of each iteration, so it must stay in there. */
+export abstract class Unique extends Thing {
+  readonly #isOfIteration = Journal.current !== undefined;
+
+  override replaced(): this {
+    return this.#isOfIteration ? refuse(`a proof cannot keep ${this.noun} that was made in a loop`) : this;
   }
 }
 
