@@ -1,5 +1,5 @@
 /**
- * Compares the values that the code compares. The answer of `equal(plan, [1, 2, 3])` is false in nearly all states, whether `plan`
+ * Compares the operands of operators, calls and arrays. The answer of `equal(plan, [1, 2, 3])` is false in nearly all states, whether `plan`
  * is read right or not. So answers alone would hide a misreading, which the operands show at once.
  */
 
@@ -58,13 +58,22 @@ export class SameOperands {
     withinSteps(MAX_STEPS, () => this.#evaluate(probes));
     if (this.#operands.size === 0) return;
     attempt(() => run(this.#watched));
+    if (this.#mismatch() === undefined) return;
+    // The real value may be among those that took too many steps.
+    this.#evaluate(probes);
+    const mismatch = this.#mismatch();
+    if (mismatch !== undefined) this.#scene.differ(mismatch.place, mismatch.what);
+  }
+
+  #mismatch(): { readonly place: CodeLocation; readonly what: string } | undefined {
     for (const { place, symbolic, real } of this.#operands.values()) {
-      // Either may skip a comparison that the other makes, so each must have a value that the other lacks.
+      // Either may skip an operation that the other makes, so each must have a value that the other lacks.
       const ours = [...symbolic].find((text) => !real.has(text));
       const theirs = [...real].find((text) => !symbolic.has(text));
       if (ours !== undefined && theirs !== undefined)
-        this.#scene.differ(place, `this compares ${theirs}, and in the formulas ${ours}`);
+        return { place, what: `this uses ${theirs}, and in the formulas ${ours}` };
     }
+    return undefined;
   }
 
   #evaluate(probes: readonly Probe[]): void {

@@ -1,5 +1,5 @@
 /**
- * Copies of a model's real functions that tell what they compare. A copy is compiled from the function's text, and gets the values
+ * Copies of a model's real functions that tell their operands. A copy is compiled from the function's text, and gets the values
  * that the function closes over. JavaScript runs it, so it shares nothing with the translation.
  */
 
@@ -8,7 +8,6 @@ import type { Instance } from "../../model/instance.ts";
 import { equal } from "../../schema/equal.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { childrenOf } from "../../schema/plain/function-source.ts";
-import { isComparison } from "../code/operators.ts";
 import { outerWriteIn } from "../code/outer-writes.ts";
 import { type RealFunction, type Reflection, reflect } from "../code/reflection.ts";
 
@@ -94,15 +93,20 @@ function outerValuesOf({ syntax, scopes }: Reflection): Map<string, unknown> {
   );
 }
 
-/** The text in which each operand of a comparison goes through a hook, as does each helper that is called or passed on. */
+function operandsOf(node: AnyNode): readonly (AnyNode | null)[] {
+  if (node.type === "BinaryExpression") return [node.left, node.right];
+  if (node.type === "ArrayExpression") return node.elements;
+  return "arguments" in node ? node.arguments : [];
+}
+
+/** The text in which each operand goes through a hook, as does each helper that is called or passed on. */
 function watchedSource({ syntax, source, placeOf }: Reflection, isHelper: (name: string) => boolean): string {
   const insertions: [position: number, text: string][] = [];
   const hookFor = (node: AnyNode, parent: AnyNode): string | undefined => {
-    if (parent.type === "BinaryExpression" && isComparison(parent.operator))
-      return `${OPERAND}("${keyOfOperand(placeOf(parent).range(), node === parent.left ? 0 : 1)}"`;
     if (parent.type === "CallExpression" && node.type === "Identifier" && isHelper(node.name))
       return `${FUNCTION}("${placeOf(parent).range()}"`;
-    return undefined;
+    const side = node.type === "SpreadElement" ? -1 : operandsOf(parent).indexOf(node);
+    return side < 0 ? undefined : `${OPERAND}("${keyOfOperand(placeOf(parent).range(), side)}"`;
   };
   const visit = (parent: AnyNode): void => {
     for (const node of childrenOf(parent)) {

@@ -1,14 +1,15 @@
 /** Evaluates the expressions of JavaScript on symbolic values. */
 
 import type {
+  ArrayExpression,
   AssignmentExpression,
   CallExpression,
   Expression,
   Identifier,
   MemberExpression,
+  NewExpression,
   ObjectExpression,
   Pattern,
-  SpreadElement,
 } from "acorn";
 import { literal, ONE } from "../logic/term.ts";
 import { callWith } from "../values/callable.ts";
@@ -37,7 +38,7 @@ import {
 import { construct, refuseNew } from "./globals.ts";
 import { itemsOf } from "./lists.ts";
 import { readMember, writeMember } from "./members.ts";
-import { binary, isComparison, unary } from "./operators.ts";
+import { binary, unary } from "./operators.ts";
 import { destructure, keyOf } from "./patterns.ts";
 import type { Scope } from "./scope.ts";
 
@@ -65,7 +66,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
         ]),
       );
     case "ArrayExpression":
-      return listOf(node.elements, scope).noted();
+      return listOf(node, scope).noted();
     case "ObjectExpression":
       return objectOf(node, scope);
     case "ArrowFunctionExpression":
@@ -75,7 +76,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
       return unary(node.operator, part(node.argument));
     case "BinaryExpression": {
       const [left, right] = [part(node.left as Expression), part(node.right)];
-      if (isComparison(node.operator)) probeOperands([left, right].map(termsAlone));
+      probeOperands([left, right].map(termsAlone));
       return binary(node.operator, left, right);
     }
     case "LogicalExpression":
@@ -107,16 +108,14 @@ export function evaluate(node: Expression, scope: Scope): Value {
     case "NewExpression": {
       const name = node.callee.type === "Identifier" ? node.callee.name : "…";
       const callee = ["Array", "Set"].includes(name) ? part(node.callee) : refuseNew(name);
-      const given = listOf(node.arguments, scope);
-      scope.visit(node);
-      return construct(callee, given);
+      return construct(callee, listOf(node, scope));
     }
     default:
       return refuse(`a proof cannot follow this ${inWords(node.type)}`);
   }
 }
 
-/** An object is compared by its identity, and its contents may still change. */
+/** The contents of an object may still change. */
 const termsAlone = (value: Value): Value =>
   new Union(
     casesOf(value).map(({ when, value: one }) => ({ when, value: one instanceof Thing ? ANY_THING : one })),
@@ -141,14 +140,18 @@ function logical(operator: string, left: Value, { place, value: right }: Operand
   return isAnd ? branch(holds, right, kept) : branch(holds, kept, right);
 }
 
-function listOf(elements: readonly (Expression | SpreadElement | null)[], scope: Scope): List {
-  const segments = elements.flatMap((element) => {
-    if (element === null) return refuse("a proof cannot follow an array with holes");
-    return element.type === "SpreadElement"
-      ? itemsOf(evaluate(element.argument, scope)).segments
-      : [single(evaluate(element, scope))];
+/** The items of an array, or the arguments of a call. */
+function listOf(node: ArrayExpression | CallExpression | NewExpression, scope: Scope): List {
+  const parts = (node.type === "ArrayExpression" ? node.elements : node.arguments).map((part) => {
+    if (part === null) return refuse("a proof cannot follow an array with holes");
+    if (part.type === "SpreadElement")
+      return { operand: ANY_THING, segments: itemsOf(evaluate(part.argument, scope)).segments };
+    const value = evaluate(part, scope);
+    return { operand: termsAlone(value), segments: [single(value)] };
   });
-  return new List(segments);
+  scope.visit(node);
+  probeOperands(parts.map(({ operand }) => operand));
+  return new List(parts.flatMap(({ segments }) => segments));
 }
 
 function objectOf({ properties }: ObjectExpression, scope: Scope): Value {
@@ -205,7 +208,7 @@ function keyIn({ property, computed }: MemberExpression, scope: Scope): Value {
 
 function calling(node: CallExpression, callee: Value, self: Value, scope: Scope): Value {
   if (node.callee.type === "ChainExpression") refuse("a proof cannot follow (a?.b)(…): write a?.b(…)");
-  const given = listOf(node.arguments, scope);
+  const given = listOf(node, scope);
   scope.visit(node.callee.type === "MemberExpression" ? node.callee.property : node);
   return callWith(callee, self, given);
 }

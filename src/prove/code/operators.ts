@@ -40,8 +40,6 @@ export function unary(operator: string, value: Value): Value {
   }
 }
 
-export const isComparison = (operator: string): boolean => /^([=!]==?|[<>]=?)$/.test(operator);
-
 export function binary(operator: string, a: Value, b: Value): Value {
   switch (operator) {
     case "===":

@@ -300,17 +300,22 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
   [
     "an array that is an item of another, which the same loop fills",
     ["values/list.js", "this.segments.map(renamed).map((segment)", "this.segments.map((segment)"],
-    /at nodes=2: this compares \[\[\d\]\], and in the formulas/,
+    /at nodes=2: this uses \[\[\d\]\], and in the formulas/,
   ],
   [
     "an array with holes that a loop fills again and again",
     ["code/globals.js", "this.#use.take();", ""],
-    /at nodes=2: this compares \[1, 1\], and in the formulas \[0, 0\]/,
+    /at nodes=2: this uses \[1, 1\], and in the formulas \[0, 0\]/,
   ],
   [
     "an iterator over the parts that it is assigned to, on a rare branch",
     ["code/array-methods.js", "contents() {", "unused() {"],
     /after the step, buffers/,
+  ],
+  [
+    "a function from the head of a loop, whose result is only looked up",
+    ["code/statements.js", "unroll(node, scope.copy(),", "unroll(node, scope,"],
+    /this uses \d+, and in the formulas \d+/,
   ],
 ];
 

@@ -8,7 +8,7 @@ import { execution } from "./execution.ts";
 import { List } from "./list.ts";
 import { Fields } from "./record.ts";
 import { asFamily, variablesOf } from "./segment.ts";
-import { casesOf, Thing, type Value } from "./value.ts";
+import { casesOf, Opaque, Thing, type Value } from "./value.ts";
 
 /** Stands for what the formulas do not know exactly, such as a function or the text of a message. */
 export const UNKNOWN = Symbol("unknown");
@@ -30,11 +30,12 @@ export function plainOf(world: World, value: Value): unknown {
     );
 }
 
-/** Tells the check of the translation of both sides of a comparison. They have no drafts in them, and nobody changes them. */
+/** Tells the check of the translation of some operands. They have no drafts in them, and nobody changes them. */
 export function probeOperands(values: readonly Value[]): void {
   const { path: when, place } = execution;
   const valuesIn = (world: World): unknown[] => values.map((value) => plainOf(world, value));
-  if (!execution.isFinite) execution.probes.push({ kind: "operands", place, when, valuesIn });
+  const isAnyKnown = values.flatMap(casesOf).some(({ value }) => !(value instanceof Opaque));
+  if (isAnyKnown && !execution.isFinite) execution.probes.push({ kind: "operands", place, when, valuesIn });
 }
 
 /** Whether a result of {@link plainOf} describes a real value, which may have drafts in it. */

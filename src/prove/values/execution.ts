@@ -88,7 +88,7 @@ export interface Branch {
   when(): Term;
 }
 
-/** Both sides of a comparison. */
+/** Both sides of an operator, the arguments of a call, or the items of an array. */
 export interface Operands {
   readonly kind: "operands";
   readonly place: CodeLocation;
