@@ -3,7 +3,7 @@
 import { types } from "node:util";
 import type { Function as FunctionNode } from "acorn";
 import { literal, type Term } from "../logic/term.ts";
-import { Callable, type Source } from "../values/callable.ts";
+import { Callable, callWith, type Source } from "../values/callable.ts";
 import { CHANGES_OUTSIDE, execution, refuse, Unprovable } from "../values/execution.ts";
 import { ANCIENT, Cell, Journal } from "../values/journal.ts";
 import { List } from "../values/list.ts";
@@ -111,10 +111,24 @@ class Instance extends Opaque {
   }
 
   override read(key: Term): Value {
-    return key.literal === undefined
-      ? super.read(key)
-      : this.#program.valueOf(Reflect.get(this.#real, String(key.literal)));
+    if (key.literal === undefined) return super.read(key);
+    const name = String(key.literal);
+    const getter = isModule(this.#real) ? undefined : getterOf(this.#real, name);
+    // One real call would stand for all, although a getter can count or read a clock.
+    return getter !== undefined && reflect(getter) !== undefined
+      ? callWith(this.#program.valueOf(getter), this, List.of([]))
+      : this.#program.valueOf(Reflect.get(this.#real, name));
   }
+}
+
+/** Bundlers and test runners write getters for its exports, which only hand out a variable. */
+const isModule = (real: object): boolean =>
+  Reflect.get(real, Symbol.toStringTag) === "Module" || "__esModule" in real;
+
+function getterOf(real: object | null, name: string): RealFunction | undefined {
+  if (real === null) return undefined;
+  const own = Object.getOwnPropertyDescriptor(real, name);
+  return own === undefined ? getterOf(Object.getPrototypeOf(real), name) : own.get;
 }
 
 interface Definition {

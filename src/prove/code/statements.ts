@@ -40,10 +40,11 @@ const noJumps = (): Jumps => ({ returns: [], breaks: [], continues: [] });
 
 const hoisted = new WeakMap<AnyNode, Pattern[]>();
 
-/** What a function declares with `var`, which hides outer variables even if that line never runs. */
+/** What hides an outer variable in a whole function, even if it never runs: `var`, and outside strict mode `function`. */
 function hoistedIn(node: AnyNode): Pattern[] {
   if (node.type === "VariableDeclaration" && node.kind === "var")
     return node.declarations.map(({ id }) => id);
+  if (node.type === "FunctionDeclaration" && node.id) return [node.id];
   return "params" in node ? [] : childrenOf(node).flatMap(hoistedIn);
 }
 

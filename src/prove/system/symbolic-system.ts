@@ -101,7 +101,7 @@ export class SymbolicSystem {
       ]);
       const parts = callWith(this.valueOf(model.system), this.valueOf(model), given);
       if (!(parts instanceof Fields)) refuse(dependsOnBound("parts"));
-      for (const name of PARTS)
+      for (const name of [...PARTS, "init"])
         if (!(parts.get(name) instanceof Fields) && parts.get(name) !== undefined)
           refuse(dependsOnBound(name));
       return { parts, root: layOut(asType(parts.get("state")), slots ?? 0) };

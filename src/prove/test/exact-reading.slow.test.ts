@@ -64,6 +64,22 @@ test.for([
     ],
   ],
   [
+    "a getter that computes from fields",
+    [
+      "bit",
+      "s.bit = own.last;",
+      "const own = new (class { size = 2; get last() { return this.size - 1; } })();",
+    ],
+  ],
+  [
+    "a module as a test runner makes it",
+    [
+      "bit",
+      "s.bit = own.one;",
+      "const own = { [Symbol.toStringTag]: 'Module', get one() { try { return 1; } catch {} } };",
+    ],
+  ],
+  [
     "an object whose prototype has a name of Object's",
     ["bit", "s.bit = own.a ?? 0;", "const own = Object.create({ a: 1, isPrototypeOf: 0 });"],
   ],
@@ -74,6 +90,11 @@ test.for([
 test("sets that are matched with the elements of a set are refused", async () => {
   const state = "tried: set(sequence(bit, 2)), groups: array(2, set(bit))";
   await expect(stepsCompared(state, "return equal(s.tried, s.groups);")).rejects.toThrow("use values()");
+});
+
+test("a getter that counts is refused", async () => {
+  const outside = "const own = { count: 0, get next() { return this.count++ % 2; } };";
+  await expect(stepsCompared("bit", "s.bit = own.next;", outside)).rejects.toThrow("cannot assign count");
 });
 
 test("a function that calls its own name, which has got another value, is refused", async () => {

@@ -123,6 +123,12 @@ test.for([
     "changes the array that it takes apart",
   ],
   [
+    "an init that only large sizes have",
+    "owner: id",
+    `${STAY}, init: nodes > 11 ? action({}, () => {}) : undefined`,
+    "which init this model has depends on a bound",
+  ],
+  [
     "a name that a var in dead code hides",
     "owner: id",
     `${STAY}, properties: { known: always(() => { if (false) { var nodes; } return nodes !== undefined; }) }`,
@@ -292,8 +298,8 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
     "a property that only large sizes have",
     [
       "system/symbolic-system.js",
-      "for (const name of PARTS)",
-      'parts.write(literal("properties"), undefined); for (const name of PARTS)',
+      'for (const name of [...PARTS, "init"])',
+      'parts.write(literal("properties"), undefined); for (const name of [])',
     ],
     /its properties are near, and in the formulas none/,
   ],
