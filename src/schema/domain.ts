@@ -32,7 +32,11 @@ export interface Domain<V> {
   nodesIn(value: V): readonly string[];
   /** A numbering of the values that holds in all states, if there is one. */
   readonly numbering: Numbering<V> | undefined;
+  /** The same domain with `change` of each function that computes it. */
+  withCode?(change: ChangeCode): Domain<V>;
 }
+
+export type ChangeCode = <Code extends (...given: never[]) => unknown>(code: Code) => Code;
 
 /** Numbers the values of a domain from 0, independently of the state. */
 export interface Numbering<V> {

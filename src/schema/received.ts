@@ -1,7 +1,7 @@
 /** The domains that action parameters range over: a type's values, the contents of a network or set, or computed values. */
 
 import { requireNoMore } from "./arguments.ts";
-import type { Domain, Numbering } from "./domain.ts";
+import type { ChangeCode, Domain, Numbering } from "./domain.ts";
 import { kindOf } from "./drafts/errors.ts";
 import type { Address, Position } from "./drafts/layout.ts";
 import { type AnyType, MAX_CODES, type Scalar } from "./drafts/type.ts";
@@ -140,6 +140,10 @@ export class Where<D, V> implements Domain<V> {
     });
   }
 
+  withCode(change: ChangeCode): Domain<V> {
+    return new Where(this.#domain.withCode?.(change) ?? this.#domain, change(this.#test));
+  }
+
   choices(current: unknown, draft: unknown, shown = (value: V): V => value): readonly V[] {
     return this.#domain
       .choices(current, draft, shown)
@@ -192,6 +196,10 @@ export class Chosen<D, V> implements Domain<V> {
     return `const ${values} = ${unit.bind(this.#choose, "choose")}(draft)${copied};
       ${unit.unwritten(words)}
       for (let ${i} = 0; ${i} < ${values}.length; ${i}++) { ${body(i, `${values}[${i}]`)} }`;
+  }
+
+  withCode(change: ChangeCode): Domain<V> {
+    return new Chosen(change(this.#choose), this.print);
   }
 
   choices(_current: unknown, draft: unknown): readonly V[] {

@@ -1,7 +1,7 @@
 /** Compares the formulas for all sizes with the plain implementation, in given states of one size. */
 
 import { inspect } from "node:util";
-import type { Instance, Transition } from "../../model/instance.ts";
+import type { Instance } from "../../model/instance.ts";
 import { thrownText } from "../../model/thrown.ts";
 import type { Domain } from "../../schema/domain.ts";
 import { NoRoom } from "../../schema/drafts/errors.ts";
@@ -58,7 +58,7 @@ export class Comparison {
     const [{ scene, plain }, step] = [this, this.#translation.obligations.step(action)];
     const transition = plain.transition(action);
     scene.begin(() => `${transition.name}(…)`, hasLargePicks(transition, picks));
-    const values = this.#choose(step, transition, picks);
+    const values = this.#choose(action, picks);
     if (values === undefined) return undefined;
     scene.stepText = () => labelWith(transition, values).text;
 
@@ -109,8 +109,8 @@ export class Comparison {
   }
 
   /** Gives the constants of a step their values.  @returns the real values, unless some parameter has none */
-  #choose(step: Step, { parameters }: Transition, picks: Picks): unknown[] | undefined {
-    const { scene } = this;
+  #choose(action: string | undefined, picks: Picks): unknown[] | undefined {
+    const [{ scene }, step] = [this, this.#translation.obligations.step(action)];
     const differ = (what: string): never => scene.differ(startOf(step), what);
     const all = step.parameters.flatMap(({ constants }) => constants);
     scene.world.choose(
@@ -118,7 +118,7 @@ export class Comparison {
       all.map(({ sort }) => blankDatum(sort)),
     );
     const chosen: unknown[] = [];
-    for (const [i, [name, domain]] of parameters.entries()) {
+    for (const [i, [name, domain]] of this.plain.transition(action).parameters.entries()) {
       const parameter = step.parameters[i] ?? differ(`the formulas have no parameter ${name}`);
       const offers = this.#offers(parameter, domain, picks[i]);
       if ("kind" in offers && offers.kind === "limit") return undefined;
@@ -129,6 +129,10 @@ export class Comparison {
           : differ(`choosing ${name} has no error, and the formulas have one`);
       if ("error" in real)
         return differ(`choosing ${name} throws ${thrownText(real.error)}, and the formulas have no error`);
+      // The constants still stand for the last value that was tried.
+      this.#operands.compare(parameter.probes, ({ steps }) =>
+        steps.offered(scene.state, steps.transition(action).parameters[i]![1], picks[i]),
+      );
       const values = offers.map(({ value }) => value);
       if (!describes(values, real.value))
         differ(`the choices of ${name} are ${shown(real.value)}, and in the formulas ${shown(values)}`);

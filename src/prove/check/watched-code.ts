@@ -4,7 +4,8 @@
  */
 
 import type { AnyNode } from "acorn";
-import type { Instance } from "../../model/instance.ts";
+import type { Instance, Transition } from "../../model/instance.ts";
+import type { ChangeCode } from "../../schema/domain.ts";
 import { equal } from "../../schema/equal.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { childrenOf } from "../../schema/plain/function-source.ts";
@@ -27,16 +28,21 @@ export class WatchedCode {
     this.#watcher = watcher;
   }
 
-  /** The instance with copies of its bodies, tests and views. */
+  /** The instance with copies of its bodies, domains, tests and views. */
   of(instance: Instance): Instance {
     const withCopies = <T extends object>(owner: T): T => {
       const own = Object.entries(owner).filter(([name]) => ["body", "test", "view"].includes(name));
       return { ...owner, ...Object.fromEntries(own.map(([name, code]) => [name, this.#copyOf(code)])) };
     };
+    const copy: ChangeCode = (code) => this.#copyOf(code) as typeof code;
+    const watched = (transition: Transition): Transition => ({
+      ...withCopies(transition),
+      parameters: transition.parameters.map(([name, domain]) => [name, domain.withCode?.(copy) ?? domain]),
+    });
     return {
       ...instance,
-      init: withCopies(instance.init),
-      transitions: instance.transitions.map(withCopies),
+      init: watched(instance.init),
+      transitions: instance.transitions.map(watched),
       properties: instance.properties.map(([name, property]) => [name, withCopies(property)]),
     };
   }

@@ -110,13 +110,6 @@ test.for([
     "outside the state",
   ],
   [
-    "a test of where that changes what its choices share",
-    "owner: id",
-    `actions: { pick: action({ next: where(chosen(() => { let count = 0; const next = () => count++; return [next, next]; }),
-      (s, next) => next() === 1) }, () => {}) }`,
-    "outside the state",
-  ],
-  [
     "a pattern whose default extends its own array",
     "owner: id",
     "actions: { stay: action({}, (s) => { const all = []; const [one = void all.push(0, 1), two = 0] = all; s.owner = two; }) }",
@@ -323,6 +316,7 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
     ["code/statements.js", "unroll(node, scope.copy(),", "unroll(node, scope,"],
     /this uses \d+, and in the formulas \d+/,
   ],
+  ["a test of where that keeps a running total", ["system/domains.js", "seal();", ""], /this uses/],
 ];
 
 /** Proves a model in a process whose engine has a defect. */
