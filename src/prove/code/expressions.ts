@@ -57,7 +57,10 @@ export function evaluate(node: Expression, scope: Scope): Value {
     case "Identifier":
       return onPath(scope.find(node.name).value);
     case "ThisExpression":
-      return scope.find("this").value;
+      // The engine may call a function as a method of its own objects, and outside strict mode there is always a `this`.
+      return (
+        scope.find("this").value ?? refuse("a proof can follow `this` only in a method that the model calls")
+      );
     case "TemplateLiteral":
       return concatenated(
         node.quasis.flatMap(({ value }, i) => [

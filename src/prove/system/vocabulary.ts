@@ -24,7 +24,7 @@ import { refuse } from "../values/execution.ts";
 import { Unique } from "../values/journal.ts";
 import { isListed } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
-import { distribute, expecting, fixedText, type Value } from "../values/value.ts";
+import { distribute, branch as either, expecting, fixedText, truth, type Value } from "../values/value.ts";
 import { chosen, drawnFrom, where } from "./domains.ts";
 
 export class AdoSpecification extends Unique {
@@ -43,6 +43,13 @@ const option = (options: Value, name: string, otherwise?: Value): Value =>
     one === undefined ? otherwise : one,
   );
 
+/** An object with a field for an option, if that is set. */
+function withOption(object: Value, options: Value, name: string): Value {
+  const value = option(options, name);
+  const extended = () => distribute(object, (one) => new Fields([...entriesIn(one), [name, value]]));
+  return either(truth(value), extended, () => object);
+}
+
 const property = (kind: string, fields: { readonly [name: string]: Value }): Fields =>
   Fields.of({ kind: literal(kind), ...fields });
 
@@ -54,11 +61,7 @@ const WORDS = functions("system", {
   action: [
     "parameters callback options?",
     (parameters, body, options) =>
-      Fields.of({
-        parameters,
-        body,
-        ...(options && { fair: option(options, "fair"), per: option(options, "per") }),
-      }),
+      withOption(withOption(Fields.of({ parameters, body }), options, "fair"), options, "per"),
   ],
   fault: [
     "parameters callback options?",

@@ -79,6 +79,7 @@ test.for([
       "const own = { [Symbol.toStringTag]: 'Module', get one() { try { return 1; } catch {} } };",
     ],
   ],
+  ["an action without fairness", ["bit", "s.bit = +('fair' in action({}, () => {}, {}));", ""]],
   [
     "an object whose prototype has a name of Object's",
     ["bit", "s.bit = own.a ?? 0;", "const own = Object.create({ a: 1, isPrototypeOf: 0 });"],

@@ -122,6 +122,12 @@ test.for([
     "which init this model has depends on a bound",
   ],
   [
+    "this in a body",
+    "owner: id",
+    "actions: { stay: action({}, function () { return this !== undefined; }) }",
+    "only in a method that the model calls",
+  ],
+  [
     "a name that a var in dead code hides",
     "owner: id",
     `${STAY}, properties: { known: always(() => { if (false) { var nodes; } return nodes !== undefined; }) }`,
