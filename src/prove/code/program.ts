@@ -115,7 +115,7 @@ class Instance extends Opaque {
     const name = String(key.literal);
     const getter = isModule(this.#real) ? undefined : getterOf(this.#real, name);
     // One real call would stand for all, although a getter can count or read a clock.
-    return getter !== undefined && reflect(getter) !== undefined
+    return getter !== undefined && !isBuiltIn(getter, name)
       ? callWith(this.#program.valueOf(getter), this, List.of([]))
       : this.#program.valueOf(Reflect.get(this.#real, name));
   }
@@ -124,6 +124,10 @@ class Instance extends Opaque {
 /** Bundlers and test runners write getters for its exports, which only hand out a variable. */
 const isModule = (real: object): boolean =>
   Reflect.get(real, Symbol.toStringTag) === "Module" || "__esModule" in real;
+
+/** Such as the `size` of a `Set`. A bound function has no source either, but another name. */
+const isBuiltIn = (getter: RealFunction, name: string): boolean =>
+  getter.name === `get ${name}` && reflect(getter) === undefined;
 
 function getterOf(real: object | null, name: string): RealFunction | undefined {
   if (real === null) return undefined;

@@ -79,6 +79,7 @@ test.for([
       "const own = { [Symbol.toStringTag]: 'Module', get one() { try { return 1; } catch {} } };",
     ],
   ],
+  ["a getter of JavaScript's own", ["bit", "s.bit = own.size;", "const own = new Set([7]);"]],
   ["an action without fairness", ["bit", "s.bit = +('fair' in action({}, () => {}, {}));", ""]],
   [
     "an object whose prototype has a name of Object's",
