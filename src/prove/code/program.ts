@@ -77,6 +77,8 @@ export class Program {
     const surroundings: EnclosingFunction = {
       find: (name) => {
         const scope = scopeOf(name);
+        if (reflection.isHidden(name, scope?.[name]))
+          refuse(`a proof cannot tell whether ${name} is the function around this one: rename that`);
         return new Cell(
           scope && name !== "arguments" ? this.valueOf(scope[name]) : globalNamed(name),
           ANCIENT,

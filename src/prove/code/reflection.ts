@@ -8,6 +8,7 @@ import { isEngineFile, nearest } from "../../model/stack.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { hashText } from "../../schema/plain/hash-text.ts";
 import type { CodeLocation } from "../values/execution.ts";
+import { expressionsAround, textOf } from "./hidden-names.ts";
 
 export type RealFunction = (...given: never[]) => unknown;
 
@@ -16,6 +17,8 @@ export interface Reflection extends Pick<FunctionFacts, "scopes"> {
   /** The expression that was parsed: the function, or an object with it as its method. */
   readonly source: string;
   placeOf(node: Node): CodeLocation;
+  /** Whether a name may mean a function around it, and not the value that its scopes have. */
+  isHidden(name: string, value: unknown): boolean;
 }
 
 /** `undefined` for a class, and for a function without source. */
@@ -40,7 +43,11 @@ export function reflect(code: RealFunction): Reflection | undefined {
       locate: () => locate(start, before()),
     };
   };
-  return { syntax, source, scopes, placeOf: (node) => entry(places, node, () => placeOf(node)) };
+  const isHidden = (own: string, value: unknown): boolean =>
+    start !== undefined &&
+    placeOf(syntax).isOfModel() &&
+    expressionsAround(code, start.scriptId).some((one) => one.name === own && one.text !== textOf(value));
+  return { syntax, source, scopes, isHidden, placeOf: (node) => entry(places, node, () => placeOf(node)) };
 }
 
 function parse(

@@ -94,6 +94,14 @@ test("sets that are matched with the elements of a set are refused", async () =>
   await expect(stepsCompared(state, "return equal(s.tried, s.groups);")).rejects.toThrow("use values()");
 });
 
+test("a name that a function expression around it hides is refused", async () => {
+  const outside =
+    "const one = 1, kept = () => one, read = (function one() { return () => +(one === 1); })();";
+  await expect(stepsCompared("bit", "s.bit = read();", outside)).rejects.toThrow(
+    "the function around this one",
+  );
+});
+
 test("a getter that counts is refused", async () => {
   const outside = "const own = { count: 0, get next() { return this.count++ % 2; } };";
   await expect(stepsCompared("bit", "s.bit = own.next;", outside)).rejects.toThrow("cannot assign count");
