@@ -96,6 +96,8 @@ export interface System<D, _Choices = unknown> {
    * only if it is asked for by name.
    */
   readonly invariant?: Invariant<D>;
+  /** Terms that `muchado prove --infer` may use in its conjuncts, besides those that it finds. */
+  readonly hints?: Hints<D>;
   /** When a field or message is dead, for `--reduce dead`, by its path: `"nodes[*].votes"`. The search proves each claim. */
   readonly dead?: { readonly [path: string]: IsDead<D> };
   /** The abstract objects in a state, for drawings, where it has some. */
@@ -122,6 +124,18 @@ export type IsDead<D> = {
 
 /** Named conjuncts, each a test like that of `always`. They are methods for the reason that {@link IsDead} is one. */
 export type Invariant<D> = { readonly [conjunct: string]: { test(state: D): Answer }["test"] };
+
+/** Named terms for inferred conjuncts. */
+export type Hints<D> = {
+  readonly [name: string]: {
+    /** The types of its arguments after the state: nodes, ranges and names. */
+    readonly of?: readonly AnyType[];
+    /** The type of its value; by default a flag. */
+    readonly is?: AnyType;
+    // biome-ignore lint/suspicious/noExplicitAny: the types are values, in `of` and `is`
+    value(state: D, ...given: any[]): any;
+  };
+};
 
 /** The parts of a system other than its state, built with the typed vocabulary. */
 export type Parts<D> = Omit<System<D>, "state">;

@@ -46,6 +46,13 @@ export interface Proof extends ProofScope {
   readonly solver: string | null;
 }
 
+/** A conjunct that Muchado has written. */
+export interface InferredConjunct {
+  readonly name: string;
+  /** `(s) => …` */
+  readonly code: string;
+}
+
 export interface TranslationTest {
   /** How many sizes, states and steps were compared. */
   readonly sizes: number;

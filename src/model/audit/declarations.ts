@@ -44,6 +44,7 @@ const SYSTEM: Names<System<unknown>> = [
   "properties",
   "extraProperties",
   "invariant",
+  "hints",
   "dead",
   "objects",
   "account",

@@ -1,0 +1,161 @@
+/** The plain atoms of some terms: comparisons, flags, and whether a set has an element. */
+
+import { compare, constant, type Expression, type Formula, joined, type Variable } from "./expression.ts";
+import { formsIn, type NumberForm } from "./forms.ts";
+import { formulaOf } from "./formulas.ts";
+import type { Signature } from "./signature.ts";
+import { binderOver, type Collection, fits, productOf, type Term, type Terms, type Test, termsOfBinders } from "./terms.ts";
+
+export interface Atom extends Test {
+  /** Whether it compares two numbers, for which a stricter comparison may hold too. */
+  readonly isOrdered?: boolean;
+}
+
+/** The variable of a quantifier over the elements of a set. */
+export const ELEMENT: Variable = { kind: "variable", id: "element", noun: "x" };
+
+/** A fixed range is compared with so many of its values. */
+const MAX_CONSTANTS = 6;
+const MAX_LOOKUPS = 30;
+
+const SUCCESSOR = formulaOf("$ + 1", []);
+
+export const limitOf = (formula: Formula): Expression => ({ kind: "formula", formula });
+
+export function atomsOf(signature: Signature, { terms, tests, collections }: Terms): Atom[] {
+  const sets = collections.filter(({ form }) => form.kind === "set");
+  return [
+    ...tests,
+    ...terms.flatMap((term, i) => [
+      ...withConstants(signature, term),
+      ...terms.slice(0, i).flatMap((other) => comparisonsOf(signature, other, term)),
+    ]),
+    ...sets.flatMap((set) => [...sizeAtoms(signature, set, terms), ...lookupsIn(set, terms)]),
+  ];
+}
+
+export const areComparable = ({ form: a }: Term, { form: b }: Term): boolean =>
+  a.sort === b.sort ||
+  (a.kind === "name" && b.kind === "name" && (a.names?.filter((name) => b.names?.includes(name)).length ?? 0) > 1);
+
+/** Two values have no order worth asking for. */
+export const hasOrder = (signature: Signature, { form }: Term): boolean =>
+  form.kind === "number" && signature.isOrdered(form) && (form.bounds.length > 0 || form.highs[0]! - form.low > 1);
+
+/** A number, in which `null` counts as less than all others. */
+export const numberOf = ({ expression, form, isNullable }: Term): Expression =>
+  isNullable ? { kind: "default", of: expression, value: (form as NumberForm).low - 1 } : expression;
+
+export function equality(a: Term, b: Term): Expression {
+  const mayMeet = (none: Term, other: Term): boolean =>
+    none.isNullable === true && (other.isNullable === true || (other.form as NumberForm).low < (none.form as NumberForm).low);
+  const isNumeric = a.form.kind === "number" && a.form.prefix === undefined && (mayMeet(a, b) || mayMeet(b, a));
+  return isNumeric ? compare(numberOf(a), "===", numberOf(b)) : compare(a.expression, "===", b.expression);
+}
+
+/** The names of a term, or the numbers of a small fixed range. */
+export function constantsOf({ form }: Term): (string | number)[] {
+  if (form.kind === "name") return [...(form.names ?? [])];
+  const count = form.bounds.length > 0 || form.prefix !== undefined ? 0 : form.highs[0]! - form.low + 1;
+  return Array.from({ length: Math.min(count, MAX_CONSTANTS) }, (_, i) => form.low + i);
+}
+
+function withConstants(signature: Signature, term: Term): Atom[] {
+  const { expression, form, name, isFar, isNullable } = term;
+  const equals = (value: string | number): Atom => ({ test: compare(expression, "===", constant(value)), isFar });
+  const all = constantsOf(term);
+  const atoms = all.slice(all.length === 2 && !isNullable ? 1 : 0).map(equals);
+  if (form.kind === "name") return atoms;
+  if (form.prefix !== undefined) return [{ ...equals(0), isFar: true }];
+  if (form.bounds.length > 0) atoms.push(...[...new Set([form.low, Math.max(0, form.low)])].map(equals));
+  for (const limit of signature.limitsOf(form, name)) atoms.push({ test: compare(numberOf(term), ">=", limitOf(limit)), isFar });
+  return atoms;
+}
+
+function comparisonsOf(signature: Signature, a: Term, b: Term): Atom[] {
+  if (!areComparable(a, b)) return [];
+  const isFar = a.isFar || b.isFar;
+  if (!hasOrder(signature, a) && !hasOrder(signature, b)) return [{ test: equality(a, b), isFar }];
+  const [left, right] = [numberOf(a), numberOf(b)];
+  const near = [
+    { test: equality(a, b), isFar, isOrdered: !a.isNullable && !b.isNullable },
+    ...(["<", ">"] as const).map((by) => ({ test: compare(left, by, right), isFar, isOrdered: true })),
+  ];
+  const offByOne = (one: Expression, other: Expression): Atom[] =>
+    (["===", "<="] as const).map((by) => ({
+      test: compare(one, by, { kind: "formula", formula: SUCCESSOR, of: other }),
+      isFar: true,
+    }));
+  const areNeighbours = !isFar && (a.form as NumberForm).prefix === undefined;
+  return areNeighbours ? [...near, ...offByOne(left, right), ...offByOne(right, left)] : near;
+}
+
+function sizeAtoms(signature: Signature, { expression, form, name, isFar }: Collection, terms: readonly Term[]): Atom[] {
+  const size: Expression = { kind: "size", of: expression, name: form.isValue ? "length" : "size" };
+  const hasFields = formsIn(form.item).some(([, { kind }]) => kind !== "record");
+  const atoms: Atom[] = [
+    ...(hasFields ? [{ test: compare(size, "===", constant(0)), isFar: isFar || !(form.isBag || form.item.kind === "number") }] : []),
+    ...(form.isBag ? [{ test: compare(size, "<=", constant(1)), isFar }] : []),
+  ];
+  if (form.item.kind !== "number") return atoms;
+  const own: Term = { expression: size, name, form: form.size, isFar: isFar === true };
+  return [
+    ...atoms,
+    ...signature.limitsOf(form.size, name).map((limit) => ({ test: compare(size, ">=", limitOf(limit)), isFar })),
+    ...terms.flatMap((term) => comparisonsOf(signature, own, term)).map((atom) => ({ ...atom, isFar: true })),
+  ];
+}
+
+/** Whether a set has an element that is made of some terms. Those of several fields count as far. */
+function lookupsIn(set: Collection, terms: readonly Term[]): Atom[] {
+  const fields = fieldsOf(set);
+  const isWide = fields.length > 1;
+  const choices = fields.map((field) => valuesFor(field, isWide ? terms.filter(({ isFar }) => !isFar) : terms));
+  if (isWide && choices.reduce((product, { length }) => product * length, 1) > MAX_LOOKUPS) return [];
+  return productOf(choices).map((values) => ({
+    test: patternIn(set, values.map((value, i) => ({ field: fields[i]!, by: "===", value }))),
+    isFar: isWide || set.isFar || values.some(({ isFar }) => isFar),
+  }));
+}
+
+/** The numbers, names and flags in an element. */
+export function fieldsOf(collection: Collection): Term[] {
+  const { terms, tests } = termsOfBinders([binderOver(collection, ELEMENT, true)]);
+  const flags = tests.filter(({ test }) => test.kind !== "compare");
+  return [...terms, ...flags.map(({ test }): Term => ({ expression: test, name: "", form: FLAG }))];
+}
+
+const FLAG = { kind: "name", sort: "flag", names: undefined } as const;
+
+/** The terms and constants that a field of an element can be compared with. */
+export function valuesFor(field: Term, terms: readonly Term[]): Term[] {
+  const constants = field.form === FLAG ? [false, true] : constantsOf(field);
+  return [
+    ...terms.filter(({ form }) => form.sort === field.form.sort),
+    ...constants.map((value) => ({ expression: constant(value), name: "", form: field.form })),
+  ];
+}
+
+/** What a pattern asks of one field. */
+export interface Condition {
+  readonly field: Term;
+  readonly by: "===" | "<" | "<=" | ">" | ">=";
+  readonly value: Term;
+}
+
+export const testOf = ({ field, by, value }: Condition): Expression =>
+  by === "===" ? equality(field, value) : compare(numberOf(field), by, numberOf(value));
+
+/** Whether some element meets all conditions. */
+export function patternIn(collection: Collection, conditions: readonly Condition[]): Expression {
+  const { form, item } = collection;
+  const parts = item.kind === "record" ? item.fields.map(([, field]) => field) : [item];
+  const isLookup =
+    form.kind === "set" &&
+    !form.isValue &&
+    conditions.length === parts.length &&
+    parts.every(({ kind }) => kind === "number" || kind === "name" || kind === "flag") &&
+    conditions.every(({ field, by, value }) => by === "===" && fits(value, field.form));
+  const body = joined("and", conditions.map(testOf));
+  return { kind: "some", binder: binderOver(collection, ELEMENT, true), body, isLookup };
+}

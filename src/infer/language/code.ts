@@ -1,0 +1,83 @@
+/** Writes expressions as JavaScript or TypeScript. */
+
+import type { Expression, Primitive, Quantifier } from "./expression.ts";
+import { compare, constant, joined } from "./expression.ts";
+
+/** What differs between the code that tests samples and the code that a person gets. */
+export interface Style {
+  /** Whether an element of an array needs a `!`. */
+  readonly isTyped: boolean;
+  /** The code of a quantifier; and of any other expression that it writes in its own way. */
+  own(expression: Expression): string | undefined;
+}
+
+export const isIdentifier = (name: string): boolean => /^[A-Za-z_]\w*$/.test(name);
+
+/** A name as the key of an object. */
+export const keyCode = (name: string): string => (isIdentifier(name) ? name : JSON.stringify(name));
+
+const constantCode = (value: Primitive): string => JSON.stringify(value) ?? "undefined";
+
+export function codeOf(expression: Expression, style: Style): string {
+  const own = style.own(expression);
+  if (own !== undefined) return own;
+  const code = (part: Expression): string => codeOf(part, style);
+  const operand = (part: Expression, loosest: number): string =>
+    loosenessOf(part) > loosest ? `(${code(part)})` : code(part);
+  switch (expression.kind) {
+    case "constant":
+      return constantCode(expression.value);
+    case "field": {
+      const { of, name, isOptional } = expression;
+      if (isIdentifier(name)) return `${code(of)}${isOptional ? "?" : ""}.${name}`;
+      return `${code(of)}${isOptional ? "?." : ""}[${keyCode(name)}]`;
+    }
+    case "element": {
+      const [of, index] = [code(expression.of), code(expression.index)];
+      return expression.by === "[]" ? `${of}[${index}]${style.isTyped ? "!" : ""}` : `${of}.${expression.by}(${index})`;
+    }
+    case "values":
+      return `${code(expression.of)}.values()`;
+    case "size":
+      return `${code(expression.of)}.${expression.name}`;
+    case "default":
+      return `${code(expression.of)} ?? ${expression.value}`;
+    case "formula":
+      return expression.formula.text.replaceAll("$", () => operand(expression.of!, PRIMARY));
+    case "hint":
+      return `${expression.name}(${["s", ...expression.given.map(code)].join(", ")})`;
+    case "compare":
+      return `${operand(expression.left, ARITHMETIC)} ${expression.by} ${operand(expression.right, ARITHMETIC)}`;
+    case "not":
+      return `!${operand(expression.of, PRIMARY)}`;
+    case "and":
+    case "or": {
+      const parts = expression.parts.map((part) => operand(part, COMPARISON));
+      return parts.join(expression.kind === "and" ? " && " : " || ") || String(expression.kind === "and");
+    }
+    default:
+      throw new Error(`a style must write each ${expression.kind}`);
+  }
+}
+
+const [PRIMARY, ARITHMETIC, COMPARISON, LOOSE] = [0, 1, 2, 3];
+
+function loosenessOf(expression: Expression): number {
+  if (expression.kind === "compare") return COMPARISON;
+  if (expression.kind === "formula") return expression.formula.text.includes("?") ? LOOSE : ARITHMETIC;
+  return ["and", "or", "default"].includes(expression.kind) ? LOOSE : PRIMARY;
+}
+
+/** The body of a quantifier, with the test of a message's type before it. */
+export function taggedBody({ kind, binder: { variable, tag }, body }: Quantifier): Expression {
+  if (tag === undefined) return body;
+  const type: Expression = { kind: "field", of: variable, name: "type", isOptional: false };
+  const [connective, by] = kind === "every" ? (["or", "!=="] as const) : (["and", "==="] as const);
+  const rest = body.kind === connective ? body.parts : [body];
+  return joined(connective, [compare(type, by, constant(tag)), ...rest]);
+}
+
+/** A quantifier as a call of a method of `array`. */
+export function quantifierCode({ kind }: Quantifier, array: string, callback: string): string {
+  return kind === "count" ? `${array}.filter(${callback}).length` : `${array}.${kind}(${callback})`;
+}

@@ -1,0 +1,144 @@
+/** Reads the arithmetic in a model's guards and helpers, such as `votes * 2 > nodes` and `(ballot - 1) % nodes`. */
+
+import type { AnyNode } from "acorn";
+import { type Instance, systemOf } from "../../model/instance.ts";
+import { type RealFunction, type Reflection, reflect } from "../../prove/code/reflection.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { childrenOf } from "../../schema/plain/function-source.ts";
+import type { Formula } from "./expression.ts";
+import { boundCode, formulaOf, type Probes } from "./formulas.ts";
+
+export interface Arithmetic {
+  readonly formula: Formula;
+  /** The last name in its operand. */
+  readonly operand: string;
+}
+
+export interface ModelCode {
+  /** Comparisons of one value with numbers and bounds. */
+  readonly tests: readonly Arithmetic[];
+  /** Numbers that are computed from one value and some bounds. */
+  readonly functions: readonly Arithmetic[];
+  /** The last names in values that are compared by size with other values. */
+  readonly ordered: ReadonlySet<string>;
+  /** Whether it takes element 0 of something. */
+  readonly hasFirst: boolean;
+}
+
+export function readModelCode(probes: Probes): ModelCode {
+  const all = new Map<Instance, ModelFunction[]>();
+  const functionsAt = (instance: Instance): ModelFunction[] => entry(all, instance, () => functionsOf(instance));
+  const [first] = probes.instances as [Instance];
+  const found = { tests: new Map<string, Arithmetic>(), functions: new Map<string, Arithmetic>() };
+  const ordered = new Set<string>();
+  let hasFirst = false;
+
+  for (const [i, own] of functionsAt(first).entries()) {
+    const fixedCode = (node: AnyNode): string | undefined => {
+      const [value, name] = [own.valueOf(node), lastName(node)];
+      if (typeof value !== "number") return undefined;
+      if (first.bounds[name] === value) return probes.free.includes(name) ? boundCode(name) : String(value);
+      const readings = probes.instances.map((instance) => functionsAt(instance)[i]?.valueOf(node) as number);
+      const text = probes.fit(readings)?.text;
+      return text?.includes(" ") ? `(${text})` : text;
+    };
+    const visit = (node: AnyNode, isInFormula: boolean): void => {
+      const operands: AnyNode[] = [];
+      const text = isComposed(node) ? formulaText(node, fixedCode, operands) : "";
+      const distinct = new Set(operands.map(({ start, end }) => own.source.slice(start, end)));
+      const isTest = node.type === "BinaryExpression" && /[<>=]/.test(node.operator);
+      if (distinct.size === 1 && (isTest || (!isInFormula && /[a-z]/i.test(text)))) {
+        const arithmetic = { formula: formulaOf(text, probes.free), operand: lastName(operands[0]!) };
+        found[isTest ? "tests" : "functions"].set(`${text} ${arithmetic.operand}`, arithmetic);
+      }
+      if (isTest && /[<>]/.test(node.operator) && distinct.size > 1) for (const one of operands) ordered.add(lastName(one));
+      hasFirst ||= /(\[|\.get\()0[\])]$/.test(own.source.slice(node.start, node.end));
+      const skipped = node.type === "ForStatement" ? node.test : undefined;
+      for (const child of childrenOf(node)) if (child !== skipped) visit(child, distinct.size === 1 && !isTest);
+    };
+    visit(own.syntax, false);
+  }
+  return { tests: [...found.tests.values()], functions: [...found.functions.values()], ordered, hasFirst };
+}
+
+const OPERATORS = ["+", "-", "*", "/", "%", "<", "<=", ">", ">=", "===", "!=="];
+const ROUNDINGS = ["floor", "ceil", "min", "max"];
+
+function isComposed(node: AnyNode): boolean {
+  if (node.type === "BinaryExpression") return OPERATORS.includes(node.operator);
+  if (node.type === "ConditionalExpression") return isComposed(node.test);
+  const callee = node.type === "CallExpression" ? node.callee : undefined;
+  return callee?.type === "MemberExpression" && lastName(callee.object) === "Math" && ROUNDINGS.includes(lastName(callee));
+}
+
+/** The text of some arithmetic, with `$` for each part that is neither a number nor fixed. Those are added to `operands`. */
+function formulaText(node: AnyNode, fixedCode: (node: AnyNode) => string | undefined, operands: AnyNode[]): string {
+  const text = (part: AnyNode): string => formulaText(part, fixedCode, operands);
+  const inner = (part: AnyNode): string =>
+    isComposed(part) && part.type !== "CallExpression" ? `(${text(part)})` : text(part);
+  if (node.type === "Literal" && typeof node.value === "number") return String(node.value);
+  if (isComposed(node)) {
+    if (node.type === "BinaryExpression") return `${inner(node.left)} ${node.operator} ${inner(node.right)}`;
+    if (node.type === "CallExpression") return `Math.${lastName(node.callee)}(${node.arguments.map(text).join(", ")})`;
+    if (node.type === "ConditionalExpression") return `${text(node.test)} ? ${text(node.consequent)} : ${text(node.alternate)}`;
+  }
+  const fixed = fixedCode(node);
+  if (fixed === undefined) operands.push(node);
+  return fixed ?? "$";
+}
+
+/** `term` in `message.term` and in `s.term.get(at)`. */
+function lastName(node: AnyNode): string {
+  if (node.type === "Identifier") return node.name;
+  if (node.type === "MemberExpression") return lastName(node.computed ? node.object : node.property);
+  if (node.type === "CallExpression" && node.callee.type === "MemberExpression") return lastName(node.callee.object);
+  return "";
+}
+
+interface ModelFunction {
+  readonly syntax: AnyNode;
+  readonly source: string;
+  /** What a name, or a chain of fields after one, stands for outside the function. */
+  valueOf(node: AnyNode): unknown;
+}
+
+const MAX_DEPTH = 5;
+
+/** The functions of the model that its system holds or closes over. */
+function functionsOf({ transitions }: Instance): ModelFunction[] {
+  const [found, seen] = [[] as ModelFunction[], new Set<unknown>()];
+  const visit = (value: unknown, depth: number): void => {
+    if (Object(value) !== value || seen.has(value) || depth > MAX_DEPTH) return;
+    seen.add(value);
+    if (typeof value !== "function") {
+      for (const { value: field } of Object.values(Object.getOwnPropertyDescriptors(value))) visit(field, depth + 1);
+      return;
+    }
+    const reflection = reflect(value as RealFunction);
+    if (reflection === undefined) return;
+    const own = opened(reflection);
+    const isOfModel = reflection.placeOf(reflection.syntax).isOfModel();
+    if (isOfModel) found.push(own);
+    // A function of the engine may wrap one of the model.
+    for (const node of nodesOf(own.syntax))
+      if (node.type === "Identifier") visit(own.valueOf(node), isOfModel ? 2 : Math.max(depth + 1, MAX_DEPTH));
+  };
+  const { init, actions, faults, properties } = systemOf.get(transitions)!;
+  visit([{ init }, actions, faults, properties], 0);
+  return found;
+}
+
+const nodesOf = (node: AnyNode): AnyNode[] => [node, ...childrenOf(node).flatMap(nodesOf)];
+
+function opened({ syntax, source, scopes }: Reflection): ModelFunction {
+  const patterns = nodesOf(syntax as AnyNode).flatMap((node) =>
+    "params" in node ? node.params : node.type === "VariableDeclarator" ? node.id : [],
+  );
+  const locals = new Set(patterns.flatMap(nodesOf).map(lastName));
+  const valueOf = (node: AnyNode): unknown => {
+    if (node.type === "MemberExpression" && !node.computed) return Object(valueOf(node.object))[lastName(node)];
+    if (node.type !== "Identifier" || locals.has(node.name)) return undefined;
+    return scopes.find((scope) => Object.hasOwn(scope, node.name))?.[node.name];
+  };
+  return { syntax: syntax as AnyNode, source, valueOf };
+}

@@ -1,0 +1,153 @@
+/** What clauses can speak of: the state, the domains of its indices, and the limits, functions and hints of the model. */
+
+import { type Instance, systemOf } from "../../model/instance.ts";
+import { SubsetType } from "../../schema/types/subset.ts";
+import type { Domain, Formula } from "./expression.ts";
+import { type Form, formOf, formsIn, type NumberForm } from "./forms.ts";
+import { Probes, type Readings } from "./formulas.ts";
+import { type Arithmetic, type ModelCode, readModelCode } from "./model-code.ts";
+
+export interface NamedDomain {
+  readonly domain: Domain;
+  readonly form: NumberForm;
+  /** What its variables are called. */
+  readonly noun: string;
+  /** The numbers of its nodes that the model waits for; `undefined` if its values are no nodes. */
+  readonly quorums: readonly Formula[] | undefined;
+}
+
+/** The least value at which a guard changes its answer. */
+interface Limit {
+  readonly formula: Formula;
+  readonly readings: Readings;
+  readonly bounds: readonly string[];
+  /** The name of what the guard compares. */
+  readonly operand: string;
+}
+
+export interface HintForm {
+  readonly name: string;
+  readonly given: readonly Form[];
+  readonly result: Form;
+}
+
+/** No guard is asked about larger numbers. */
+const MAX_LIMIT = 100;
+
+export class Signature {
+  readonly free: readonly string[];
+  readonly state: Form;
+  readonly domains: readonly NamedDomain[];
+  readonly hints: readonly HintForm[];
+  readonly #probes: Probes;
+  readonly #code: ModelCode;
+  readonly #limits: readonly Limit[];
+  /** The numbers in fields and parameters, by name. */
+  readonly #numbers: readonly (readonly [string, NumberForm])[];
+
+  constructor(instance: Instance, free: readonly string[]) {
+    const probes = new Probes(instance, free);
+    const { instances } = probes;
+    this.free = free;
+    this.#probes = probes;
+    this.#code = readModelCode(probes);
+    this.state = formOf(instances.map(({ root }) => root), probes);
+    const parameters = instances.map(({ transitions }) => transitions.flatMap((one) => one.parameters));
+    const typesOf = (i: number) => parameters.map((all) => all[i]?.[1].type);
+    const chosen = parameters[0]!.flatMap(([name], i) => formsIn(formOf(typesOf(i), probes), name));
+    this.#numbers = [...formsIn(this.state), ...chosen].filter((one): one is [string, NumberForm] => one[1].kind === "number");
+    this.#limits = [
+      ...parameters[0]!.map((_, i) => this.#limit(typesOf(i).map((type) => (type instanceof SubsetType ? type.atLeast : undefined)), "")),
+      ...this.#code.tests.map((test) => this.#limit(instances.map((one) => flipOf(test, one)), test.operand)),
+    ].filter((limit) => limit !== undefined);
+    this.domains = this.#domains();
+    this.hints = hintsOf(probes);
+  }
+
+  get hasFirst(): boolean {
+    return this.#code.hasFirst;
+  }
+
+  /** Numbers are ordered, and nodes only if the model compares their ids. */
+  isOrdered({ prefix, sort }: NumberForm): boolean {
+    return prefix === undefined || this.#numbers.some(([name, form]) => form.sort === sort && this.#code.ordered.has(name));
+  }
+
+  /** What the guards compare a number of this form and name with. */
+  limitsOf(form: NumberForm, name: string): Formula[] {
+    const applies = ({ bounds, operand, readings }: Limit): boolean =>
+      (operand === name || bounds.some((one) => form.bounds.includes(one))) &&
+      readings.some((limit, i) => limit! > form.low + 1 && limit! <= form.highs[i]!);
+    return distinctFormulas(this.#limits.filter(applies));
+  }
+
+  /** The functions of the model that take a number of this form, each with the form of its result. */
+  functionsOn(form: NumberForm): { readonly formula: Formula; readonly form: NumberForm }[] {
+    const takes = ({ operand }: Arithmetic): boolean => {
+      const named = this.#numbers.filter(([name]) => name === operand);
+      return named.length === 0 || named.some(([, other]) => other.sort === form.sort);
+    };
+    return distinctFormulas(this.#code.functions.filter(takes)).flatMap((formula) => {
+      const results = this.#probes.instances.map(({ bounds }, i) =>
+        Array.from({ length: form.highs[i]! - form.low + 1 }, (_, at) => formula.at(bounds, form.low + at) as number),
+      );
+      const low = Math.min(...results.flat());
+      const holdsAll = ({ highs, bounds }: NumberForm): boolean =>
+        bounds.some((name) => formula.text.includes(name)) &&
+        results.every((own, i) => own.every((value) => Number.isInteger(value) && value <= highs[i]!));
+      const target = [form, ...this.domains.map((one) => one.form)].find(holdsAll);
+      return target === undefined ? [] : { formula, form: { ...target, low } };
+    });
+  }
+
+  #limit(readings: Readings, operand: string): Limit | undefined {
+    const formula = readings.includes(undefined) ? undefined : this.#probes.fit(readings);
+    return formula && { formula, readings, bounds: this.#probes.boundsOf(readings), operand };
+  }
+
+  /** Those of the indices of arrays, and of nodes. */
+  #domains(): NamedDomain[] {
+    const forms = formsIn(this.state).flatMap(([, form]) =>
+      form.kind === "array" ? form.index : form.kind === "number" && form.prefix !== undefined ? form : [],
+    );
+    const distinct = new Map(forms.map((form) => [`${form.sort} ${form.low} ${form.highs}`, form]));
+    return [...distinct.values()].flatMap((form, i) => {
+      const { low, high, prefix, highs, bounds } = form;
+      const sizes = highs.map((top) => top! - low + 1);
+      const count = this.#probes.fit(sizes);
+      if (high === undefined || count === undefined) return [];
+      const domain: Domain = { kind: "domain", id: `domain${i}`, isNode: prefix !== undefined, low, high, count };
+      const hasNodes = domain.isNode || (low === 0 && bounds.includes(count.text));
+      return { domain, form, noun: prefix ?? "i", quorums: hasNodes ? this.#quorums(form, sizes) : undefined };
+    });
+  }
+
+  #quorums(form: NumberForm, sizes: readonly number[]): Formula[] {
+    const sized = formsIn(this.state).flatMap(([, own]) =>
+      own.kind === "number" ? own.bounds : own.kind === "list" ? own.size.bounds : [],
+    );
+    const isQuorum = ({ bounds, readings }: Limit): boolean =>
+      (bounds.length === 0 ? form.bounds.length === 0 : bounds.every((name) => form.bounds.includes(name) || !sized.includes(name))) &&
+      readings.some((limit, i) => limit! > 1 && limit! < sizes[i]!) &&
+      readings.every((limit, i) => limit! <= sizes[i]!);
+    return distinctFormulas(this.#limits.filter(isQuorum));
+  }
+}
+
+const distinctFormulas = (all: readonly { readonly formula: Formula }[]): Formula[] => [
+  ...new Map(all.map(({ formula }) => [formula.text, formula])).values(),
+];
+
+function flipOf({ formula }: Arithmetic, { bounds }: Instance): number | undefined {
+  for (let value = 0; value <= MAX_LIMIT; value++) if (formula.at(bounds, value) !== formula.at(bounds, -1)) return value;
+  return undefined;
+}
+
+function hintsOf(probes: Probes): HintForm[] {
+  const all = probes.instances.map(({ transitions }) => systemOf.get(transitions)!.hints ?? {});
+  return Object.entries(all[0]!).map(([name, { of = [], is }]) => ({
+    name,
+    given: of.map((_, i) => formOf(all.map((hints) => hints[name]?.of?.[i]), probes)),
+    result: is === undefined ? { kind: "flag" } : formOf(all.map((hints) => hints[name]?.is), probes),
+  }));
+}

@@ -1,0 +1,137 @@
+/** The terms that some variables give: their fields, and the parts of the state at those. */
+
+import { type Binder, compare, constant, type Expression, STATE, type Variable } from "./expression.ts";
+import { type CollectionForm, type Form, isWithin, type NameForm, type NumberForm, type RecordForm } from "./forms.ts";
+import type { Signature } from "./signature.ts";
+
+interface Reached {
+  readonly expression: Expression;
+  /** The name of the last field on the way to it. */
+  readonly name: string;
+  readonly isNullable?: boolean;
+  /** Whether it is computed, or read at an index that is no variable. Such a term stands for one more variable. */
+  readonly isFar?: boolean;
+}
+
+/** A number or a name. */
+export interface Term extends Reached {
+  readonly form: NumberForm | NameForm;
+}
+
+/** A test that is no comparison of terms. */
+export interface Test {
+  readonly test: Expression;
+  readonly isFar?: boolean | undefined;
+}
+
+/** A set or a list; of a channel, the messages of one type. */
+export interface Collection extends Reached {
+  readonly form: CollectionForm;
+  readonly item: Form;
+  readonly tag?: string | undefined;
+}
+
+export interface Terms {
+  readonly terms: Term[];
+  readonly tests: Test[];
+  readonly collections: Collection[];
+}
+
+/** A binder with the form of its variable, and that of its position. */
+export interface TypedBinder extends Binder {
+  readonly form: Form;
+  readonly positions?: NumberForm | undefined;
+}
+
+export const noTerms = (): Terms => ({ terms: [], tests: [], collections: [] });
+
+/** Whether a term is always a value of a form. */
+export const fits = ({ form, isNullable }: Term, other: Form): boolean =>
+  !isNullable &&
+  (form.kind === "number" ? other.kind === "number" && isWithin(form, other) : "sort" in other && form.sort === other.sort);
+
+export function binderOver({ expression, form, item, tag }: Collection, variable: Variable, isInner = false): TypedBinder {
+  const over: Expression = (form.kind === "list" && !form.isValue) || form.isBag ? { kind: "values", of: expression } : expression;
+  if (form.kind === "set" || isInner) return { variable, over, tag, form: item };
+  const positions = { ...form.size, highs: form.size.highs.map((most) => most! - 1) };
+  return { variable, over, tag, form: item, position: { kind: "variable", id: `${variable.id}At`, noun: "i" }, positions };
+}
+
+/** The variables of some binders, and their fields. */
+export function termsOfBinders(binders: readonly TypedBinder[]): Terms {
+  const found = noTerms();
+  for (const { variable, form, position, positions } of binders) {
+    collect(form, { expression: variable, name: "" }, [], found);
+    if (position) found.terms.push({ expression: position, name: "", form: positions! });
+  }
+  return found;
+}
+
+/** The terms of some binders, of the state, and of the model's functions and hints. */
+export function termsOf(signature: Signature, binders: readonly TypedBinder[]): Terms {
+  const found = termsOfBinders(binders);
+  const globals = collect(signature.state, { expression: STATE, name: "" }, [], noTerms()).terms;
+  const direct = [...found.terms, ...globals];
+  const computed = direct.flatMap((term) => resultsFor(signature, term));
+  const firsts = signature.domains.flatMap(({ form }): Term[] =>
+    signature.hasFirst && form.low === 0 ? [{ expression: constant(0), name: "", form }] : [],
+  );
+  collect(signature.state, { expression: STATE, name: "" }, [...direct, ...computed, ...firsts], found);
+  found.terms.push(...computed);
+  for (const { name, given, result } of signature.hints)
+    for (const operands of productOf(given.map((form) => direct.filter((term) => fits(term, form))))) {
+      const expression: Expression = { kind: "hint", name, given: operands.map((term) => term.expression) };
+      if (result.kind !== "set" && result.kind !== "list") collect(result, { expression, name }, [], found);
+    }
+  return found;
+}
+
+export const productOf = <T>(choices: readonly (readonly T[])[]): T[][] =>
+  choices.reduce<T[][]>((all, own) => all.flatMap((tuple) => own.map((one) => [...tuple, one])), [[]]);
+
+function resultsFor(signature: Signature, { expression, form, isNullable }: Term): Term[] {
+  if (form.kind !== "number" || isNullable) return [];
+  return signature.functionsOn(form).map(({ formula, form }) => ({
+    expression: { kind: "formula", formula, of: expression },
+    name: "",
+    form,
+    isFar: true,
+  }));
+}
+
+/** Adds what lies in a value to `found`. Arrays and lists are read at each of `indices` that suits them. */
+function collect(form: Form, from: Reached, indices: readonly Term[], found: Terms): Terms {
+  const { expression: of, isNullable = false, isFar } = from;
+  const into = (inner: Form, next: Partial<Reached>): void => void collect(inner, { ...from, ...next }, indices, found);
+  const fieldsOf = ({ fields }: RecordForm): void => {
+    for (const [name, field] of fields) into(field, { expression: { kind: "field", of, name, isOptional: isNullable }, name });
+  };
+  if (form.kind === "number" || form.kind === "name") found.terms.push({ ...from, form });
+  else if (form.kind === "flag") found.tests.push({ test: isNullable ? compare(of, "===", constant(true)) : of, isFar });
+  else if (form.kind === "record") fieldsOf(form);
+  else if (form.kind === "option") {
+    if (!isNullable) found.tests.push({ test: compare(of, "===", constant(null)), isFar });
+    into(form.some, { isNullable: true });
+  } else if (form.kind === "array") {
+    for (const { expression: index } of indices.filter((term) => fits(term, form.index)))
+      into(form.item, {
+        expression: { kind: "element", of, index, by: form.hasCells ? "get" : "[]", low: form.index.low, high: form.index.high?.text },
+        isFar: isFar || index.kind !== "variable",
+      });
+  } else if ("item" in form && !isNullable) {
+    const items = form.item.kind === "variant" ? form.item.records : [form.item];
+    const tagOf = (item: Form) => (item === form.item ? undefined : (item as RecordForm).tag);
+    found.collections.push(...items.map((item) => ({ ...from, form, item, tag: tagOf(item) })));
+    if (form.kind === "set") return found;
+    found.terms.push({ ...from, expression: { kind: "size", of, name: "length" }, form: form.size });
+    const list: Expression = form.isValue ? of : { kind: "values", of };
+    for (const { expression: index, form: own, isNullable } of indices)
+      if (own.kind === "number" && own.sort === form.size.sort && own.low >= 0 && !isNullable)
+        into(form.item, {
+          expression: { kind: "element", of: list, index, by: "at", low: 0 },
+          isNullable: true,
+          isFar: isFar || index.kind !== "variable",
+        });
+  }
+  return found;
+}

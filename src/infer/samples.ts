@@ -1,0 +1,75 @@
+/** The states in which every clause must hold, and the search for a violation among them. */
+
+import { type Instance, propertiesNamed } from "../model/instance.ts";
+import type { StepProperty } from "../model/property.ts";
+import { violationAt } from "../model/violation.ts";
+import { Random } from "../prove/check/random.ts";
+import { spend } from "../prove/logic/work.ts";
+import type { ProofScope } from "../verdict/proof.ts";
+import { Signature } from "./language/signature.ts";
+import { beam, type Reached, shuffled } from "./separate/beam.ts";
+import { Separator } from "./separate/separator.ts";
+import { type Size, sizesFor } from "./separate/sizes.ts";
+
+/** A sample that breaks a property or a conjunct of the model, alone or as a step from its parent. */
+export interface Breach {
+  readonly sample: Reached;
+  readonly name: string;
+  readonly property: StepProperty<unknown>;
+  readonly why: string;
+}
+
+/** The first two sizes get a beam so many times as wide. */
+const FAVOUR = 4;
+const STEPS_PER_TEST = 2000;
+
+export class Sampling {
+  readonly signature: Signature;
+  readonly separator: Separator;
+  /** Where induction is tried. */
+  readonly sizes: Size[];
+  readonly reachable: Reached[];
+  readonly #scope: ProofScope;
+  readonly #random: Random;
+
+  constructor(instance: Instance, scope: ProofScope, { seed, width }: { seed: number; width: number }) {
+    this.signature = new Signature(instance, scope.free);
+    this.separator = new Separator(this.signature);
+    this.#scope = scope;
+    this.#random = new Random(seed);
+    const { tried, larger } = sizesFor(instance, this.signature);
+    this.sizes = tried;
+    this.reachable = [...tried, ...larger].flatMap((size, i) => beam(size, i < 2 ? FAVOUR * width : width, this.#random));
+    for (const sample of shuffled([...this.reachable], this.#random)) this.separator.samples.push(sample);
+  }
+
+  /** Adds the samples of another beam, which are tried first. */
+  add(size: Size, width: number, from?: object): Reached[] {
+    const found = beam(size, width, this.#random, from);
+    if (from === undefined) this.reachable.push(...found);
+    else if (found.length === 0) found.push({ state: from, size, parent: undefined });
+    this.separator.samples.unshift(...found);
+    return found;
+  }
+
+  firstBreach(samples: readonly Reached[]): Breach | undefined {
+    const { properties, conjuncts } = this.#scope;
+    for (const sample of samples)
+      for (const [name, own] of propertiesNamed(sample.size.instance, [...properties, ...conjuncts])) {
+        spend(STEPS_PER_TEST);
+        const property = own as StepProperty<unknown>;
+        const why = objectionTo(sample, property);
+        if (why !== undefined) return { sample, name, property, why };
+      }
+    return undefined;
+  }
+}
+
+/** A test that throws is left to the prover. */
+function objectionTo({ state, size, parent }: Reached, property: StepProperty<unknown>): string | undefined {
+  try {
+    return violationAt(size.instance, property, { before: parent?.state ?? state, after: state });
+  } catch {
+    return undefined;
+  }
+}

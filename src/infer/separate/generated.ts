@@ -1,0 +1,100 @@
+/** Generates the code that evaluates atoms and clauses on plain states. */
+
+import { codeOf, quantifierCode, type Style, taggedBody } from "../language/code.ts";
+import { type Binder, type Expression, mentions } from "../language/expression.ts";
+import type { Group } from "../language/quantified.ts";
+import type { Size } from "./sizes.ts";
+
+/** A value for each variable of some binders. */
+export type Tuple = readonly unknown[];
+
+type Code<Given extends unknown[], Result> = (state: object, names: Size["names"], ...given: Given) => Result;
+
+const ON_PLAIN_DATA: Style = {
+  isTyped: false,
+  own(expression) {
+    switch (expression.kind) {
+      case "variable":
+        return expression.id;
+      case "element":
+        return `${code(expression.of)}[(${code(expression.index)}) - ${expression.low}]`;
+      case "values":
+        return code(expression.of);
+      case "size":
+        return `${code(expression.of)}.length`;
+      case "hint":
+        return `hints[${JSON.stringify(expression.name)}](s, ${expression.given.map(code)})`;
+      case "every":
+      case "some":
+      case "count": {
+        const callback = `(${expression.binder.variable.id}) => ${code(taggedBody(expression))}`;
+        return quantifierCode(expression, arrayCode(expression.binder), callback);
+      }
+      default:
+        return undefined;
+    }
+  },
+};
+
+const code = (expression: Expression): string => codeOf(expression, ON_PLAIN_DATA);
+
+const arrayCode = ({ over }: Binder): string => (over.kind === "domain" ? over.id : code(over));
+
+/** The head of a loop, up to its body. */
+function loopCode(binder: Binder): string {
+  const { variable, position, tag } = binder;
+  const [array, index] = [`${variable.id}Array`, position?.id ?? `${variable.id}Index`];
+  return `for (let ${array} = ${arrayCode(binder)}, ${index} = 0; ${index} < ${array}.length; ${index}++) {
+    const ${variable.id} = ${array}[${index}];
+    ${tag === undefined ? "" : `if (${variable.id}.type !== ${JSON.stringify(tag)}) continue;`}`;
+}
+
+export class Generator {
+  readonly #binders: readonly Binder[];
+  readonly #names: readonly string[];
+  readonly #tuple: string;
+
+  constructor(binders: readonly Binder[], names: readonly string[]) {
+    this.#binders = binders;
+    this.#names = names;
+    this.#tuple = `[${binders.flatMap(({ variable, position }) => (position ? [variable.id, position.id] : variable.id))}]`;
+  }
+
+  tuples(): Code<[], Tuple[]> {
+    return this.#compile([], `const $all = []; ${this.#loops(() => "", `$all.push(${this.#tuple});`)} return $all;`);
+  }
+
+  /** Finds a tuple for which all literals are false. Each is asked as soon as its variables have values. */
+  counterexample(literals: readonly Expression[]): Code<[], Tuple | undefined> {
+    const depthOf = (literal: Expression): number =>
+      this.#binders.findLastIndex(({ variable, position }) => mentions(literal, variable) || (position && mentions(literal, position)));
+    const testsAt = (depth: number): string =>
+      literals.flatMap((literal) => (depthOf(literal) === depth ? `if (${code(literal)}) ${depth < 0 ? "return" : "continue"};` : [])).join("");
+    return this.#compile([], testsAt(-1) + this.#loops(testsAt, `return ${this.#tuple};`));
+  }
+
+  /** Sets a bit for each test that passes. */
+  bits(tests: readonly Expression[]): Code<[Tuple, Int32Array], void> {
+    const lines = tests.map((test, i) => `if (${code(test)}) $bits[${i >> 5}] |= ${1 << i};`);
+    return this.#compile([this.#tuple, "$bits"], lines.join("\n"));
+  }
+
+  /** For each test of a group and for its negation, sets a bit for each value that passes. It returns those of all values, and the thresholds. */
+  masks({ binder, tests, thresholds }: Group): Code<[Tuple, Int32Array], { all: number; thresholds: number[] }> {
+    const lines = tests.map((test, i) => `$masks[(${code(test)}) ? ${2 * i} : ${2 * i + 1}] |= $bit;`);
+    return this.#compile(
+      [this.#tuple, "$masks"],
+      `let $bit = 1;
+      ${loopCode(binder)} ${lines.join("\n")} $bit <<= 1; }
+      return { all: $bit - 1, thresholds: [${thresholds.map(code)}] };`,
+    );
+  }
+
+  #loops(testsAt: (depth: number) => string, body: string): string {
+    return this.#binders.reduceRight((inner, binder, i) => `${loopCode(binder)} ${testsAt(i)} ${inner} }`, body);
+  }
+
+  #compile<T>(parameters: readonly string[], body: string): T {
+    return new Function("s", `{ ${this.#names} }`, ...parameters, body) as T;
+  }
+}

@@ -1,0 +1,182 @@
+/**
+ * Finds the cheapest clause that holds in all samples and fails in a given state. A clause is a disjunction under the binders of
+ * a template. Each binder and each plain literal costs 1, and it may have one quantified literal, which costs 2 to 4.
+ */
+
+import type { Tuple } from "./generated.ts";
+import { spend } from "../../prove/logic/work.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { type Expression, forAll, joined, negated } from "../language/expression.ts";
+import type { Signature } from "../language/signature.ts";
+import { type Template, templatesOf } from "../language/templates.ts";
+import { type Choice, type DeadEnd, HittingSet, membersIn } from "./hitting-set.ts";
+import type { Sample } from "./sizes.ts";
+import { hasBit, hasRoomForMore, type Row, Table, type Tier } from "./table.ts";
+
+export interface Clause {
+  readonly template: Template;
+  readonly literals: readonly Expression[];
+  /** The whole clause. */
+  readonly test: Expression;
+  readonly cost: number;
+  readonly isDeep: boolean;
+  /** Values of its variables for which it fails. */
+  counterexampleIn(sample: Sample): Tuple | undefined;
+}
+
+export interface Sought {
+  readonly maxCost: number;
+  readonly mayBeDeep: boolean;
+  readonly deadEnds: readonly DeadEnd[];
+}
+
+/** The clauses of one template with the same kinds of atoms. */
+interface Family {
+  readonly table: Table;
+  readonly hasFarAtoms: boolean;
+  readonly tier: Tier | undefined;
+  /** The most plain literals. */
+  readonly literals: number;
+  readonly cost: number;
+}
+
+const MAX_LITERALS = { alone: 5, withQuantified: 3 };
+const MIN_QUANTIFIED_COST = 2;
+/** The strongest of so many quantified atoms is chosen, by so many rows. */
+const STRONGEST = { members: 400, rows: 60 };
+/** Each refuted clause leaves a row that refutes it, except where a set has more elements than a word has bits. */
+const MAX_REFUTED = 3000;
+
+const STRICTER = { "!==": ["<", ">"], "<=": ["<", "==="], ">=": [">", "==="] } as const;
+
+export class Separator {
+  /** The order changes: one that refutes a clause moves forward. */
+  readonly samples: Sample[] = [];
+  readonly #signature: Signature;
+  readonly #templates: readonly Template[];
+  readonly #tables = new Map<Template, Table>();
+  /** The dead ends that have ruled out a clause of each table. */
+  readonly #deadEnds = new Map<Table, DeadEnd[]>();
+
+  constructor(signature: Signature) {
+    this.#signature = signature;
+    this.#templates = templatesOf(signature);
+  }
+
+  separate(state: Sample, { maxCost, mayBeDeep, deadEnds }: Sought): Clause | undefined {
+    for (let cost = 1; cost <= maxCost; cost++)
+      for (const isDeep of mayBeDeep ? [false, true] : [false])
+        for (const family of this.#families(state, cost, isDeep)) {
+          const rows = family.table.rowsOf(state);
+          for (const bad of family.tier ? rows : new Map(rows.map((row) => [row.plain.join(), row])).values()) {
+            const clause = this.#clauseAgainst(bad, family, deadEnds);
+            if (clause !== undefined) return clause;
+          }
+        }
+    return undefined;
+  }
+
+  *#families(state: Sample, cost: number, isDeep: boolean): Generator<Family> {
+    for (const template of this.#templates.filter((one) => one.cost <= cost)) {
+      const table = entry(this.#tables, template, () => new Table(this.#signature, template));
+      const left = cost - template.cost;
+      const plain = { table, cost, hasFarAtoms: false, tier: undefined };
+      if (table.rowsOf(state).length === 0) continue;
+      if (!isDeep && left <= MAX_LITERALS.alone) yield { ...plain, literals: left };
+      if (!hasRoomForMore(template)) continue;
+      const literals = left - Math.max(1, template.cost);
+      if (!isDeep && literals > 0 && literals <= MAX_LITERALS.alone) yield { ...plain, literals, hasFarAtoms: true };
+      for (const tier of left < MIN_QUANTIFIED_COST ? [] : table.quantified.tiers)
+        if (tier.isDeep === isDeep && tier.cost <= left && left - tier.cost <= MAX_LITERALS.withQuantified)
+          yield { ...plain, tier, literals: left - tier.cost };
+    }
+  }
+
+  #clauseAgainst(bad: Row, family: Family, deadEnds: readonly DeadEnd[]): Clause | undefined {
+    const { table, tier, hasFarAtoms } = family;
+    const allowed = hasFarAtoms ? table.all : table.near;
+    const members = tier && falseMembers(table, tier, bad);
+    const known = entry(this.#deadEnds, table, () => []);
+    const relevant = known.filter((step) => deadEnds.includes(step));
+    const search = new HittingSet(table, bad, relevant);
+    for (let refuted = 0; refuted < MAX_REFUTED && members?.length !== 0; refuted++) {
+      const choice = search.extend({ atoms: [], members }, table.refuting, family.literals, allowed);
+      if (choice === undefined) break;
+      const clause = clauseOf(family, literalsOf(table, bad, choice));
+      const step = deadEnds.find((one) => leadsOut(clause, one));
+      if (step !== undefined) for (const steps of [known, relevant]) steps.push(step);
+      else if (this.#holds(table, clause)) return this.#strictest(family, clause, choice, deadEnds);
+    }
+    return undefined;
+  }
+
+  /** Whether a clause holds in all samples. If it does not, its table gets a row. */
+  #holds(table: Table, clause: Clause): boolean {
+    const { samples } = this;
+    for (const [i, sample] of samples.entries()) {
+      spend(STEPS_PER_SAMPLE);
+      const tuple = clause.counterexampleIn(sample);
+      if (tuple === undefined) continue;
+      table.refuting.push(table.rowOf(sample, tuple));
+      [samples[i], samples[i >> 3]] = [samples[i >> 3]!, sample];
+      return false;
+    }
+    return true;
+  }
+
+  /** The clause with `<` for `!==` and the like, where that holds too. */
+  #strictest(family: Family, first: Clause, { atoms }: Choice, deadEnds: readonly DeadEnd[]): Clause {
+    let clause = first;
+    for (const [i, atom] of atoms.toSorted((a, b) => a - b).entries()) {
+      const literal = clause.literals[i]!;
+      if (literal.kind !== "compare" || !family.table.atoms[atom]!.isOrdered || clause.isDeep) continue;
+      const others = (STRICTER[literal.by as keyof typeof STRICTER] ?? []).map((by) =>
+        clauseOf(family, clause.literals.with(i, { ...literal, by })),
+      );
+      const isUsable = (other: Clause): boolean =>
+        !deadEnds.some((step) => leadsOut(other, step)) && this.#holds(family.table, other);
+      clause = others.find(isUsable) ?? clause;
+    }
+    return clause;
+  }
+}
+
+const STEPS_PER_SAMPLE = 50;
+
+export const excludes = (clause: Clause, sample: Sample): boolean => clause.counterexampleIn(sample) !== undefined;
+
+const leadsOut = (clause: Clause, { before, after }: DeadEnd): boolean => excludes(clause, after) && !excludes(clause, before);
+
+/** The members of a tier that give a literal which is false in a row. */
+function falseMembers({ quantified }: Table, { bits }: Tier, row: Row): number[] {
+  const members: number[] = [];
+  for (const [word, own] of quantified.bitsOf(row).entries()) {
+    const usable = (~own | quantified.negatable[word]!) & bits[word]!;
+    if (usable !== 0) members.push(word, usable);
+  }
+  return members;
+}
+
+function literalsOf(table: Table, bad: Row, { atoms, members }: Choice): Expression[] {
+  const falseIn = (bits: Int32Array, i: number, test: Expression): Expression => (hasBit(bits, i) ? negated(test) : test);
+  const plain = atoms.toSorted((a, b) => a - b).map((i) => falseIn(bad.plain, i, table.atoms[i]!.test));
+  if (members === undefined) return plain;
+  const { quantified } = table;
+  const [bits, rows] = [quantified.bitsOf(bad), table.refuting.flatMap((row) => (row.quantified ? [row.quantified] : [])).slice(-STRONGEST.rows)];
+  const weaknessOf = (i: number): number => rows.filter((own) => hasBit(own, i) !== hasBit(bits, i)).length + quantified.members[i]!.rank;
+  const scored = membersIn(members).slice(0, STRONGEST.members).map((member) => ({ member, weakness: weaknessOf(member) }));
+  const { member } = scored.reduce((best, other) => (other.weakness < best.weakness ? other : best));
+  return [...plain, falseIn(bits, member, quantified.members[member]!.test())];
+}
+
+function clauseOf({ table: { template, generator }, tier, cost }: Family, literals: readonly Expression[]): Clause {
+  const counterexample = generator.counterexample(literals);
+  return {
+    template,
+    literals,
+    test: forAll(template.binders, joined("or", literals)),
+    cost,
+    isDeep: tier?.isDeep === true,
+    counterexampleIn: ({ state, size }) => counterexample(state, size.names),
+  };
+}

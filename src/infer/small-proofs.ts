@@ -1,0 +1,104 @@
+/** Discharges duties at small sizes. The solver gets a clause only once a counterexample has shown that it is needed. */
+
+import { withinSteps } from "../prove/logic/work.ts";
+import { Unprovable } from "../prove/values/execution.ts";
+import { entry } from "../schema/plain/entry.ts";
+import type { Proof } from "../verdict/proof.ts";
+import type { Duty, Support } from "./proof-graph.ts";
+import { type Clause, excludes } from "./separate/separator.ts";
+import type { Sample, Size } from "./separate/sizes.ts";
+import { type Attempt, FiniteInduction } from "./solver/finite-induction.ts";
+
+export interface Counterexample {
+  readonly before: Sample;
+  /** `undefined` if the step fails. */
+  readonly after: Sample | undefined;
+}
+
+/** The steps for writing out a size, or one action. */
+const MAX_STEPS = 20_000_000;
+/** A counterexample is mostly found at once, whereas to exclude all can take long. */
+const CONFLICTS = { firstSize: 3000, others: 700 };
+
+export class SmallProofs {
+  /** The actions and faults, and `undefined` for the first states. */
+  readonly actions: readonly (string | undefined)[];
+  /** By what the solver's conflicts are multiplied. */
+  patience = 1;
+  /** Whether the model's own claims may be assumed before a step. */
+  assumesModel = true;
+  readonly #proof: Proof;
+  readonly #first: Size;
+  /** `undefined` for a size that is too large to be written out. */
+  readonly #inductions = new Map<Size, FiniteInduction | undefined>();
+
+  constructor(proof: Proof, first: Size) {
+    this.actions = [...first.instance.transitions.map(({ name }) => name), undefined];
+    this.#proof = proof;
+    this.#first = first;
+  }
+
+  /** @param likely clauses that will probably be needed */
+  begin(duty: Duty, likely: readonly Clause[]): SmallProof {
+    const { goal, size, action } = duty;
+    const induction = entry(this.#inductions, size, () => writtenOut(() => new FiniteInduction(size.instance, this.#proof)));
+    const attempt = induction && writtenOut(() => induction.attempt(goal === "model" ? undefined : goal.test, action, this.assumesModel));
+    if (attempt === undefined) this.#inductions.set(size, undefined);
+    const conflicts = this.patience * CONFLICTS[size === this.#first ? "firstSize" : "others"];
+    return new SmallProof(duty, attempt, action === undefined ? [] : likely, conflicts);
+  }
+}
+
+function writtenOut<T>(code: () => T): T | undefined {
+  try {
+    return withinSteps(MAX_STEPS, code);
+  } catch (error) {
+    if (error instanceof Unprovable) return undefined;
+    throw error;
+  }
+}
+
+class SmallProof {
+  readonly #duty: Duty;
+  readonly #attempt: Attempt | undefined;
+  readonly #assumed: Set<Clause>;
+  readonly #conflicts: number;
+
+  constructor({ goal, size, action }: Duty, attempt: Attempt | undefined, likely: readonly Clause[], conflicts: number) {
+    this.#duty = { goal, size, action };
+    this.#attempt = attempt;
+    this.#assumed = new Set(goal === "model" || action === undefined ? likely : [goal, ...likely]);
+    this.#conflicts = conflicts;
+  }
+
+  /** @param usable the earlier ones are preferred */
+  using(usable: readonly Clause[], assumed = this.#assumed): Support | Counterexample {
+    const { size, action } = this.#duty;
+    for (;;) {
+      const clauses = [...assumed];
+      const answer = this.#attempt?.assuming(clauses.map(({ test }) => test), this.#conflicts);
+      if (answer === undefined) return { ...this.#duty, core: clauses, isGuess: true };
+      if ("core" in answer) return { ...this.#duty, core: clauses.filter(({ test }) => answer.core.includes(test)), isGuess: false };
+      const before = { state: answer.before, size };
+      const clause = action === undefined ? undefined : usable.find((one) => excludes(one, before));
+      if (clause === undefined) {
+        const state = answer.after();
+        return { before, after: state && { state, size } };
+      }
+      if (assumed.has(clause)) throw new Error("the circuit and the code of an inferred clause disagree");
+      assumed.add(clause);
+    }
+  }
+
+  /** A support with as few clauses as possible besides some that are there anyway. */
+  withFewBesides(old: readonly Clause[], first: Support): Support {
+    let support = first;
+    const added = first.core.filter((clause) => !old.includes(clause) && clause !== first.goal);
+    for (const clause of first.isGuess ? [] : added.sort((a, b) => b.cost - a.cost)) {
+      const rest = support.core.filter((other) => other !== clause);
+      const outcome = rest.length < support.core.length ? this.using(old, new Set(rest)) : support;
+      if ("core" in outcome && !outcome.isGuess) support = outcome;
+    }
+    return support;
+  }
+}

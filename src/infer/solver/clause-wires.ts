@@ -1,0 +1,147 @@
+/** Evaluates expressions in a state that depends on wires. The prover's interpreter could, but takes a hundred times as long. */
+
+import type { Assignments } from "../../model/assignments.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { taggedBody } from "../language/code.ts";
+import { type Comparison, type Expression, type Primitive, partsOf, type Quantifier, STATE } from "../language/expression.ts";
+import { always, type Circuit, not, OFF, ON, truthCases, type Wire } from "./circuit.ts";
+import type { Data, Items } from "./term-wires.ts";
+
+export interface WiredState {
+  readonly data: Data;
+  hint(name: string, given: readonly Primitive[]): Data;
+}
+
+const COMPARISONS: { readonly [By in Comparison]: (a: unknown, b: unknown) => boolean } = {
+  "===": (a, b) => a === b,
+  "!==": (a, b) => a !== b,
+  "<": (a, b) => (a as number) < (b as number),
+  "<=": (a, b) => (a as number) <= (b as number),
+  ">": (a, b) => (a as number) > (b as number),
+  ">=": (a, b) => (a as number) >= (b as number),
+};
+
+const NOTHING: Data = always(undefined);
+
+/** The value of a variable, and which of its values that is. */
+interface Binding {
+  readonly data: Data;
+  readonly key: number;
+}
+
+export function wireOfClause(clause: Expression, circuit: Circuit, state: WiredState, bounds: Assignments): Wire {
+  return new Evaluation(circuit, state, bounds).wireOf(clause);
+}
+
+class Evaluation {
+  readonly #circuit: Circuit;
+  readonly #state: WiredState;
+  readonly #bounds: Assignments;
+  readonly #bindings = new Map<Expression, Binding>();
+  /** For each expression, the variables in it and its value for each of their values. */
+  readonly #known = new Map<Expression, { readonly variables: Expression[]; readonly values: Map<string, Data> }>();
+  readonly #keys = new Map<unknown, number>();
+
+  constructor(circuit: Circuit, state: WiredState, bounds: Assignments) {
+    this.#circuit = circuit;
+    this.#state = state;
+    this.#bounds = bounds;
+  }
+
+  wireOf(test: Expression): Wire {
+    return this.#dataOf(test).get(true) ?? OFF;
+  }
+
+  #dataOf(expression: Expression): Data {
+    const { variables, values } = entry(this.#known, expression, () => ({
+      variables: [...new Set(partsOf(expression))].filter((part) => this.#bindings.has(part)),
+      values: new Map(),
+    }));
+    const key = variables.map((variable) => this.#bindings.get(variable)?.key).join();
+    return entry(values, key, () => this.#compute(expression));
+  }
+
+  #compute(expression: Expression): Data {
+    const circuit = this.#circuit;
+    switch (expression.kind) {
+      case "variable":
+        return expression === STATE ? this.#state.data : this.#bindings.get(expression)!.data;
+      case "constant":
+        return always(expression.value);
+      case "field":
+        return circuit.flatMap(this.#dataOf(expression.of), (of) => (of instanceof Map && of.get(expression.name)) || NOTHING);
+      case "element":
+        return circuit.flatMap(this.#dataOf(expression.index), (index) =>
+          this.#itemAt(this.#itemsOf(expression.of), (index as number) - expression.low),
+        );
+      case "values":
+        return this.#dataOf(expression.of);
+      case "size":
+        return circuit.count(this.#itemsOf(expression.of).map(({ when }) => when));
+      case "default":
+        return circuit.map(this.#dataOf(expression.of), (value) => value ?? expression.value);
+      case "formula":
+        return circuit.map(expression.of ? this.#dataOf(expression.of) : NOTHING, (value) =>
+          expression.formula.at(this.#bounds, value as number),
+        );
+      case "hint":
+        return this.#hint(expression, []);
+      case "compare":
+        return truthCases(circuit.related(this.#dataOf(expression.left), this.#dataOf(expression.right), COMPARISONS[expression.by]));
+      case "not":
+        return truthCases(not(this.wireOf(expression.of)));
+      case "and":
+      case "or":
+        return truthCases(circuit[expression.kind](expression.parts.map((part) => this.wireOf(part))));
+      default:
+        return this.#quantified(expression);
+    }
+  }
+
+  #hint(call: Expression & { kind: "hint" }, given: readonly Primitive[]): Data {
+    const next = call.given[given.length];
+    if (next === undefined) return this.#state.hint(call.name, given);
+    return this.#circuit.flatMap(this.#dataOf(next), (value) => this.#hint(call, [...given, value as Primitive]));
+  }
+
+  #quantified(quantifier: Quantifier): Data {
+    const [circuit, { kind, binder }, body] = [this.#circuit, quantifier, taggedBody(quantifier)];
+    const { variable, over, position } = binder;
+    const items =
+      over.kind === "domain"
+        ? Array.from({ length: over.count.at(this.#bounds) as number }, (_, i) => ({ when: ON, item: always(over.low + i) }))
+        : this.#itemsOf(over);
+    const wires = items.map(({ when, item }, i) => {
+      this.#bind(variable, item);
+      if (position) this.#bind(position, this.#positionOf(items, i));
+      const passes = this.wireOf(body);
+      return circuit.both(when, kind === "every" ? not(passes) : passes);
+    });
+    this.#bindings.delete(variable);
+    if (kind === "count") return circuit.count(wires);
+    return truthCases(kind === "every" ? not(circuit.or(wires)) : circuit.or(wires));
+  }
+
+  #bind(variable: Expression, data: Data): void {
+    const identity = data.size === 1 ? data.keys().next().value : data;
+    this.#bindings.set(variable, { data, key: entry(this.#keys, identity, () => this.#keys.size) });
+  }
+
+  #itemsOf(expression: Expression): Items {
+    return [...this.#dataOf(expression)].flatMap(([items, wire]) =>
+      Array.isArray(items) ? (items as Items).map(({ when, item }) => ({ when: this.#circuit.both(wire, when), item })) : [],
+    );
+  }
+
+  #positionOf(items: Items, at: number): Data {
+    return this.#circuit.count(items.slice(0, at).map(({ when }) => when));
+  }
+
+  #itemAt(items: Items, position: number): Data {
+    if (items.every(({ when }) => when === ON)) return items[position]?.item ?? NOTHING;
+    const circuit = this.#circuit;
+    const cases = items.map(({ when, item }, i) => [item, circuit.both(when, this.#positionOf(items, i).get(position) ?? OFF)] as const);
+    const none = not(circuit.or(cases.map(([, wire]) => wire)));
+    return circuit.flatMap(circuit.merged([...cases, [NOTHING, none]]), (item) => item);
+  }
+}

@@ -1,0 +1,122 @@
+/** Induction at one small size, as questions about a circuit. The prover translates the model's steps and properties. */
+
+import { type Instance, systemOf } from "../../model/instance.ts";
+import { and, not as negation, or } from "../../prove/logic/formulas.ts";
+import { literal } from "../../prove/logic/term.ts";
+import { asState } from "../../prove/stages/plain-state.ts";
+import type { Store } from "../../prove/state/store.ts";
+import { claimsOf } from "../../prove/system/claims.ts";
+import { Obligations } from "../../prove/system/obligations.ts";
+import { SymbolicSystem } from "../../prove/system/symbolic-system.ts";
+import { execute, isDefined } from "../../prove/values/execution.ts";
+import type { Value } from "../../prove/values/value.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import type { Proof } from "../../verdict/proof.ts";
+import type { Expression } from "../language/expression.ts";
+import { Circuit, not, OFF, type Wire } from "./circuit.ts";
+import { type WiredState, wireOfClause } from "./clause-wires.ts";
+import { Question } from "./question.ts";
+import { type Data, type Items, TermWires } from "./term-wires.ts";
+
+/** The most elements of a set with a large domain. */
+const SLOTS = 8;
+
+interface KnownState extends WiredState {
+  readonly clauses: Map<Expression, Wire>;
+}
+
+/** Whether a step of one action can break a goal. */
+export interface Attempt {
+  /** @returns the clauses that it cannot do without, the two states of a counterexample, or `undefined` if it gives up */
+  assuming(
+    clauses: readonly Expression[],
+    conflicts: number,
+  ): { readonly core: readonly Expression[] } | { readonly before: object; after(): object | undefined } | undefined;
+}
+
+export class FiniteInduction {
+  readonly #instance: Instance;
+  readonly #isRoomChecked: boolean;
+  readonly #circuit = new Circuit();
+  readonly #wires = new TermWires(this.#circuit);
+  readonly #system: SymbolicSystem;
+  readonly #obligations: Obligations;
+  readonly #states = new Map<Store, KnownState>();
+  readonly #failures = new Map<string | undefined, Wire>();
+
+  /** @throws Unprovable if the model cannot be written out at this size, as the methods do */
+  constructor(instance: Instance, { fixed, properties, unlimited }: Proof) {
+    this.#instance = instance;
+    this.#isRoomChecked = unlimited.length === 0;
+    this.#system = new SymbolicSystem(instance.model, { fixed: { ...fixed, ...instance.bounds }, slots: SLOTS });
+    this.#obligations = new Obligations(this.#system, claimsOf(this.#system, properties));
+    // The inputs of the state come first, so that they keep their defaults before those of the parameters do.
+    this.#stateOf(this.#system.arbitrary);
+  }
+
+  /**
+   * @param goal a clause; without one, the properties and the author's conjuncts
+   * @param action `undefined` for the first states
+   * @param assumesModel whether those properties and conjuncts hold before the step
+   */
+  attempt(goal: Expression | undefined, action: string | undefined, assumesModel: boolean): Attempt {
+    const failure = goal === undefined ? entry(this.#failures, action, () => this.#failure(action)) : this.#breach(goal, action);
+    if (failure === OFF) return { assuming: () => ({ core: [] }) };
+    const question = new Question(this.#circuit);
+    const hypotheses = assumesModel && action !== undefined ? this.#obligations.hypotheses([]) : [];
+    for (const { term } of [this.#system.setup, ...hypotheses]) question.require(this.#wires.wireOf(term));
+    question.require(failure);
+    const [before, after] = [this.#system.arbitrary, this.#obligations.step(action).after];
+    const read = (store: Store) => asState(this.#instance.root, plainOf(this.#stateOf(store).data, question));
+    return {
+      assuming: (clauses, conflicts) => {
+        const wires = clauses.map((clause) => this.#wireOf(clause, before));
+        const answer = question.ask(wires, conflicts);
+        if (answer === "unsat") return { core: clauses.filter((_, i) => question.isInCore(wires[i]!)) };
+        const state = answer === "sat" ? read(before) : undefined;
+        return state && { before: state, after: () => read(after) };
+      },
+    };
+  }
+
+  #breach(clause: Expression, action: string | undefined): Wire {
+    const { term, hazards, after } = this.#obligations.step(action);
+    const holds = this.#wireOf(clause, after);
+    if (action !== undefined && holds === this.#wireOf(clause, this.#system.arbitrary)) return OFF;
+    return this.#circuit.both(this.#wires.wireOf(and(term, isDefined(hazards))), not(holds));
+  }
+
+  #failure(action: string | undefined): Wire {
+    const open = this.#obligations.ofStep(action, []).filter(({ isEvident }) => !isEvident);
+    const limits = [this.#obligations.step(action), ...open]
+      .flatMap(({ hazards }) => hazards)
+      .filter(({ kind }) => kind === "limit" || (kind === "room" && !this.#isRoomChecked));
+    return this.#wires.wireOf(and(isDefined(limits), or(...open.map(({ premise, goal }) => and(premise, negation(goal))))));
+  }
+
+  #wireOf(clause: Expression, store: Store): Wire {
+    const state = this.#stateOf(store);
+    return entry(state.clauses, clause, () => wireOfClause(clause, this.#circuit, state, this.#instance.bounds));
+  }
+
+  #stateOf(store: Store): KnownState {
+    const system = this.#system;
+    const dataOf = (code: () => Value): Data => execute(true, () => this.#wires.dataOf(code())).result;
+    const [{ hints }, asked] = [systemOf.get(this.#instance.transitions)!, new Map<string, Data>()];
+    return entry(this.#states, store, () => ({
+      data: dataOf(() => system.draft(store).contents()),
+      clauses: new Map(),
+      hint: (name, given) =>
+        entry(asked, JSON.stringify([name, given]), () =>
+          dataOf(() => system.run(hints![name]!.value, system.draft(store), ...given.map((one) => literal(one!)))),
+        ),
+    }));
+  }
+}
+
+function plainOf(data: Data, question: Question): unknown {
+  const [value] = [...data].find(([, wire]) => question.isOn(wire)) ?? [];
+  if (value instanceof Map) return Object.fromEntries([...value].map(([name, field]) => [name, plainOf(field, question)]));
+  if (!Array.isArray(value)) return value;
+  return (value as Items).filter(({ when }) => question.isOn(when)).map(({ item }) => plainOf(item, question));
+}
