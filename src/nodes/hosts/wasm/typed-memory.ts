@@ -128,8 +128,7 @@ export class TypedMemory {
       const inner = this.#partsOf(part);
       for (const one of inner ?? []) parts.push(one);
       if (inner === undefined) leaves.push(part);
-      if (isOmitted || type.kind !== "other" || type.target === undefined || stale.includes(address))
-        continue;
+      if (isOmitted || !isPointer(type) || isStale(part, stale)) continue;
 
       const [to, item] = [memory.getUint32(address, true), defined(this.#debug!, type.target())];
       const room = sizes.get(to) ?? item.size;
@@ -160,8 +159,11 @@ export class TypedMemory {
   }
 }
 
+const isPointer = (type: CType): type is CType & { readonly target: () => CType } =>
+  type.kind === "other" && type.target !== undefined;
+
 const isStale = ({ address, type, isOmitted }: Part, stale: readonly number[]): boolean =>
-  !isOmitted && type.kind === "other" && type.target !== undefined && stale.includes(address);
+  !isOmitted && isPointer(type) && stale.includes(address);
 
 function isHeadOfHeap({ name, type }: Variable): boolean {
   const pointer = name === "first" ? type() : undefined;
@@ -170,8 +172,7 @@ function isHeadOfHeap({ name, type }: Variable): boolean {
 }
 
 function textOf(bytes: Buffer, type: CType): string {
-  const isPointer = type.kind === "other" && type.target !== undefined;
-  if (!isPointer && !isCNumber(type)) {
+  if (!isPointer(type) && !isCNumber(type)) {
     const hex = bytes.toString("hex").replace(/(00)+$/, "") || "00";
     return hex.length > 2 * MAX_SHOWN_BYTES
       ? createHash("sha256").update(bytes).digest("base64")
