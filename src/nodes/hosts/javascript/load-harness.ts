@@ -27,13 +27,14 @@ export interface Loaded {
  * @throws HostError
  */
 export async function loadHarness(setup: Setup, onIo?: OnIo): Promise<Loaded> {
-  const revealed = { folder: setup.folder, mayWrite: onIo === undefined };
+  const revealed = { harness: setup.harness, folder: setup.folder, mayWrite: onIo === undefined };
   const urls = readFileSync(bundleOf(setup), "utf8").match(/(?<=")file:[^"]+\/node_modules\/[^"]+/g) ?? [];
   const imported = urls.map((url) => fileURLToPath(url)).filter((file) => !isEngineFile(file));
   dropOutput();
   // The thread of the hook takes long to start.
   if (imported.length > 0) register(new URL("./load-hook.js", import.meta.url), { data: revealed });
   const required = revealRequired(revealed);
+  noteRequiredData(revealed);
   replaceTime();
   replaceRandomness(setup.random);
   if (onIo !== undefined) guardIo(onIo);
@@ -67,15 +68,28 @@ function revealRequired(revealed: RevealedFiles): readonly string[] {
     if (isEngineFile(file) || file.startsWith(`${packageFolder}bin${sep}`))
       return compile.call(this, code, file, ...rest);
     files.push(file);
+    const name = portableName(file, revealed);
     let result: unknown;
     modules.loading.push(this);
     try {
-      result = compile.call(this, revealFile(code, revealed), file, ...rest);
+      result = compile.call(this, revealFile(code, name, revealed), file, ...rest);
     } finally {
       modules.loading.pop();
     }
-    noteExports(portableName(file), this.exports);
+    noteExports(name, this.exports);
     return result;
   };
   return files;
+}
+
+/** Otherwise the data would be named after the first file that requires it. */
+function noteRequiredData(revealed: RevealedFiles): void {
+  const loaders: NodeJS.RequireExtensions = Reflect.get(Module, "_extensions");
+  for (const extension of [".json", ".node"]) {
+    const load = loaders[extension]!;
+    loaders[extension] = (module, file) => {
+      load(module, file);
+      noteExports(portableName(file, revealed), module.exports);
+    };
+  }
 }

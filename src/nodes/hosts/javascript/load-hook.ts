@@ -18,7 +18,9 @@ export const load: LoadHook = async (url, context, nextLoad) => {
     url.includes("/node_modules/") && url.startsWith("file:") && !isEngineFile(fileURLToPath(url));
   if (!isPackage || loaded.format !== "module") return loaded;
   const code = typeof loaded.source === "string" ? loaded.source : new TextDecoder().decode(loaded.source);
-  const [name, self] = [portableName(url), url].map((text) => JSON.stringify(text));
-  const note = `\n;import * as ${PROBE}Self from ${self};${PROBE}.noteExports(${name},${PROBE}Self);`;
-  return { ...loaded, source: revealFile(code, files) + note };
+  // Each query loads the file anew.
+  const name = portableName(fileURLToPath(url), files) + url.replace(/^[^?#]*/, "");
+  const [quoted, self] = [name, url].map((text) => JSON.stringify(text));
+  const note = `\n;import * as ${PROBE}Self from ${self};${PROBE}.noteExports(${quoted},${PROBE}Self);`;
+  return { ...loaded, source: revealFile(code, name, files) + note };
 };

@@ -1,24 +1,35 @@
 /** Rewrites each file of a package once for all processes of a run. */
 
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
 import { reveal } from "./graph/reveal.ts";
+import type { Setup } from "./setup.ts";
 
-export function revealFile(code: string, { folder, mayWrite }: RevealedFiles): string {
-  const id = createHash("sha1").update(code).digest("hex").slice(0, 16);
-  const kept = join(folder, id);
-  if (existsSync(kept)) return readFileSync(kept, "utf8");
-  const revealed = reveal({ code, mappings: "" }, id).code;
-  if (mayWrite) writeFileSync(kept, revealed);
-  return revealed;
-}
-
-/** Dumps must not depend on the folder of the project. */
-export const portableName = (file: string): string => /node_modules.*/.exec(file)?.[0] ?? basename(file);
-
-export interface RevealedFiles {
-  readonly folder: string;
+export interface RevealedFiles extends Pick<Setup, "harness" | "folder"> {
   /** Only the process that builds the harness has the folder to itself. */
   readonly mayWrite: boolean;
 }
+
+/** Dumps must not depend on the folder of the project. */
+export const portableName = (file: string, { harness }: RevealedFiles): string =>
+  relative(dirname(harness), file);
+
+export function revealFile(code: string, name: string, files: RevealedFiles): string {
+  const id = idOf(code, name, files);
+  const kept = join(files.folder, id);
+  if (existsSync(kept)) return readFileSync(kept, "utf8");
+  const revealed = reveal({ code, mappings: "" }, id).code;
+  if (files.mayWrite) writeFileSync(kept, revealed);
+  return revealed;
+}
+
+/** Files with equal code have variables of their own. Checkpoints know a file by its code, if the harness loads no other with it. */
+function idOf(code: string, name: string, { folder, mayWrite }: RevealedFiles): string {
+  const [id, line] = [hashOf(code), `${name}\n`];
+  const names = join(folder, `${id}.names`);
+  if (mayWrite) appendFileSync(names, line);
+  return existsSync(names) && readFileSync(names, "utf8") === line ? id : hashOf(line + code);
+}
+
+const hashOf = (text: string): string => createHash("sha1").update(text).digest("hex").slice(0, 16);

@@ -61,7 +61,24 @@ const made = ((count) => () => ++count)(0);`,
 describe("a dump tells apart, alike in every process, two", () => {
   const COMMON_SYMBOLS =
     "exports.A = Symbol(); exports.B = Symbol(); exports.pick = (i) => (i ? exports.A : exports.B);";
-  const BESIDE_NODE = 'module.exports = [require("node:os").constants, {}];';
+  const BESIDE_NODE = `module.exports = [
+  [require("node:os").constants.signals, require("node:fs").promises.constants, process.versions], {}];`;
+  const EQUAL = "const role = {}; exports.get = () => role; exports.make = () => () => role;";
+  const EMITS = `const { EventEmitter } = require("node:events");
+module.exports = [new EventEmitter(), new (class extends EventEmitter {})()];`;
+  /** How to hide a pair, and how to get it back. */
+  const HOLDERS = {
+    "a proxy": ["new Proxy([{}, {}], {})", "held"],
+    "the handler of a proxy": ["new Proxy({}, { pair: [{}, {}], get() { return this.pair; } })", "held.pair"],
+    "an emitter": ["Object.assign(new EventEmitter(), { pair: [{}, {}] })", "held.pair"],
+    "a private field of Node's": ['new CustomEvent("", { detail: [{}, {}] })', "held.detail"],
+    "an heir of an object": ["Object.create({ pair: [{}, {}] })", "held.pair"],
+    "a promise": ["Promise.resolve([{}, {}])", "held"],
+    "a weak map": ["((key) => [key, new WeakMap([[key, [{}, {}]]])])({})", "held[1].get(held[0])"],
+    "a closure of Node's": ["promisify(((pair) => (done) => done(null, pair))([{}, {}]))", "held()"],
+  };
+  const HOLDING = `const { EventEmitter } = require("node:events"), { promisify } = require("node:util");
+module.exports = [${Object.values(HOLDERS).map(([hide, get]) => `((held) => async () => ${get})(${hide})`)}];`;
   const SHARED_SYMBOLS = 'module.exports = [Symbol.for("key"), Symbol.asyncIterator];';
   const importing = (file: string): string =>
     `import * as other from "${file}"; export const role = {}, get = () => other;`;
@@ -85,11 +102,30 @@ describe("a dump tells apart, alike in every process, two", () => {
     "objects beside one of Node's that two files hold": 'require(i ? "beside/a.js" : "beside/b.js")[1]',
     "symbols in a global": "globalThis.roles[i]",
     "functions that Node has made": "promised[i]",
+    "objects of equal files that a call loads": 'require(i ? "equal/a.js" : "equal/b.js").get()',
+    "objects of equal modules that a call loads":
+      'lazy.load(i ? "./e.js?a" : "./e.js?b").then(({ get }) => get())',
+    "closures of equal files": "(i ? one : another).make()",
+    "lists with objects of Node's that two files hold": '[i, require(i ? "beside/a.js" : "beside/b.js")[0]]',
+    "lists with data that two files hold": '[i, require(i ? "data/a.js" : "data/b.js")]',
+    "emitters of two files": 'require(i ? "emits/a.js" : "emits/b.js")',
+    ...Object.fromEntries(
+      Object.keys(HOLDERS).flatMap((name, at) => [
+        [`objects in ${name}`, `holders[${at}]().then((pair) => pair[i])`],
+        [
+          `objects in ${name} that a call loads`,
+          `require("holders/late.js")[${at}]().then((pair) => pair[i])`,
+        ],
+      ]),
+    ),
   };
   const picks = Object.entries(twins).map(([name, code]) => `${JSON.stringify(name)}: (i) => ${code}`);
   const files = {
     "harness.js": `import { promisify } from "node:util";
 import common from "common";
+import one from "equal/one.js";
+import another from "equal/another.js";
+import holders from "holders";
 import * as esm from "esm";
 import * as lazy from "lazy";
 globalThis.roles = [Symbol(), Symbol()];
@@ -113,6 +149,17 @@ export const node = {
     "node_modules/cycle/b.js": 'const a = require("./a.js"); exports.other = () => a;',
     "node_modules/beside/a.js": BESIDE_NODE,
     "node_modules/beside/b.js": BESIDE_NODE,
+    ...Object.fromEntries(
+      ["a", "b", "one", "another"].map((name) => [`node_modules/equal/${name}.js`, EQUAL]),
+    ),
+    "node_modules/lazy/e.js": "const role = {}; export const get = () => role;",
+    "node_modules/data/data.json": "{}",
+    "node_modules/data/a.js": 'module.exports = [require("./data.json")];',
+    "node_modules/data/b.js": 'module.exports = [require("./data.json")];',
+    "node_modules/emits/a.js": `${EMITS} // a`,
+    "node_modules/emits/b.js": `${EMITS} // b`,
+    "node_modules/holders/index.js": HOLDING,
+    "node_modules/holders/late.js": `${HOLDING} // late`,
     "node_modules/shared/a.js": SHARED_SYMBOLS,
     "node_modules/shared/b.js": SHARED_SYMBOLS,
     "node_modules/common/index.js": 'exports.pick = require("./roles.js").pick;',

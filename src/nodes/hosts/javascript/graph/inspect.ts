@@ -14,14 +14,14 @@ export function allFunctions(): readonly object[] {
   });
 }
 
-/** The private fields of an object of Node's own classes, or the parts of a proxy or of a bound function. */
+/** The private fields of an object of Node's own classes, or the parts of a proxy, a bound function, a weak reference or a promise. */
 export function innerValues(object: object): unknown[] {
   type Found = {
     readonly [kind in "privateProperties" | "internalProperties"]?: Runtime.InternalPropertyDescriptor[];
   };
   return inspecting(object, (objectId) => {
     const found = post<Found>("Runtime.getProperties", { objectId, ownProperties: true });
-    const parts = found.internalProperties?.filter(({ name }) => /Target|Handler|Bound/.test(name));
+    const parts = found.internalProperties?.filter(({ name }) => /Target|Handler|Bound|Result/.test(name));
     return valuesOf(
       [...(found.privateProperties ?? []), ...(parts ?? [])].flatMap(({ value }) => value ?? []),
     );

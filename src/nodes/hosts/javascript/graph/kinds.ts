@@ -18,7 +18,7 @@ const NO_PROTOTYPE: Kind = { name: "null", classes: [], needsInspector: false, o
 
 const READABLE =
   /^(Object|\w*Function|\w*Array|\w*Error|(Weak)?(Map|Set)|Date|RegExp|Promise|\w*ArrayBuffer|DataView|Number|String|Boolean|BigInt)$/;
-const PRIVATE_FIELD = /\.#[\w$]/;
+export const PRIVATE_FIELD = /\.#[\w$]/;
 
 export class Kinds {
   readonly #constants: Constants;

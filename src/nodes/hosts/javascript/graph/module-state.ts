@@ -2,7 +2,9 @@
 
 import { types } from "node:util";
 import type { Origins } from "./constants.ts";
-import { type Held, heldBy, ModuleWalk } from "./module-walk.ts";
+import { type Held, heldBy, ModuleWalk, partsOfClosed } from "./module-walk.ts";
+import { NodeObjects } from "./node-objects.ts";
+import { holdersOf } from "./notes.ts";
 import { type Accessor, modules, readSafely } from "./probe.ts";
 
 interface Variable {
@@ -20,18 +22,28 @@ interface Variable {
 export class ModuleState {
   readonly #origins: Map<unknown, number | string>;
   readonly #variables: Variable[] = [];
+  readonly #ofNode = new NodeObjects();
+  /** Whether the harness has loaded. Later files come in any order, so they must not name what Node shares among them. */
+  readonly #isLate: boolean = false;
 
   constructor(harness: Held) {
     const files = modules.loaded.toSorted(([a], [b]) => Number(a > b) - Number(a < b));
     const topLevel = files.flatMap(([, accessors]) => accessors);
-    const { paths, captured } = new ModuleWalk([...topLevel.map(heldBy), harness]);
-    this.#origins = new Map([...paths.keys()].map((value, number) => [value, number]));
-    this.#add("", [...topLevel, ...captured]);
+    const walk = new ModuleWalk([...topLevel.map(heldBy), harness]);
+    this.#origins = new Map([...walk.paths.keys()].map((value, number) => [value, number]));
+    this.#add("", [...topLevel, ...walk.captured]);
+    this.#ofNode.update();
+    this.#reachHidden(walk);
     for (const exported of modules.exported) this.#reach(exported, exported[1]);
     for (const [name, { value, enumerable }] of Object.entries(Object.getOwnPropertyDescriptors(globalThis)))
       if (enumerable) this.#reach([name, value]);
-    modules.onExport = (exported) => this.#reach(exported, exported[1]);
+    this.#isLate = true;
+    modules.onExport = (exported) => {
+      this.#ofNode.update();
+      this.#reach(exported, exported[1]);
+    };
     modules.onLoad = (file, accessors) => {
+      this.#ofNode.update();
       this.#add(file, accessors);
       for (const [i, [read]] of accessors.entries()) this.#reach([`${file}:${i}`, readSafely(read)]);
     };
@@ -57,10 +69,24 @@ export class ModuleState {
    */
   #reach(root: Held, exports?: unknown): void {
     const skips = (value: unknown): boolean =>
-      this.#origins.has(value) || isSharedSymbol(value) || (value !== exports && isExports(value));
-    const { paths, captured } = new ModuleWalk([root], { skips });
-    for (const [value, path] of paths) this.#origins.set(value, ` ${root[0]}${path}`);
-    this.#add(root[0], captured);
+      this.#origins.has(value) ||
+      isSharedSymbol(value) ||
+      (this.#isLate && this.#ofNode.has(value)) ||
+      (value !== exports && isExports(value));
+    const walk = new ModuleWalk([root], { skips });
+    for (const [value, path] of walk.paths) this.#origins.set(value, ` ${root[0]}${path}`);
+    this.#add(root[0], walk.captured);
+    this.#reachHidden(walk);
+  }
+
+  /** Names what a walk has passed by: the parts of closed objects, and the values that weak maps have for its objects. */
+  #reachHidden({ paths, closed }: ModuleWalk): void {
+    for (const object of closed)
+      if (!this.#ofNode.has(object)) this.#reach([`in ${this.#origins.get(object)}`, partsOfClosed(object)]);
+    for (const key of paths.keys() as Iterable<object>) {
+      const values = [...holdersOf(key)].map((weak) => "get" in weak && weak.get(key));
+      if (values.length > 0) this.#reach([`for ${this.#origins.get(key)}`, values]);
+    }
   }
 
   #changed(): Variable[] {

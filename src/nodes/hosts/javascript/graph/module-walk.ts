@@ -1,7 +1,11 @@
 /** Finds the objects and the captured variables that module-level variables lead to. */
 
 import { types } from "node:util";
+import { factsOf } from "../../../../explore/calls/own-inspector.ts";
+import { Timer } from "../world/clock.ts";
 import { sourceOf } from "./constants.ts";
+import { innerValues } from "./inspect.ts";
+import { PRIVATE_FIELD } from "./kinds.ts";
 import { partsOfBound } from "./notes.ts";
 import { type Accessor, capturedBy, privateFields, readSafely, siteIn } from "./probe.ts";
 
@@ -24,13 +28,15 @@ export class ModuleWalk {
   readonly paths = new Map<unknown, string>();
   /** The objects that it has looked into. */
   readonly entered: Held<object>[] = [];
+  /** The others: proxies, and the functions and instances of code without insertions. See {@link partsOfClosed}. */
+  readonly closed: object[] = [];
   /** The variables that closures have captured, such as those of a CommonJS file in a bundle. */
   readonly captured: Accessor[] = [];
   readonly #file: string;
 
   /**
    * @param only.file if given, only the functions and classes of this file are looked into, and their instances
-   * @param only.skips tells what it neither lists nor looks into
+   * @param only.skips tells what it neither lists nor looks into. Node's own keys are then left out too
    */
   constructor(
     roots: readonly Held[],
@@ -45,9 +51,15 @@ export class ModuleWalk {
       if (skips?.(value)) continue;
       const path = `${from}.${index}`;
       this.paths.set(value, path);
-      if (typeof value === "symbol" || !this.#enters(value as object)) continue;
+      if (typeof value === "symbol") continue;
+      if (!this.#enters(value as object)) {
+        this.closed.push(value as object);
+        continue;
+      }
       this.entered.push([variable, value as object]);
-      const parts = partsOf(value as object).map((part): Held => [variable, part]);
+      const parts = (skips ? partsWithoutNodeKeys : partsOf)(value as object).map(
+        (part): Held => [variable, part],
+      );
       for (const accessor of variablesOf(value as object)) {
         this.captured.push(accessor);
         parts.push(heldBy(accessor));
@@ -103,6 +115,29 @@ function partsOf(object: object): unknown[] {
     ...accessors,
     ...(partsOfBound(object) ?? []),
     Object.getPrototypeOf(object),
+  ];
+}
+
+/** The instances of Node's classes share symbols as keys, which nothing exports. */
+function partsWithoutNodeKeys(object: object): unknown[] {
+  const isOurs = classesOf(object).every((owner) => siteIn(sourceOf(owner)) !== undefined);
+  const keys = isOurs ? 0 : Reflect.ownKeys(object).length;
+  return partsOf(object).filter((_, i) => i % 2 === 1 || i >= 2 * keys);
+}
+
+/** What an object holds that a walk has not looked into. A timer would lead to a node. */
+export function partsOfClosed(object: object): unknown[] {
+  if (types.isProxy(object)) return innerValues(object);
+  if (ArrayBuffer.isView(object) || Object.getPrototypeOf(object) === Timer.prototype) return [];
+  const hasSlots = types.isPromise(object) || Object.getPrototypeOf(object) === WeakRef.prototype;
+  const needsInspector = hasSlots || classesOf(object).some((owner) => PRIVATE_FIELD.test(sourceOf(owner)));
+  // The last scope is that of a whole file.
+  const scopes = typeof object === "function" ? factsOf(object).scopes.slice(0, -1) : [];
+  return [
+    ...(needsInspector ? innerValues(object) : []),
+    ...scopes.flatMap(Object.values),
+    // These come last: promises have more properties while Node tracks asynchronous work.
+    ...partsWithoutNodeKeys(object),
   ];
 }
 
