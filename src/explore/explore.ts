@@ -230,6 +230,7 @@ export async function exploreOnce(
         ...progressOf(instance, memory, earlier, growth.look()),
         restarts: setting.dead?.restarts,
       });
+      options.onLook?.(memory);
       schedule?.look();
       if (!workerGroup.hasLoaded && ++looks > MAX_LOADING_SECONDS * LOOKS_PER_SECOND)
         reject(new Error(`some thread did not load the model within ${MAX_LOADING_SECONDS} s`));

@@ -2,7 +2,6 @@
 
 import { type Instance, internedTypes } from "../../model/instance.ts";
 import { BLOCK, bytesUsed, Control, currentLevel, type Memory } from "../kernel/memory.ts";
-import { forecastOf } from "./forecast.ts";
 import type { SearchReport } from "./report.ts";
 
 /** How far a search has come. */
@@ -13,8 +12,6 @@ export interface Progress {
   /** States of the current level that are not expanded yet. */
   readonly frontier: number;
   readonly bytes: number;
-  /** A guess of the states at the end. */
-  readonly forecast?: number;
   /** The field that seems to make the state space grow without end, if there is one. */
   readonly growing?: string;
   /** How often the search has begun again because a value was not dead. */
@@ -36,7 +33,6 @@ export function progressOf(
     depth: Math.max(0, control[Control.depth]!),
     frontier: Math.max(0, end - start - control[Control.taken]!) * BLOCK,
     bytes: bytesUsed(memory, internedTypes(instance)),
-    forecast: forecastOf(memory),
     ...(growing !== undefined && { growing }),
   };
 }

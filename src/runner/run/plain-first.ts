@@ -1,6 +1,7 @@
 /** For `--reduce all`: a search without reductions, which is given up once it looks longer than their preparation. */
 
-import type { Progress } from "../../explore/explore.ts";
+import { Control, type Memory } from "../../explore/kernel/memory.ts";
+import { forecastOf } from "../../explore/search/forecast.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { Resources } from "./run-context.ts";
 
@@ -15,13 +16,11 @@ export async function plainFirst(
   searchPlainly: (resources: Resources) => Promise<Run>,
 ): Promise<Run | undefined> {
   const givenUp = new AbortController();
-  const show = (progress: Progress, seconds: number): void => {
-    const { states, forecast = states } = progress;
-    if (states >= MIN_STATES && forecast > MAX_STATES) givenUp.abort();
-    resources.line.show(progress, seconds);
+  const onLook = (memory: Memory): void => {
+    if (memory.control[Control.states]! >= MIN_STATES && forecastOf(memory) > MAX_STATES) givenUp.abort();
   };
   const signal = AbortSignal.any([resources.signal, givenUp.signal]);
-  const run = await searchPlainly({ ...resources, signal, line: { ...resources.line, show } });
+  const run = await searchPlainly({ ...resources, signal, onLook });
   const isGivenUp = givenUp.signal.aborted && !resources.signal.aborted;
   if (isGivenUp || run.limit === "states" || run.limit === "memory") return undefined;
   return run.failure
