@@ -4,6 +4,7 @@ import { following } from "../explore/paths/find-paths.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
 import type { Instance } from "../model/instance.ts";
 import { isOfRuns, type Property, witnessesOf } from "../model/property.ts";
+import { violationAt } from "../model/violation.ts";
 import type { SimulationResult } from "../simulate/simulate.ts";
 import { describing } from "../trace/describe-path.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
@@ -76,16 +77,19 @@ function* resultsOf(
     if (violation?.property !== name || isOfRuns(property))
       results.push({ result: { ...common, verdict: "inconclusive", why: null, trace: null } });
     else {
+      const { states, actions } = violation;
       const violated = { ...common, verdict: "violated", why: null } as const;
-      results.push(
-        yield* withTrace(violated, violation.states.length - 1, function* () {
-          const path = yield* following(instance, violation.states, violation.actions);
-          return {
-            why: reason(instance, path, property),
-            trace: yield* describing(instance, path, property),
-          };
-        }),
-      );
+      const judged = yield* withTrace(violated, states.length - 1, function* () {
+        const path = yield* following(instance, states, actions);
+        return {
+          why: reason(instance, path, property),
+          trace: yield* describing(instance, path, property),
+        };
+      });
+      // Without a trace, the last step alone gives the reason.
+      const arrival = { before: states.at(-2), after: states.at(-1)! };
+      const why = judged.result.why ?? violationAt(instance, property, arrival) ?? null;
+      results.push({ ...judged, result: { ...judged.result, why } });
     }
   }
   for (const key of witnessesOf(name, property)) {

@@ -3,7 +3,9 @@ import { explore } from "../../explore/explore.ts";
 import { finishUnless, Interrupted } from "../../explore/paths/interruptible.ts";
 import { longWay } from "../../explore/test/fixtures/long-way.ts";
 import { instantiate } from "../../model/instance.ts";
+import { simulate } from "../../simulate/simulate.ts";
 import { judge, judging } from "../judge.ts";
+import { judgeSimulation } from "../judge-simulation.ts";
 
 const circumstances = {
   target: "",
@@ -46,6 +48,18 @@ describe("a way of thousands of steps", () => {
         { verdict: "holds", why: null, trace: null, missingSteps: 39 },
       ]);
     }
+  });
+
+  test("of a simulation keeps its reason when it is broken off", async () => {
+    const instance = instantiate(longWay, { steps: 40 });
+    const [properties, simulation] = [["short"], { seed: 1, strategy: "mixed", maxSteps: 100 } as const];
+    const result = await simulate(instance, { ...simulation, properties, steps: 100, from: 0, to: 1 });
+    const work = judgeSimulation(instance, result, { ...circumstances, properties, simulation });
+    let next = work.next();
+    while (!next.done) next = work.throw(new Interrupted("time"));
+    expect(next.value.properties).toMatchObject([
+      { why: "it came to its end", trace: null, missingSteps: 40 },
+    ]);
   });
 
   test("is made while events are heard, until a signal is aborted", async () => {
