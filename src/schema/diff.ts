@@ -89,13 +89,22 @@ function diffItems(
 /** The separator between the parts of a printed interned value. */
 const PART = "; ";
 
-/** Describes which printed parts were removed and added; `undefined` if only their order differs. */
+/** Parts that begin with the same word are taken for one part that has changed. */
+const firstWordOf = (part: string): string => /[a-z_]\w*/i.exec(part)?.[0] ?? part;
+
+/** Describes which printed parts were changed, removed and added; `undefined` if only their order differs. */
 function diffTexts(was: readonly string[], is: readonly string[], path: string): string[] | undefined {
-  const [gone, come] = [without(was, is), without(is, was)].map((parts) => parts.join(PART));
-  if (gone === "" && come === "") return undefined;
-  if (gone === "") return [`${path}: + ${come}`];
-  if (come === "") return [`${path}: − ${gone}`];
-  return [`${path}: ${gone} → ${come}`];
+  const [gone, come] = [[] as string[], without(is, was)];
+  const changes: string[] = [];
+  for (const part of without(was, is)) {
+    const at = come.findIndex((other) => firstWordOf(other) === firstWordOf(part));
+    if (at < 0) gone.push(part);
+    else changes.push(`${part} → ${come.splice(at, 1)}`);
+  }
+  const [removed, added] = [gone.join(PART), come.join(PART)];
+  if (removed !== "") changes.push(added === "" ? `− ${removed}` : `${removed} → ${added}`);
+  else if (added !== "") changes.push(`+ ${added}`);
+  return changes.length === 0 ? undefined : changes.map((change) => `${path}: ${change}`);
 }
 
 function moved(path: string, gone: readonly string[], come: readonly string[]): string[] {

@@ -52,6 +52,8 @@ describe("what changed", () => {
     expect(changed(["a", "b"], ["b"])).toEqual(["x: − a"]);
     expect(changed(["a"], ["b"])).toEqual(["x: a → b"]);
     expect(changed(["a", "b"], ["b", "a"])).toEqual(["x: a; b → b; a"]);
+    expect(changed(["log []"], ["leads", "log [1]"])).toEqual(["x: log [] → log [1]", "x: + leads"]);
+    expect(changed(["leads", "4 left"], ["3 left"])).toEqual(["x: 4 left → 3 left", "x: − leads"]);
   });
 
   test("in a channel is its messages, and parts of one that was replaced by its like", () => {
