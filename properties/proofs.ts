@@ -1,36 +1,57 @@
 /** Gives the bundled protocols, and their mutants, the invariants with which `muchado prove` proves them. */
 
 import { catalog } from "../models/catalog.ts";
-import type { AdoView, Invariant, Model, Refines } from "../src/index.ts";
+import {
+  type AdoView,
+  type HistoryParts,
+  type Invariant,
+  type Model,
+  type Refines,
+  withHistory,
+} from "../src/index.ts";
 import { synodInvariant } from "./invariants/paxos.ts";
 import { casPaxosInvariant, multiPaxosInvariant, singlePaxosInvariant } from "./invariants/paxos-family.ts";
 import { twoPhaseInvariant } from "./invariants/two-phase-commit.ts";
 import { verticalInvariant } from "./invariants/vertical-paxos.ts";
 
-/** Each takes the bounds of its protocol, and the view of its refinement if it has one. */
-const INVARIANTS: { readonly [protocol: string]: (bounds: never, view: never) => Invariant<never> } = {
-  "two-phase-commit": twoPhaseInvariant,
-  paxos: synodInvariant,
-  "single-paxos": singlePaxosInvariant,
-  "multi-paxos": multiPaxosInvariant,
-  "cas-paxos": casPaxosInvariant,
-  "vertical-paxos": verticalInvariant,
+/** What a proof adds to a protocol. It takes the bounds, and the view of the refinement if there is one. */
+type Addition<T> = (bounds: never, view: never) => T;
+type Proof = Partial<HistoryParts<never>>;
+
+const only =
+  (invariantOf: Addition<Invariant<never>>): Addition<Proof> =>
+  (bounds, view) => ({ invariant: invariantOf(bounds, view) });
+
+const PROOFS: { readonly [protocol: string]: Addition<Proof> } = {
+  "two-phase-commit": only(twoPhaseInvariant),
+  paxos: only(synodInvariant),
+  "single-paxos": only(singlePaxosInvariant),
+  "multi-paxos": only(multiPaxosInvariant),
+  "cas-paxos": only(casPaxosInvariant),
+  "vertical-paxos": only(verticalInvariant),
 };
 
 /** The model of that name in the catalog, with the invariant of its protocol.  @param without a conjunct to leave out */
 export function withInvariant(name: string, without?: string): Model {
   const { model, mutant } = catalog.find((entry) => entry.model.name === name)!;
-  const invariantOf = INVARIANTS[mutant?.of ?? name]!;
-  return {
-    ...model,
-    system(bounds, budgets) {
-      const system = model.system(bounds, budgets);
-      const refinement = system.properties?.["refines-ado"] as Refines<unknown, AdoView> | undefined;
-      const conjuncts = Object.entries(invariantOf(bounds as never, refinement?.view as never));
-      return {
-        ...system,
-        invariant: Object.fromEntries(conjuncts.filter(([conjunct]) => conjunct !== without)),
-      };
-    },
-  };
+  const proofOf = PROOFS[mutant?.of ?? name]!;
+  const isKept = (claim: string): boolean =>
+    without === undefined || ![without, `${without}'`].includes(claim);
+  const kept = <T>(all: { readonly [claim: string]: T }) =>
+    Object.entries(all).filter(([claim]) => isKept(claim));
+  return withHistory(model, (bounds, system) => {
+    const refinement = system.properties?.["refines-ado"] as Refines<unknown, AdoView> | undefined;
+    const {
+      fields = {},
+      after = {},
+      invariant = {},
+      restsOn = {},
+    } = proofOf(bounds as never, refinement?.view as never);
+    return {
+      fields,
+      after,
+      invariant: Object.fromEntries(kept(invariant)),
+      restsOn: Object.fromEntries(kept(restsOn).map(([claim, others]) => [claim, others.filter(isKept)])),
+    };
+  });
 }

@@ -94,6 +94,7 @@ export {
   matchesBranch,
   type RefinesAdoOptions,
 } from "./refine/refines-ado.ts";
+export { type HistoryParts, withHistory } from "./refine/with-history.ts";
 export { type ObserveOptions, withObserver } from "./refine/with-observer.ts";
 export type { Domain } from "./schema/domain.ts";
 export { isBoundless } from "./schema/drafts/boundless.ts";

@@ -96,6 +96,11 @@ export interface System<D, _Choices = unknown> {
    * only if it is asked for by name.
    */
   readonly invariant?: Invariant<D>;
+  /**
+   * For a conjunct or a property, the others that its proof needs: `"voted"` before a step, `"voted'"` after it. The solver
+   * gets only those, which keeps large proofs quick.
+   */
+  readonly restsOn?: { readonly [claim: string]: readonly string[] };
   /** When a field or message is dead, for `--reduce dead`, by its path: `"nodes[*].votes"`. The search proves each claim. */
   readonly dead?: { readonly [path: string]: IsDead<D> };
   /** The abstract objects in a state, for drawings, where it has some. */

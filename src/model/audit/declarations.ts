@@ -44,6 +44,7 @@ const SYSTEM: Names<System<unknown>> = [
   "properties",
   "extraProperties",
   "invariant",
+  "restsOn",
   "dead",
   "objects",
   "account",
@@ -118,6 +119,7 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
     if (Object.hasOwn({ ...properties, ...extraProperties }, name))
       refuse(model, `${name} is both a property and a conjunct: rename one of them`);
   }
+  checkRestsOn(model, system);
   const check = (name: string, word: "action" | "fault", declaration: Partial<Action<unknown>>): void => {
     const { parameters, body } = declaration;
     if (word === "action" && "budget" in declaration)
@@ -140,6 +142,27 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
   const steps = [...Object.keys(actions), ...Object.keys(faults)];
   for (const [name, property] of Object.entries({ ...properties, ...extraProperties }))
     checkProperty(model, `property ${name}`, property, steps);
+}
+
+function checkRestsOn(model: string, { restsOn = {}, invariant = {}, ...rest }: System<unknown>): void {
+  const [conjuncts, properties] = [invariant, { ...rest.properties, ...rest.extraProperties }].map(
+    Object.keys,
+  ) as [string[], string[]];
+  const names = [...conjuncts, ...properties];
+  const isClaim = (name: string): boolean =>
+    names.includes(name) || properties.some((property) => name.startsWith(`${property}/`));
+  for (const [claim, others] of Object.entries(requireNamed(`${model}: its restsOn`, restsOn))) {
+    if (!Array.isArray(others) || others.some((one) => typeof one !== "string"))
+      refuse(model, `restsOn.${claim} is no list of names: write ${claim}: ["…", "…"]`);
+    const stray = [claim, ...others.filter((one) => !conjuncts.some((own) => one === `${own}'`))].find(
+      (one) => !isClaim(one),
+    );
+    if (stray === undefined) continue;
+    const advice = stray.endsWith("'")
+      ? ": only a conjunct in a list can have a prime"
+      : suggestionFor(stray, names);
+    refuse(model, `restsOn names ${stray}, which is neither a conjunct nor a property${advice}`);
+  }
 }
 
 /** Checks the functions and flags beside the actions and properties, which only some commands use. */

@@ -10,6 +10,7 @@ import type { Term } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";
 import type { Obligation } from "../system/obligations.ts";
 import type { Formula } from "../system/symbolic-system.ts";
+import { circleIn } from "./circles.ts";
 import { type PlainClaims, plainClaims } from "./plain-claims.ts";
 import { attempt } from "./plain-steps.ts";
 import type { SameOperands } from "./same-operands.ts";
@@ -56,6 +57,8 @@ export class SameClaims {
         : [];
       const missing = names.find((name) => !all.some(({ claim }) => claim === name));
       if (missing !== undefined) lack(`${action ?? "init"} has no obligation about ${missing}`);
+      const circle = circleIn(all, ofSteps);
+      if (circle !== undefined) lack(circle);
     }
   }
 

@@ -4,7 +4,7 @@ import { not } from "../logic/formulas.ts";
 import { partsOf, skolemized } from "../logic/goals.ts";
 import { theoryFor } from "../logic/smt-lib.ts";
 import type { Lemma, Term } from "../logic/term.ts";
-import type { Obligation } from "../system/obligations.ts";
+import type { Hypothesis, Obligation } from "../system/obligations.ts";
 import type { Queries, Reply } from "./queries.ts";
 import { FIRST, PLAIN, type Strategy } from "./strategies.ts";
 
@@ -48,6 +48,9 @@ async function tryEach(
   const winner = strategies.filter(({ name }) => name === queries.memory.get(key));
   let replies: Reply[] = [];
   for (const strategy of new Set([...winner, ...strategies])) {
+    const { adds } = strategy;
+    if (adds !== undefined && !obligation.hypotheses.some((one) => one[adds] && isOffered(one, strategy)))
+      continue;
     replies = [await queries.ask(assertionsFor(obligation, strategy), strategy)];
     if (replies[0]!.outcome !== "unsat") continue;
     queries.memory.set(key, strategy.name);
@@ -56,12 +59,15 @@ async function tryEach(
   return { isProved: false, replies };
 }
 
+const isOffered = ({ isAhead, isAside }: Hypothesis, { adds }: Strategy): boolean =>
+  (!isAhead || adds === "isAhead") && (!isAside || adds === "isAside");
+
 /** What cannot all hold if the obligation does. */
-export function assertionsFor({ claim, goal, premise, hypotheses }: Goal, { uses }: Strategy): Term[] {
+export function assertionsFor({ claim, goal, premise, hypotheses }: Goal, strategy: Strategy): Term[] {
   const { symbols } = theoryFor([goal], 0);
   const used = hypotheses
     .filter(({ about }) => about === undefined || symbols.includes(about))
-    .filter((one) => uses?.(one, claim) ?? !one.isMinor);
+    .filter((one) => isOffered(one, strategy) && (strategy.uses?.(one, claim) ?? !one.isMinor));
   return [premise, ...used.map(({ term }) => term), not(goal)].map(skolemized);
 }
 

@@ -12,6 +12,8 @@ export interface Strategy extends Effort {
   readonly name: string;
   /** Whether it uses a hypothesis for a claim; by default all but the minor ones. */
   uses?(hypothesis: Hypothesis, claim: string): boolean;
+  /** Hypotheses that it is offered besides the usual ones. It is not tried on an obligation that has none of them. */
+  readonly adds?: "isAhead" | "isAside";
 }
 
 /** Instances of quantifiers lead to more instances, often without end. Up to one depth they are made at once, and up to another at last. */
@@ -30,6 +32,7 @@ const isAboutQuorums = ({ term }: Hypothesis): boolean =>
   term.height > 1 || subterms([term]).some(({ sort }) => sort === "Set");
 const withoutQuorums = (hypothesis: Hypothesis, claim: string): boolean =>
   withoutTree(hypothesis) && (hypothesis.name === claim || !isAboutQuorums(hypothesis));
+const isAboutNextState = ({ name, claim, isMinor }: Hypothesis): boolean => !isMinor && name !== claim?.name;
 const withAll = (): boolean => true;
 
 const [FEW, MANY] = [300_000, 1_500_000];
@@ -42,6 +45,8 @@ export const FIRST: readonly Strategy[] = [
   PLAIN,
   { name: "no quorums", steps: 3 * FEW, level: LEVELS.counts, options: depth(5), uses: withoutQuorums },
   { name: "other arithmetic", steps: FEW, options: OTHER_ARITHMETIC },
+  { name: "next state alone", steps: FEW / 3, adds: "isAhead", uses: isAboutNextState },
+  { name: "next state", steps: FEW, adds: "isAhead", options: depth(5) },
 ];
 
 /** Most obligations need no more. */
@@ -62,4 +67,6 @@ export const THOROUGH: readonly Strategy[] = [
   { name: "overlaps", steps: MANY, level: LEVELS.overlaps, options: depth(7) },
   { name: "pairs", steps: MANY, level: LEVELS.pairs, options: depth(7) },
   { name: "long", steps: 3 * MANY, level: LEVELS.counts, options: { "smt.random_seed": 1 }, uses: withAll },
+  { name: "next state, long", steps: MANY, adds: "isAhead", options: depth(7) },
+  { name: "all layers", steps: MANY, adds: "isAside", options: depth(7) },
 ];

@@ -88,7 +88,7 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
       const holds = (state: Store): Term =>
         not(
           passesSome(new List(interval({ low: ZERO, high: integer(field(property, "parts")) })), (part) =>
-            not(passes(system.draft(state), part)),
+            not(passes(system.draftOfModel(state), part)),
           ),
         );
       return { states: [{ ...own, kind: "property", of: (state) => system.formula(() => holds(state)) }] };
@@ -99,7 +99,7 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
           {
             ...own,
             of: (before, after) =>
-              before && system.formula(() => passes(system.draft(before), system.draft(after))),
+              before && system.formula(() => passes(system.draftOfModel(before), system.draftOfModel(after))),
           },
         ],
       };
@@ -109,7 +109,7 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
       const view = (state: Store) =>
         entry(views, state, () =>
           execute(system.isFinite, () =>
-            dataOf(call(field(property, "view"), system.draft(state)), {
+            dataOf(call(field(property, "view"), system.draftOfModel(state)), {
               keepsStored: specification instanceof AdoSpecification,
             }),
           ),

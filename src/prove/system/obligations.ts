@@ -1,6 +1,7 @@
 /**
  * The obligations of a proof by induction. For each action they form a chain, in which each link assumes the earlier ones:
- * the body is defined, the step is allowed, the conjuncts hold after it, and so do the properties.
+ * the body is defined, the step obeys the ADO's rules, the conjuncts hold after it, and so do the properties. The conjuncts that
+ * the rules assume come before them.
  */
 
 import { entry } from "../../schema/plain/entry.ts";
@@ -14,7 +15,8 @@ import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { family } from "../values/segment.ts";
 import { truth } from "../values/value.ts";
-import type { Claim, Claims, StateClaim } from "./claims.ts";
+import type { Claim, Claims, StateClaim, StepClaim } from "./claims.ts";
+import { Layers, primed } from "./layers.ts";
 import type { Formula, Step, SymbolicSystem } from "./symbolic-system.ts";
 
 export interface Hypothesis {
@@ -26,6 +28,12 @@ export interface Hypothesis {
   readonly isMinor?: boolean;
   /** See {@link StateClaim.isCostly}. */
   readonly isCostly?: boolean;
+  /** The claim that it states, if any. */
+  readonly claim?: StateClaim;
+  /** Whether it is about the state after the step, and nobody has asked for it. */
+  readonly isAhead?: boolean;
+  /** Whether the goal is declared not to rest on it. */
+  readonly isAside?: boolean;
 }
 
 export interface Obligation {
@@ -64,9 +72,9 @@ function obligationsFor(name: string, claim: string, formula: Formula, setting: 
   });
 }
 
-const hypothesesOf = ({ name, isCostly = false }: StateClaim, { term, hazards }: Formula): Hypothesis[] => [
-  { name, term, isCostly },
-  { name, term: seemsDefined(hazards), isMinor: true },
+const hypothesesOf = (claim: StateClaim, { term, hazards }: Formula, name = claim.name): Hypothesis[] => [
+  { name, claim, term, isCostly: claim.isCostly === true },
+  { name, claim, term: seemsDefined(hazards), isMinor: true },
 ];
 
 /** The errors of a theorem are those of its view, which has an obligation of its own. */
@@ -82,12 +90,14 @@ type Before = ReadonlyMap<StateClaim, { readonly state: Store; readonly formula:
 export class Obligations {
   readonly #system: SymbolicSystem;
   readonly #claims: Claims;
+  readonly #layers: Layers;
   #formulas: Before | undefined;
   readonly #steps = new Map<string | undefined, Step>();
 
   constructor(system: SymbolicSystem, claims: Claims) {
     this.#system = system;
     this.#claims = claims;
+    this.#layers = new Layers(system.restsOn, [...claims.states, ...claims.steps]);
   }
 
   get #before(): Before {
@@ -101,7 +111,7 @@ export class Obligations {
   }
 
   get properties(): StateClaim[] {
-    return this.#claims.states.filter(({ kind }) => kind === "property");
+    return this.#ofKind("property");
   }
 
   /** The formula of each claim about the state before a step. */
@@ -132,7 +142,7 @@ export class Obligations {
     const setting = {
       action: undefined,
       premise: this.#system.setup.term,
-      hypotheses: this.hypotheses(this.properties),
+      hypotheses: this.#offeredTo(claim, this.hypotheses(this.properties)),
     };
     return obligationsFor(
       `the conjuncts imply ${claim.name}`,
@@ -153,39 +163,70 @@ export class Obligations {
     const all = obligationsFor(`${action ?? "init"} runs`, "", { ...step, term: TRUE }, body);
     if (isEnabled === FALSE) return all;
     hypotheses.push({ name: "", term: isDefined(hazards), isMinor: true });
+    const spare = before
+      ? this.hypotheses([]).filter(({ claim }) => implied.some((one) => one === claim))
+      : [];
     const demand = (claim: Claim, formula: Formula): void => {
+      const named = spare.filter((one) => this.#isNamedBy(claim, one));
       const name =
         action === undefined ? `the first states satisfy ${claim.name}` : `${action} keeps ${claim.name}`;
       const own = obligationsFor(name, claim.name, formula, {
         action,
         premise: and(setup.term, isEnabled),
-        hypotheses: [...hypotheses],
+        hypotheses: this.#offeredTo(claim, [...hypotheses, ...named]),
       });
       // A step keeps what it does not touch.
       const isUntouched = before !== undefined && this.before.some(([, old]) => old === formula);
       all.push(...own.map((one) => (isUntouched ? { ...one, isEvident: true } : one)));
     };
     const assume = (claim: StateClaim, formula: Formula): void =>
-      void hypotheses.push(...hypothesesOf({ ...claim, name: `${claim.name}'` }, formula));
-    const states = (kind: StateClaim["kind"]) =>
-      this.#claims.states.flatMap((claim) =>
-        claim.kind === kind && !implied.includes(claim) ? [[claim, this.#after(claim, after)] as const] : [],
-      );
-
-    for (const claim of this.#claims.steps) {
+      void hypotheses.push(...hypothesesOf(claim, formula, primed(claim.name)));
+    const demandOfStep = (claim: StepClaim): void => {
       const formula = claim.of(before, after);
       if (formula !== undefined) demand(claim, formula);
-    }
-    for (const [claim, formula] of states("theorem")) assume(claim, formula);
+    };
+    const establish = (claim: StateClaim): void => {
+      const formula = this.#after(claim, after);
+      demand(claim, formula);
+      assume(claim, formula);
+    };
+
+    const [theorems, conjuncts] = [this.#ofKind("theorem"), this.#ofKind("conjunct")];
+    const rules = this.#claims.steps.filter(({ owner }) => theorems.some((one) => one.owner === owner));
+    const early = this.#layers.inOrder(rules, conjuncts);
+    early.forEach(establish);
+    rules.forEach(demandOfStep);
+    for (const claim of theorems) assume(claim, this.#after(claim, after));
     for (const consequence of this.#claims.consequences) {
       const known = before && consequence(before, after);
       if (known) hypotheses.push({ name: "", ...known });
     }
-    const conjuncts = states("conjunct");
-    for (const [claim, formula] of conjuncts) demand(claim, formula);
-    for (const [claim, formula] of conjuncts) assume(claim, formula);
-    for (const [claim, formula] of states("property")) demand(claim, formula);
+    for (const claim of this.#layers.inOrder(conjuncts, conjuncts))
+      if (!early.includes(claim)) establish(claim);
+    for (const claim of this.#claims.steps) if (!rules.includes(claim)) demandOfStep(claim);
+    for (const claim of this.properties)
+      if (!implied.includes(claim)) demand(claim, this.#after(claim, after));
     return all;
+  }
+
+  /** Marks the hypotheses that only some strategies give to the solver. */
+  #offeredTo(goal: Claim, hypotheses: readonly Hypothesis[]): Hypothesis[] {
+    const named = this.#layers.of(goal);
+    const isProperty = this.properties.some((one) => one === goal);
+    return hypotheses.map((one) => {
+      const { name, claim } = one;
+      if (claim === undefined || claim.owner === goal.owner || named?.includes(name)) return one;
+      const isAhead = claim.kind === "conjunct" && name !== claim.name && !isProperty;
+      return { ...one, isAhead, isAside: named !== undefined && !this.#isNamedBy(goal, one) };
+    });
+  }
+
+  #isNamedBy(goal: Claim, { claim }: Hypothesis): boolean {
+    return this.#layers.of(goal)?.some((name) => name === claim?.name || name === claim?.owner) ?? false;
+  }
+
+  #ofKind(kind: StateClaim["kind"]): StateClaim[] {
+    return this.#claims.states.filter((claim) => claim.kind === kind);
   }
 
   #after(claim: StateClaim, after: Store): Formula {
@@ -195,7 +236,7 @@ export class Obligations {
 
   /** The theorems of the ADO, if a property is a refinement of it. */
   ofAdo(): Obligation[] {
-    if (!this.#claims.states.some(({ kind }) => kind === "theorem")) return [];
+    if (this.#ofKind("theorem").length === 0) return [];
     const position = (name: string): Fields => positionOf([constant(name, "Int"), constant(name, "Int")]);
     const any = Fields.of({
       before: anyRounds(),

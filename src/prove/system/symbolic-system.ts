@@ -3,6 +3,7 @@
 import type { Assignments } from "../../model/assignments.ts";
 import type { Model } from "../../model/model.ts";
 import type { Branches } from "../ado/branches.ts";
+import { itemsOf } from "../code/lists.ts";
 import { field } from "../code/members.ts";
 import type { Program } from "../code/program.ts";
 import { allEqual, and, atMost, not } from "../logic/formulas.ts";
@@ -29,8 +30,9 @@ import {
 } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
-import { contentsOf, holdsOf, is, NEVER, Opaque, replaced, type Value } from "../values/value.ts";
+import { contentsOf, fixedText, holdsOf, is, NEVER, Opaque, replaced, type Value } from "../values/value.ts";
 import { type Choice, choose } from "./domains.ts";
+import { updateApart, withoutHistory } from "./history.ts";
 import { openProgram } from "./vocabulary.ts";
 
 export interface Size {
@@ -80,6 +82,7 @@ export class SymbolicSystem {
   readonly branches: Branches;
   readonly #program: Program;
   readonly #parts: Fields;
+  readonly #rootOfModel: StatePart;
 
   /** @throws Unprovable, as all its methods do */
   constructor(model: Model, { fixed, slots }: Size) {
@@ -107,6 +110,7 @@ export class SymbolicSystem {
       return { parts, root: layOut(asType(parts.get("state")), slots ?? 0) };
     });
     [this.#parts, this.root] = [result.parts, result.root];
+    this.#rootOfModel = withoutHistory(this.root);
     let [isBuilt, hazards] = [TRUE, [] as Hazard[]];
     for (const one of remains.hazards) {
       if (isRefusal(one)) {
@@ -146,8 +150,23 @@ export class SymbolicSystem {
     return execute(this.isFinite, () => field(this.find(fault, "faults"), "budget")).result;
   }
 
+  /** What each claim rests on, if it says so. */
+  get restsOn(): Map<string, string[]> {
+    const namesIn = (list: Value): string[] => itemsOf(list).fixedItems().map(fixedText);
+    return execute(
+      this.isFinite,
+      () => new Map(entriesIn(this.#parts.get("restsOn")).map(([claim, list]) => [claim, namesIn(list)])),
+    ).result;
+  }
+
+  /** The whole state, as conjuncts get it. */
   draft(store: Store): Draft {
     return draftOf(this.root, store);
+  }
+
+  /** The state without its history, as actions and properties get it. */
+  draftOfModel(store: Store): Draft {
+    return draftOf(this.#rootOfModel, store);
   }
 
   formula(code: () => Term): Formula {
@@ -165,7 +184,11 @@ export class SymbolicSystem {
       const values: [string, Value][] = [];
       for (const [parameter, domain] of entriesIn(field(action, "parameters"))) {
         if (execution.path === FALSE) return FALSE;
-        const { result: choice, hazards, probes } = apart(() => choose(domain, parameter, this.draft(after)));
+        const {
+          result: choice,
+          hazards,
+          probes,
+        } = apart(() => choose(domain, parameter, this.draftOfModel(after)));
         execution.hazards.push(...hazards);
         execution.path = and(execution.path, choice.when);
         const value = apart(() => where(TRUE, () => contentsOf(choice.value), NEVER)).result;
@@ -178,7 +201,12 @@ export class SymbolicSystem {
       const body = field(action, "body");
       const given = new ChosenValues(values, (other) => this.#isParameterOf(body, other));
       after.isWritable = true;
-      const answer = where(TRUE, () => call(body, this.draft(after), given), NEVER);
+      const answer = where(TRUE, () => call(body, this.draftOfModel(after), given), NEVER);
+      const update = field(action, "after");
+      if (update !== undefined)
+        updateApart(this.#rootOfModel, after, () =>
+          where(not(is(answer, FALSE)), () => call(update, this.draft(after), given), NEVER),
+        );
       after.isWritable = false;
       requireContract(answer, before, after);
       return and(execution.path, not(is(answer, FALSE)));

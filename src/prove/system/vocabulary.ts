@@ -3,6 +3,7 @@
 import { branch } from "../../ado/ado-r.ts";
 import { system } from "../../model/model.ts";
 import { adoOptionsOf, adoSpecification, matchesBranch } from "../../refine/refines-ado.ts";
+import { systemWithHistory } from "../../refine/with-history.ts";
 import type { Domain } from "../../schema/domain.ts";
 import { isBoundless } from "../../schema/drafts/boundless.ts";
 import { equal as equalValues } from "../../schema/equal.ts";
@@ -26,6 +27,7 @@ import { isListed } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { distribute, branch as either, expecting, fixedText, truth, type Value } from "../values/value.ts";
 import { chosen, drawnFrom, where } from "./domains.ts";
+import { addHistory } from "./history.ts";
 
 export class AdoSpecification extends Unique {
   readonly noun = "the specification of the ADO";
@@ -146,6 +148,7 @@ export function openProgram(): { readonly program: Program; readonly branches: B
   const branches = new Branches(program);
   const byReal = new Map<unknown, Value>([
     ...[...CONSTRUCTORS, ...EXPORTS].map(([name, value]) => [REAL[name], value] as const),
+    [systemWithHistory, native(addHistory)],
     [isSameData, native(sameData)],
     [branch, native((rounds, at) => branches.at(rounds, at))],
     [matchesBranch, native((rounds, held, replay) => branches.matches(rounds, held, replay))],

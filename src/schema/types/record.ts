@@ -22,8 +22,8 @@ interface RecordOptions {
   readonly isByNode?: boolean;
   readonly areObjects?: boolean;
   readonly nodes?: NodeType | undefined;
-  /** A field that drafts have, but do not list among their keys. */
-  readonly unlisted?: string | undefined;
+  /** Fields that drafts have, but do not list among their keys. */
+  readonly unlisted?: readonly string[];
 }
 
 export class RecordPlace<V extends object, D> extends Place<V, D> {
@@ -43,7 +43,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
 
   constructor(
     fields: { readonly [name: string]: AnyType | Volatile<AnyType> },
-    { isByNode = false, areObjects = false, nodes, unlisted }: RecordOptions = {},
+    { isByNode = false, areObjects = false, nodes, unlisted = [] }: RecordOptions = {},
   ) {
     super();
     this.isByNode = isByNode;
@@ -63,7 +63,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     }
     this.fields = this.fields.map(([name, type]) => [name, type instanceof Scalar ? stored(type) : type]);
     this.names = entries.map(([name]) => name);
-    this.keys = this.names.filter((name) => name !== unlisted);
+    this.keys = this.names.filter((name) => !unlisted.includes(name));
     this.#volatile = new Set(entries.filter(([, field]) => field instanceof Volatile).map(([name]) => name));
   }
 
@@ -79,11 +79,22 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
 
   /** A record with more fields after these. If {@link SPENT} is one of them, it is no key of a draft: no model has declared it. */
   with(fields: { readonly [name: string]: AnyType }): RecordPlace<V, D> {
+    return this.withUnlisted(fields, [SPENT]);
+  }
+
+  /** A record with more fields after these, of which those in `names` are no keys of a draft. */
+  withUnlisted(
+    fields: { readonly [name: string]: AnyType | Volatile<AnyType> },
+    names = Object.keys(fields),
+  ): RecordPlace<V, D> {
     const marked = this.fields.map(([name, type]) => [
       name,
       this.#volatile.has(name) ? new Volatile(type) : type,
     ]);
-    const unlisted = SPENT in fields ? SPENT : undefined;
+    const unlisted = [
+      ...this.names.filter((name) => !this.keys.includes(name)),
+      ...names.filter((name) => name in fields),
+    ];
     return new RecordPlace({ ...Object.fromEntries(marked), ...fields }, { unlisted });
   }
 

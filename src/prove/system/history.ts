@@ -1,0 +1,73 @@
+/**
+ * The history that `withHistory` adds to a system. The model's own code gets a state without those fields, and their updates may
+ * write no other. So the runs of the model are those with history, less these fields.
+ */
+
+import { field } from "../code/members.ts";
+import { entriesIn } from "../state/constructors.ts";
+import type { StatePart } from "../state/layout.ts";
+import type { Leaf, Store } from "../state/store.ts";
+import { asType, type Form, recordType, Type } from "../state/types.ts";
+import { native } from "../values/callable.ts";
+import { Unprovable } from "../values/execution.ts";
+import { Fields } from "../values/record.ts";
+import type { Value } from "../values/value.ts";
+
+type RecordForm = Form & { kind: "record" };
+
+/** The type of a state, with the fields of its history. */
+class WithHistory extends Type {
+  readonly added: readonly string[];
+
+  constructor(own: RecordForm, added: RecordForm) {
+    super({ ...own, fields: new Map([...own.fields, ...added.fields]) });
+    this.added = [...added.fields.keys()];
+  }
+}
+
+/** `systemWithHistory`. An action keeps its body, and gets its update as `after`. */
+export function addHistory(system: Value, parts: Value): Value {
+  const updates = new Map(entriesIn(field(parts, "after")));
+  const updating = (name: string, action: Value): Value =>
+    updates.has(name) ? new Fields([...entriesIn(action), ["after", updates.get(name)]]) : action;
+  const allUpdating = (part: string): Value =>
+    new Fields(entriesIn(field(system, part)).map(([name, action]) => [name, updating(name, action)]));
+  const joined = (part: string): Value =>
+    new Fields([system, parts].flatMap((one) => entriesIn(field(one, part))));
+  const [own, added] = [asType(field(system, "state")), recordType(entriesIn(field(parts, "fields")))];
+  const init =
+    field(system, "init") ?? Fields.of({ parameters: Fields.of({}), body: native(() => undefined) });
+  return Fields.of({
+    ...Object.fromEntries(entriesIn(system)),
+    state: new WithHistory(own.form as RecordForm, added.form as RecordForm),
+    init: updating("init", init),
+    actions: allUpdating("actions"),
+    faults: allUpdating("faults"),
+    invariant: joined("invariant"),
+    restsOn: joined("restsOn"),
+  });
+}
+
+/** A state as the model's own code sees it. */
+export function withoutHistory(root: StatePart): StatePart {
+  const { type, children } = root;
+  if (!(type instanceof WithHistory)) return root;
+  return { ...root, children: new Map([...children].filter(([name]) => !type.added.includes(name))) };
+}
+
+/** Runs the update of the history.  @param own the state without it.  @throws Unprovable if it may write there */
+export function updateApart(own: StatePart, store: Store, update: () => void): void {
+  const earlier = new Map(store.written);
+  update();
+  const wroteTo = (leaf: Leaf): boolean => store.written.get(leaf) !== earlier.get(leaf);
+  const requireKept = ({ leaf, generation, path, children }: StatePart): void => {
+    const stray = [leaf, generation].find(wroteTo);
+    if (stray !== undefined)
+      throw new Unprovable(
+        store.written.get(stray)!.place,
+        `this writes to ${path}, a field of the model: history may change only its own fields`,
+      );
+    children.forEach(requireKept);
+  };
+  requireKept(own);
+}

@@ -1,0 +1,46 @@
+/** What each claim rests on, as `restsOn` declares it. That only orders obligations and hides hypotheses, so it cannot make a proof wrong. */
+
+import { NOWHERE, Unprovable } from "../values/execution.ts";
+import type { Claim, StateClaim } from "./claims.ts";
+
+/** The name of a claim about the state after a step. */
+export const primed = (name: string): string => `${name}'`;
+
+export class Layers {
+  readonly #restsOn: ReadonlyMap<string, readonly string[]>;
+
+  /** @param claims all that the proof has.  @throws Unprovable for a part of a property that does not exist */
+  constructor(restsOn: ReadonlyMap<string, readonly string[]>, claims: readonly Claim[]) {
+    this.#restsOn = restsOn;
+    for (const name of [...restsOn].flat(2)) {
+      const parts = claims.filter(({ owner }) => name.startsWith(`${owner}/`)).map((one) => one.name);
+      if (parts.length > 0 && !claims.some((one) => [one.name, primed(one.name)].includes(name)))
+        throw new Unprovable(NOWHERE, `restsOn names ${name}, but there are only ${parts.join(", ")}`);
+    }
+  }
+
+  /** `undefined` if it may rest on anything. */
+  of({ name, owner }: Claim): readonly string[] | undefined {
+    return this.#restsOn.get(name) ?? this.#restsOn.get(owner);
+  }
+
+  /**
+   * The conjuncts that some claims assume after a step, and those among the claims, each after all that it assumes there.
+   * @throws Unprovable if they assume each other
+   */
+  inOrder(claims: readonly Claim[], conjuncts: readonly StateClaim[]): StateClaim[] {
+    const done = new Set<Claim>();
+    const visit = (claim: Claim, way: readonly string[]): void => {
+      if (done.has(claim)) return;
+      if (way.includes(claim.name)) {
+        const circle = way.slice(way.indexOf(claim.name)).map(primed).join(", ");
+        throw new Unprovable(NOWHERE, `restsOn goes in a circle through ${circle}: drop one of the primes`);
+      }
+      for (const other of conjuncts)
+        if (this.of(claim)?.includes(primed(other.name))) visit(other, [...way, claim.name]);
+      done.add(claim);
+    };
+    for (const claim of claims) visit(claim, []);
+    return [...done].flatMap((claim) => conjuncts.filter((one) => one === claim));
+  }
+}
