@@ -75,6 +75,7 @@ export {
   BoundsError,
   type Fairness,
   type Fault,
+  type Hints,
   type Invariant,
   type Model,
   model,
@@ -94,6 +95,7 @@ export {
   matchesBranch,
   type RefinesAdoOptions,
 } from "./refine/refines-ado.ts";
+export { withConjuncts } from "./refine/with-conjuncts.ts";
 export { type HistoryParts, withHistory } from "./refine/with-history.ts";
 export { type ObserveOptions, withObserver } from "./refine/with-observer.ts";
 export type { Domain } from "./schema/domain.ts";
@@ -123,7 +125,10 @@ export {
   subset,
   volatile,
 } from "./schema/schema.ts";
+export type { Cells } from "./schema/types/array.ts";
+export type { ListDraft } from "./schema/types/list.ts";
 export { forget } from "./schema/types/record.ts";
+export type { Elements } from "./schema/types/set-drafts.ts";
 export { type SimulationResult, simulate } from "./simulate/simulate.ts";
 export type { SimulationOptions } from "./simulate/simulation.ts";
 export { STRATEGIES, type StrategyName } from "./simulate/strategy.ts";

@@ -27,16 +27,30 @@ export interface Wording {
 }
 
 const MIN_WORDS = 2;
-const RESERVED = "s node range hints case class default delete do else for if in new null return switch this true false try var void while with let static yield await enum function const".split(" ");
+const RESERVED =
+  "s node range hints case class default delete do else for if in new null return switch this true false try var void while with let static yield await enum function const".split(
+    " ",
+  );
 
 /** A deep clause stays alone, since the solver does better if it can leave that out. */
-export function conjunctsOf(clauses: readonly Clause[], { signature, taken, isTyped }: Wording): InferredConjunct[] {
+export function conjunctsOf(
+  clauses: readonly Clause[],
+  { signature, taken, isTyped }: Wording,
+): InferredConjunct[] {
   const groups = new Map<unknown, Clause[]>();
-  for (const clause of clauses.toSorted((a, b) => a.cost - b.cost)) entry(groups, clause.isDeep ? clause : clause.template, () => []).push(clause);
+  for (const clause of clauses.toSorted((a, b) => a.cost - b.cost))
+    entry(groups, clause.isDeep ? clause : clause.template, () => []).push(clause);
   const names = new Set(taken);
-  const reserved = [...RESERVED, ...signature.free.map(boundCode), ...signature.hints.map(({ name }) => name)];
+  const reserved = [
+    ...RESERVED,
+    ...signature.free.map(boundCode),
+    ...signature.hints.map(({ name }) => name),
+  ];
   return [...groups.values()].map((group) => {
-    const body = joined("and", group.map(({ literals }) => joined("or", literals)));
+    const body = joined(
+      "and",
+      group.map(({ literals }) => joined("or", literals)),
+    );
     const test = forAll(group[0]!.template.binders, body);
     const name = unusedName(namesFor(test), names);
     names.add(name);
@@ -47,9 +61,15 @@ export function conjunctsOf(clauses: readonly Clause[], { signature, taken, isTy
 /** `promiseBallot`, `promiseBallotAccepted`, … from the fields that a test reads. */
 function namesFor(test: Expression): string[] {
   const parts = partsOf(test);
-  const outer = new Set(parts.flatMap((part) => (part.kind === "field" || part.kind === "element" ? part.of : [])));
-  const words = parts.flatMap((part) => (part.kind === "field" && !outer.has(part) ? part.name : part.kind === "hint" ? part.name : []));
-  const arrays = parts.flatMap((part) => (part.kind === "element" && part.of.kind === "field" && !outer.has(part) ? part.of.name : []));
+  const outer = new Set(
+    parts.flatMap((part) => (part.kind === "field" || part.kind === "element" ? part.of : [])),
+  );
+  const words = parts.flatMap((part) =>
+    part.kind === "field" && !outer.has(part) ? part.name : part.kind === "hint" ? part.name : [],
+  );
+  const arrays = parts.flatMap((part) =>
+    part.kind === "element" && part.of.kind === "field" && !outer.has(part) ? part.of.name : [],
+  );
   const distinct = [...new Set([...words, ...arrays])].filter(isIdentifier);
   const joinedWords = (count: number): string =>
     distinct.slice(0, count).reduce((name, word) => name + word[0]!.toUpperCase() + word.slice(1));
@@ -96,26 +116,40 @@ class Readable implements Style {
       return field!.kind !== "field" || field!.name === code ? code : `${keyCode(field!.name)}: ${code}`;
     });
     const set = binder.over as Expression;
-    const element = equations[0]?.[0] === binder.variable ? fields[0] : `{ ${fields.join(", ")} }`.replace("{  }", "{}");
+    const element =
+      equations[0]?.[0] === binder.variable ? fields[0] : `{ ${fields.join(", ")} }`.replace("{  }", "{}");
     return `${codeOf(set.kind === "values" ? set.of : set, this)}.has(${element})`;
   }
 
   #quantified(quantifier: Quantifier): string {
     const { variable, over, position } = quantifier.binder;
     const through = over.kind === "domain" ? arrayThrough(quantifier) : undefined;
-    const array = through ? codeOf(through.of, this) : over.kind === "domain" ? domainCode(over) : codeOf(over, this);
-    const names = [through?.name, variable.noun, position?.noun].map((noun) => noun === undefined ? undefined : this.#declare(noun));
+    const array = through
+      ? codeOf(through.of, this)
+      : over.kind === "domain"
+        ? domainCode(over)
+        : codeOf(over, this);
+    const names = [through?.name, variable.noun, position?.noun].map((noun) =>
+      noun === undefined ? undefined : this.#declare(noun),
+    );
     const [element, own, place] = names;
     this.#names.set(variable, own!);
     if (position) this.#names.set(position, place!);
     if (through) this.#elements.set(variable, { array, name: element! });
     this.#used.delete(variable);
     const body = codeOf(taggedBody(quantifier), this);
-    const ifUsed = (one: Variable | undefined): string[] => (one && this.#used.has(one) ? [this.#names.get(one)!] : []);
-    const parameters = through ? [element, ...ifUsed(variable)] : [...(ifUsed(variable).length + ifUsed(position).length > 0 ? [own] : []), ...ifUsed(position)];
+    const ifUsed = (one: Variable | undefined): string[] =>
+      one && this.#used.has(one) ? [this.#names.get(one)!] : [];
+    const parameters = through
+      ? [element, ...ifUsed(variable)]
+      : [...(ifUsed(variable).length + ifUsed(position).length > 0 ? [own] : []), ...ifUsed(position)];
     this.#elements.delete(variable);
     for (const name of names) this.#inScope.delete(name!);
-    return quantifierCode(quantifier, through?.by === "get" ? `${array}.values()` : array, `(${parameters.join(", ")}) => ${body}`);
+    return quantifierCode(
+      quantifier,
+      through?.by === "get" ? `${array}.values()` : array,
+      `(${parameters.join(", ")}) => ${body}`,
+    );
   }
 
   #declare(noun: string): string {
@@ -126,11 +160,15 @@ class Readable implements Style {
 }
 
 /** A field of the state that the body reads at the variable of a quantifier, if its indices begin at 0. */
-function arrayThrough({ binder: { variable, over }, body }: Quantifier): { of: Expression; by: string; name: string } | undefined {
+function arrayThrough({
+  binder: { variable, over },
+  body,
+}: Quantifier): { of: Expression; by: string; name: string } | undefined {
   const isPath = (part: Expression): boolean => part === STATE || (part.kind === "field" && isPath(part.of));
   for (const part of partsOf(body))
     if (part.kind === "element" && part.index === variable && part.of.kind === "field" && isPath(part.of))
-      if (part.low === 0 && (over as Domain).low === 0 && (over as Domain).high.text === part.high) return { of: part.of, by: part.by, name: singular(part.of.name) };
+      if (part.low === 0 && (over as Domain).low === 0 && (over as Domain).high.text === part.high)
+        return { of: part.of, by: part.by, name: singular(part.of.name) };
   return undefined;
 }
 

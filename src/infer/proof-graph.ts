@@ -30,7 +30,8 @@ export class ProofGraph {
   /** The clauses on which the model's claims rest, the nearest first. */
   get needed(): Clause[] {
     const goals = new Set<Goal>(["model"]);
-    for (const goal of goals) for (const { core } of this.supportsOf(goal)) for (const clause of core) goals.add(clause);
+    for (const goal of goals)
+      for (const { core } of this.supportsOf(goal)) for (const clause of core) goals.add(clause);
     return [...goals].filter((goal) => goal !== "model");
   }
 
@@ -62,6 +63,10 @@ export class ProofGraph {
   }
 
   reopen(test: (support: Support) => boolean): void {
-    for (const [goal, supports] of this.#supports) this.#supports.set(goal, supports.filter((one) => !test(one)));
+    for (const [goal, supports] of this.#supports)
+      this.#supports.set(
+        goal,
+        supports.filter((one) => !test(one)),
+      );
   }
 }

@@ -1,6 +1,7 @@
 /** The states in which every clause must hold, and the search for a violation among them. */
 
 import { type Instance, propertiesNamed } from "../model/instance.ts";
+import { isSameState, type PlainStep, steps } from "../model/plain.ts";
 import type { StepProperty } from "../model/property.ts";
 import { violationAt } from "../model/violation.ts";
 import { Random } from "../prove/check/random.ts";
@@ -39,7 +40,9 @@ export class Sampling {
     this.#random = new Random(seed);
     const { tried, larger } = sizesFor(instance, this.signature);
     this.sizes = tried;
-    this.reachable = [...tried, ...larger].flatMap((size, i) => beam(size, i < 2 ? FAVOUR * width : width, this.#random));
+    this.reachable = [...tried, ...larger].flatMap((size, i) =>
+      beam(size, i < 2 ? FAVOUR * width : width, this.#random),
+    );
     for (const sample of shuffled([...this.reachable], this.#random)) this.separator.samples.push(sample);
   }
 
@@ -72,4 +75,12 @@ function objectionTo({ state, size, parent }: Reached, property: StepProperty<un
   } catch {
     return undefined;
   }
+}
+
+/** The run that has led to a sample. */
+export function pathTo({ state, size, parent }: Reached): { first: object; steps: PlainStep[] } {
+  if (parent === undefined) return { first: state, steps: [] };
+  const path = pathTo(parent);
+  path.steps.push([...steps(size.instance, parent.state)].find(({ after }) => isSameState(after, state))!);
+  return path;
 }

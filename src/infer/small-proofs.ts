@@ -41,8 +41,14 @@ export class SmallProofs {
   /** @param likely clauses that will probably be needed */
   begin(duty: Duty, likely: readonly Clause[]): SmallProof {
     const { goal, size, action } = duty;
-    const induction = entry(this.#inductions, size, () => writtenOut(() => new FiniteInduction(size.instance, this.#proof)));
-    const attempt = induction && writtenOut(() => induction.attempt(goal === "model" ? undefined : goal.test, action, this.assumesModel));
+    const induction = entry(this.#inductions, size, () =>
+      writtenOut(() => new FiniteInduction(size.instance, this.#proof)),
+    );
+    const attempt =
+      induction &&
+      writtenOut(() =>
+        induction.attempt(goal === "model" ? undefined : goal.test, action, this.assumesModel),
+      );
     if (attempt === undefined) this.#inductions.set(size, undefined);
     const conflicts = this.patience * CONFLICTS[size === this.#first ? "firstSize" : "others"];
     return new SmallProof(duty, attempt, action === undefined ? [] : likely, conflicts);
@@ -64,7 +70,12 @@ class SmallProof {
   readonly #assumed: Set<Clause>;
   readonly #conflicts: number;
 
-  constructor({ goal, size, action }: Duty, attempt: Attempt | undefined, likely: readonly Clause[], conflicts: number) {
+  constructor(
+    { goal, size, action }: Duty,
+    attempt: Attempt | undefined,
+    likely: readonly Clause[],
+    conflicts: number,
+  ) {
     this.#duty = { goal, size, action };
     this.#attempt = attempt;
     this.#assumed = new Set(goal === "model" || action === undefined ? likely : [goal, ...likely]);
@@ -76,9 +87,17 @@ class SmallProof {
     const { size, action } = this.#duty;
     for (;;) {
       const clauses = [...assumed];
-      const answer = this.#attempt?.assuming(clauses.map(({ test }) => test), this.#conflicts);
+      const answer = this.#attempt?.assuming(
+        clauses.map(({ test }) => test),
+        this.#conflicts,
+      );
       if (answer === undefined) return { ...this.#duty, core: clauses, isGuess: true };
-      if ("core" in answer) return { ...this.#duty, core: clauses.filter(({ test }) => answer.core.includes(test)), isGuess: false };
+      if ("core" in answer)
+        return {
+          ...this.#duty,
+          core: clauses.filter(({ test }) => answer.core.includes(test)),
+          isGuess: false,
+        };
       const before = { state: answer.before, size };
       const clause = action === undefined ? undefined : usable.find((one) => excludes(one, before));
       if (clause === undefined) {

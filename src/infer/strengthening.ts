@@ -27,7 +27,7 @@ export class Stuck extends Error {
 
 const MAX_COST = { trusted: 8, onTrial: 6 };
 /** The work for one clause. Beyond it, there is taken to be none. */
-const MAX_STEPS = 3e9;
+const MAX_STEPS = 3e8;
 /** A deep clause is examined as soon as it is learnt, at so many sizes. So many also decide whether a clause can be spared. */
 const FIRST_SIZES = 3;
 /** The width of the beam from a state that cannot be excluded. */
@@ -42,6 +42,7 @@ export class Strengthening {
   readonly #deadEnds: DeadEnd[] = [];
   /** The clauses that could not be spared, or have been. */
   readonly #examined = new Set<Clause>();
+  #latest: Sample | undefined;
 
   constructor(sampling: Sampling, proofs: SmallProofs) {
     this.#sampling = sampling;
@@ -56,11 +57,18 @@ export class Strengthening {
     const first = sizes.slice(0, FIRST_SIZES);
     const deep = graph.clauses.filter((clause) => clause.isDeep && !this.#trusted.has(clause));
     const urgent = this.#firstOpen(deep, first) ?? this.#firstOpen(goals, first);
-    const spare = urgent ? undefined : dearestFirst(graph.needed).find((clause) => !this.#examined.has(clause));
+    const spare = urgent
+      ? undefined
+      : dearestFirst(graph.needed).find((clause) => !this.#examined.has(clause));
     const duty = urgent ?? this.#firstOpen(goals, sizes);
     if (spare !== undefined) this.#tryWithout(spare);
     else if (duty !== undefined) this.#discharge(duty);
     return (spare ?? duty) !== undefined;
+  }
+
+  /** Ends with the latest counterexample to the model's claims.  @throws Stuck */
+  giveUp(): void {
+    if (this.#latest !== undefined) throw new Stuck(this.#latest);
   }
 
   /** Takes a counterexample that the prover has found to the needed clauses.  @throws Stuck */
@@ -76,7 +84,8 @@ export class Strengthening {
   #firstOpen(goals: readonly Goal[], sizes: readonly Size[]): Duty | undefined {
     for (const size of sizes)
       for (const goal of goals)
-        for (const action of this.#proofs.actions) if (this.graph.isOpen({ goal, size, action })) return { goal, size, action };
+        for (const action of this.#proofs.actions)
+          if (this.graph.isOpen({ goal, size, action })) return { goal, size, action };
     return undefined;
   }
 
@@ -94,7 +103,10 @@ export class Strengthening {
     for (const usable = [...needed, ...others]; ; ) {
       const outcome = proof.using(usable);
       if ("core" in outcome) return graph.close(proof.withFewBesides(needed, outcome));
-      const clause = duty.action === undefined ? this.#admit(outcome.after!, false) : this.#learn(duty.goal, outcome.before, outcome.after);
+      const clause =
+        duty.action === undefined
+          ? this.#admit(outcome.after!, false)
+          : this.#learn(duty.goal, outcome.before, outcome.after);
       if (clause === undefined || clause.isDeep) return;
       usable.push(clause);
     }
@@ -105,12 +117,17 @@ export class Strengthening {
     const { graph } = this;
     const isTrusted = this.#trusted.has(goal);
     const standing = graph.clauses.filter((clause) => !clause.isDeep || clause !== goal || isTrusted);
-    const deadEnds = this.#deadEnds.filter((step) => !standing.some((clause) => excludes(clause, step.before)));
-    const separate = (sought: Sought) => withinSteps(MAX_STEPS, () => this.#sampling.separator.separate(before, sought));
+    const deadEnds = this.#deadEnds.filter(
+      (step) => !standing.some((clause) => excludes(clause, step.before)),
+    );
+    const separate = (sought: Sought) =>
+      withinSteps(MAX_STEPS, () => this.#sampling.separator.separate(before, sought));
     const sought = { maxCost: MAX_COST[isTrusted ? "trusted" : "onTrial"], mayBeDeep: isTrusted, deadEnds };
     this.counterexamples++;
+    if (goal === "model") this.#latest = before;
     const onTrial = separate(sought);
-    const clause = onTrial ?? (isTrusted && deadEnds.length > 0 ? separate({ ...sought, deadEnds: [] }) : undefined);
+    const clause =
+      onTrial ?? (isTrusted && deadEnds.length > 0 ? separate({ ...sought, deadEnds: [] }) : undefined);
     globalThis.inferLog?.(goal, before, clause, onTrial === undefined);
     if (clause !== undefined) {
       graph.add(clause);
@@ -133,14 +150,17 @@ export class Strengthening {
   }
 
   removeRefuted(samples: readonly Sample[]): void {
-    for (const clause of this.graph.clauses) if (samples.some((sample) => excludes(clause, sample))) this.graph.remove(clause);
+    for (const clause of this.graph.clauses)
+      if (samples.some((sample) => excludes(clause, sample))) this.graph.remove(clause);
   }
 
   /** Lets the goals that rest on a clause rest on the other needed ones, if they all can. */
   #tryWithout(spare: Clause): void {
     const { graph } = this;
     const rest = graph.needed.filter((clause) => clause !== spare);
-    const users = ["model" as const, ...rest].flatMap((goal) => graph.supportsOf(goal).filter(({ core }) => core.includes(spare)));
+    const users = ["model" as const, ...rest].flatMap((goal) =>
+      graph.supportsOf(goal).filter(({ core }) => core.includes(spare)),
+    );
     const supports: Support[] = [];
     this.#examined.add(spare);
     for (const old of users) {

@@ -1,1 +1,5 @@
-declare global { var inferLog: any }; export {}
+declare global {
+  var inferLog: any;
+}
+
+export {};

@@ -52,7 +52,7 @@ const ROOMS = [
   ["trace"],
   ["verdict"],
   ["validate", "prove"],
-  ["gate"],
+  ["gate", "infer"],
   ["report"],
   ["page", "testing"],
   ["runner"],
@@ -105,6 +105,7 @@ const FOLDERS: { readonly [room: string]: readonly string[] } = {
     "check",
     "stages",
   ],
+  infer: ["language", "solver", "separate"],
   cli: ["options", "output", "servers", "commands"],
 };
 /** What models and properties may import of the engine: the files that the package exports as modules. */

@@ -40,6 +40,14 @@ export interface Proof extends ProofScope {
   /** Those that are not proved. */
   readonly open: readonly OpenObligation[];
   readonly counterexample: InductionCounterexample | null;
+  /** A conjunct that excludes the counterexample, and holds in some sampled states. */
+  readonly guess?: InferredConjunct;
+  /** Set if Muchado has looked for the missing conjuncts. */
+  readonly inferred?: {
+    readonly conjuncts: readonly InferredConjunct[];
+    /** If the model is not proved, they may be by themselves. Otherwise they only hold at small sizes. */
+    readonly areProved: boolean;
+  };
   /** The place of the code that was refused, and what to write instead. */
   readonly refusal: string | null;
   /** Its name and version; `null` if none was asked. */

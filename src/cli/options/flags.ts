@@ -99,6 +99,8 @@ export const commands = {
       bound: text("NAME=N", "fix a bound, which is otherwise free (repeatable)"),
       faults: text("NAME=N,…", "0 leaves a fault out; any other may happen any number of times (repeatable)"),
       property: text("NAME", "prove this property only, with all conjuncts (repeatable)"),
+      infer: flag("look for the conjuncts that are missing, and prove the model with them"),
+      seed: text("N", "sample other states for --infer"),
       watch: flag("keep running, and prove again whenever a model file is saved"),
       solver: text("PROGRAM", "the Z3 to run; by default the package z3-solver, or else z3 on the PATH"),
       fresh: flag("ask the solver again, even about obligations that have not changed"),
@@ -113,7 +115,7 @@ export const commands = {
       inconclusive: text("HOW", "warn or fail: how not inductive and unknown affect the exit code", "fail"),
       out: text(
         "FOLDER",
-        "write the result as JSON, the obligations as SMT-LIB, and each trace to this folder",
+        "write the result as JSON, inferred conjuncts, the obligations as SMT-LIB, and each trace to this folder",
       ),
       html: runs.html,
       "trace-format": runs["trace-format"],

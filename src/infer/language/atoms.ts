@@ -4,7 +4,16 @@ import { compare, constant, type Expression, type Formula, joined, type Variable
 import { formsIn, type NumberForm } from "./forms.ts";
 import { formulaOf } from "./formulas.ts";
 import type { Signature } from "./signature.ts";
-import { binderOver, type Collection, fits, productOf, type Term, type Terms, type Test, termsOfBinders } from "./terms.ts";
+import {
+  binderOver,
+  type Collection,
+  fits,
+  productOf,
+  type Term,
+  type Terms,
+  type Test,
+  termsOfBinders,
+} from "./terms.ts";
 
 export interface Atom extends Test {
   /** Whether it compares two numbers, for which a stricter comparison may hold too. */
@@ -36,11 +45,15 @@ export function atomsOf(signature: Signature, { terms, tests, collections }: Ter
 
 export const areComparable = ({ form: a }: Term, { form: b }: Term): boolean =>
   a.sort === b.sort ||
-  (a.kind === "name" && b.kind === "name" && (a.names?.filter((name) => b.names?.includes(name)).length ?? 0) > 1);
+  (a.kind === "name" &&
+    b.kind === "name" &&
+    (a.names?.filter((name) => b.names?.includes(name)).length ?? 0) > 1);
 
 /** Two values have no order worth asking for. */
 export const hasOrder = (signature: Signature, { form }: Term): boolean =>
-  form.kind === "number" && signature.isOrdered(form) && (form.bounds.length > 0 || form.highs[0]! - form.low > 1);
+  form.kind === "number" &&
+  signature.isOrdered(form) &&
+  (form.bounds.length > 0 || form.highs[0]! - form.low > 1);
 
 /** A number, in which `null` counts as less than all others. */
 export const numberOf = ({ expression, form, isNullable }: Term): Expression =>
@@ -48,8 +61,10 @@ export const numberOf = ({ expression, form, isNullable }: Term): Expression =>
 
 export function equality(a: Term, b: Term): Expression {
   const mayMeet = (none: Term, other: Term): boolean =>
-    none.isNullable === true && (other.isNullable === true || (other.form as NumberForm).low < (none.form as NumberForm).low);
-  const isNumeric = a.form.kind === "number" && a.form.prefix === undefined && (mayMeet(a, b) || mayMeet(b, a));
+    none.isNullable === true &&
+    (other.isNullable === true || (other.form as NumberForm).low < (none.form as NumberForm).low);
+  const isNumeric =
+    a.form.kind === "number" && a.form.prefix === undefined && (mayMeet(a, b) || mayMeet(b, a));
   return isNumeric ? compare(numberOf(a), "===", numberOf(b)) : compare(a.expression, "===", b.expression);
 }
 
@@ -62,13 +77,17 @@ export function constantsOf({ form }: Term): (string | number)[] {
 
 function withConstants(signature: Signature, term: Term): Atom[] {
   const { expression, form, name, isFar, isNullable } = term;
-  const equals = (value: string | number): Atom => ({ test: compare(expression, "===", constant(value)), isFar });
+  const equals = (value: string | number): Atom => ({
+    test: compare(expression, "===", constant(value)),
+    isFar,
+  });
   const all = constantsOf(term);
   const atoms = all.slice(all.length === 2 && !isNullable ? 1 : 0).map(equals);
   if (form.kind === "name") return atoms;
   if (form.prefix !== undefined) return [{ ...equals(0), isFar: true }];
   if (form.bounds.length > 0) atoms.push(...[...new Set([form.low, Math.max(0, form.low)])].map(equals));
-  for (const limit of signature.limitsOf(form, name)) atoms.push({ test: compare(numberOf(term), ">=", limitOf(limit)), isFar });
+  for (const limit of signature.limitsOf(form, name))
+    atoms.push({ test: compare(numberOf(term), ">=", limitOf(limit)), isFar });
   return atoms;
 }
 
@@ -90,18 +109,31 @@ function comparisonsOf(signature: Signature, a: Term, b: Term): Atom[] {
   return areNeighbours ? [...near, ...offByOne(left, right), ...offByOne(right, left)] : near;
 }
 
-function sizeAtoms(signature: Signature, { expression, form, name, isFar }: Collection, terms: readonly Term[]): Atom[] {
+function sizeAtoms(
+  signature: Signature,
+  { expression, form, name, isFar }: Collection,
+  terms: readonly Term[],
+): Atom[] {
   const size: Expression = { kind: "size", of: expression, name: form.isValue ? "length" : "size" };
   const hasFields = formsIn(form.item).some(([, { kind }]) => kind !== "record");
   const atoms: Atom[] = [
-    ...(hasFields ? [{ test: compare(size, "===", constant(0)), isFar: isFar || !(form.isBag || form.item.kind === "number") }] : []),
+    ...(hasFields
+      ? [
+          {
+            test: compare(size, "===", constant(0)),
+            isFar: isFar || !(form.isBag || form.item.kind === "number"),
+          },
+        ]
+      : []),
     ...(form.isBag ? [{ test: compare(size, "<=", constant(1)), isFar }] : []),
   ];
   if (form.item.kind !== "number") return atoms;
   const own: Term = { expression: size, name, form: form.size, isFar: isFar === true };
   return [
     ...atoms,
-    ...signature.limitsOf(form.size, name).map((limit) => ({ test: compare(size, ">=", limitOf(limit)), isFar })),
+    ...signature
+      .limitsOf(form.size, name)
+      .map((limit) => ({ test: compare(size, ">=", limitOf(limit)), isFar })),
     ...terms.flatMap((term) => comparisonsOf(signature, own, term)).map((atom) => ({ ...atom, isFar: true })),
   ];
 }
@@ -110,10 +142,15 @@ function sizeAtoms(signature: Signature, { expression, form, name, isFar }: Coll
 function lookupsIn(set: Collection, terms: readonly Term[]): Atom[] {
   const fields = fieldsOf(set);
   const isWide = fields.length > 1;
-  const choices = fields.map((field) => valuesFor(field, isWide ? terms.filter(({ isFar }) => !isFar) : terms));
+  const choices = fields.map((field) =>
+    valuesFor(field, isWide ? terms.filter(({ isFar }) => !isFar) : terms),
+  );
   if (isWide && choices.reduce((product, { length }) => product * length, 1) > MAX_LOOKUPS) return [];
   return productOf(choices).map((values) => ({
-    test: patternIn(set, values.map((value, i) => ({ field: fields[i]!, by: "===", value }))),
+    test: patternIn(
+      set,
+      values.map((value, i) => ({ field: fields[i]!, by: "===", value })),
+    ),
     isFar: isWide || set.isFar || values.some(({ isFar }) => isFar),
   }));
 }

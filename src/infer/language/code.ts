@@ -34,7 +34,9 @@ export function codeOf(expression: Expression, style: Style): string {
     }
     case "element": {
       const [of, index] = [code(expression.of), code(expression.index)];
-      return expression.by === "[]" ? `${of}[${index}]${style.isTyped ? "!" : ""}` : `${of}.${expression.by}(${index})`;
+      return expression.by === "[]"
+        ? `${of}[${index}]${style.isTyped ? "!" : ""}`
+        : `${of}.${expression.by}(${index})`;
     }
     case "values":
       return `${code(expression.of)}.values()`;

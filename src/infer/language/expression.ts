@@ -63,7 +63,12 @@ export type Expression =
   | { readonly kind: "default"; readonly of: Expression; readonly value: number }
   | { readonly kind: "formula"; readonly formula: Formula; readonly of?: Expression }
   | { readonly kind: "hint"; readonly name: string; readonly given: readonly Expression[] }
-  | { readonly kind: "compare"; readonly by: Comparison; readonly left: Expression; readonly right: Expression }
+  | {
+      readonly kind: "compare";
+      readonly by: Comparison;
+      readonly left: Expression;
+      readonly right: Expression;
+    }
   | { readonly kind: "not"; readonly of: Expression }
   | { readonly kind: "and" | "or"; readonly parts: readonly Expression[] }
   | Quantifier;

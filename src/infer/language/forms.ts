@@ -7,7 +7,14 @@ import { RecordPlace, SPENT } from "../../schema/types/record.ts";
 import { RecordValueType, VariantType } from "../../schema/types/record-values.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 import { SubsetType } from "../../schema/types/subset.ts";
-import { EnumerationType, FlagType, NodeType, OptionType, RangeType, SequenceType } from "../../schema/types/values.ts";
+import {
+  EnumerationType,
+  FlagType,
+  NodeType,
+  OptionType,
+  RangeType,
+  SequenceType,
+} from "../../schema/types/values.ts";
 import type { Formula } from "./expression.ts";
 import type { Probes, Readings } from "./formulas.ts";
 
@@ -69,7 +76,8 @@ export function formOf(types: readonly (AnyType | undefined)[], probes: Probes):
   const [type] = types;
   if (type === undefined || types.some((other) => other?.constructor !== type.constructor)) return OTHER;
   const each = <T extends AnyType, V>(_: T, read: (own: T) => V): V[] => (types as T[]).map(read);
-  const inner = <T extends AnyType>(own: T, read: (own: T) => AnyType | undefined): Form => formOf(each(own, read), probes);
+  const inner = <T extends AnyType>(own: T, read: (own: T) => AnyType | undefined): Form =>
+    formOf(each(own, read), probes);
   const collection = (kind: "set" | "list", item: Form, sizes: Readings): Form => ({
     kind,
     isValue: type instanceof SubsetType || type instanceof SequenceType,
@@ -80,7 +88,12 @@ export function formOf(types: readonly (AnyType | undefined)[], probes: Probes):
 
   if (type instanceof RangeType) {
     if (each(type, ({ low }) => low).some((low) => low !== type.low)) return OTHER;
-    return numberForm(probes, type.low, each(type, ({ high }) => high), type instanceof NodeType ? type.prefix : undefined);
+    return numberForm(
+      probes,
+      type.low,
+      each(type, ({ high }) => high),
+      type instanceof NodeType ? type.prefix : undefined,
+    );
   }
   if (type instanceof EnumerationType) {
     const bounds = probes.boundsOf(each(type, ({ size }) => size));
@@ -96,19 +109,35 @@ export function formOf(types: readonly (AnyType | undefined)[], probes: Probes):
     return { kind: "array", hasCells: type instanceof CellsPlace, index, item };
   }
   if (type instanceof SetPlace)
-    return collection("set", inner(type, ({ item }) => item), each(type, ({ item }) => item.size));
+    return collection(
+      "set",
+      inner(type, ({ item }) => item),
+      each(type, ({ item }) => item.size),
+    );
   if (type instanceof SubsetType)
-    return collection("set", inner(type, ({ of }) => of), each(type, ({ of }) => of.size));
+    return collection(
+      "set",
+      inner(type, ({ of }) => of),
+      each(type, ({ of }) => of.size),
+    );
   if (type instanceof ListPlace || type instanceof SequenceType)
-    return collection("list", inner(type, ({ item }) => item), each(type, ({ max }) => max));
+    return collection(
+      "list",
+      inner(type, ({ item }) => item),
+      each(type, ({ max }) => max),
+    );
   if (type instanceof VariantType) {
-    const records = [...type.variants.keys()].map((tag) => inner(type, (own) => own.variants.get(tag)?.record));
+    const records = [...type.variants.keys()].map((tag) =>
+      inner(type, (own) => own.variants.get(tag)?.record),
+    );
     return { kind: "variant", records: records.filter((one) => one.kind === "record") };
   }
   if (!(type instanceof RecordPlace || type instanceof RecordValueType)) return OTHER;
   const fields = type.fields
     .filter(([name]) => name !== SPENT)
-    .map(([name]) => [name, inner(type, (own) => own.fields.find(([other]) => other === name)?.[1])] as const);
+    .map(
+      ([name]) => [name, inner(type, (own) => own.fields.find(([other]) => other === name)?.[1])] as const,
+    );
   return { kind: "record", tag: type instanceof RecordValueType ? type.tag : undefined, fields };
 }
 

@@ -45,8 +45,12 @@ export class Probes {
   /** A formula that gives these readings: a product of two bounds, or a sum of bounds that is perhaps divided. */
   fit(readings: Readings): Formula | undefined {
     const names = this.boundsOf(readings);
-    const texts = [...DIVISORS.flatMap((by) => this.#quotients(readings, names, by)), ...this.#products(readings, names)];
-    const fits = ({ at }: Formula): boolean => this.instances.every(({ bounds }, i) => at(bounds) === readings[i]);
+    const texts = [
+      ...DIVISORS.flatMap((by) => this.#quotients(readings, names, by)),
+      ...this.#products(readings, names),
+    ];
+    const fits = ({ at }: Formula): boolean =>
+      this.instances.every(({ bounds }, i) => at(bounds) === readings[i]);
     return texts.map((text) => formulaOf(text, this.free)).find(fits);
   }
 
@@ -86,7 +90,10 @@ export class Probes {
 /** `2 * faulty + 1` */
 function sumText(terms: readonly { code: string; factor: number }[], rest: number): string {
   const parts = [
-    ...terms.map(({ code, factor }) => ({ sign: factor, text: Math.abs(factor) === 1 ? code : `${Math.abs(factor)} * ${code}` })),
+    ...terms.map(({ code, factor }) => ({
+      sign: factor,
+      text: Math.abs(factor) === 1 ? code : `${Math.abs(factor)} * ${code}`,
+    })),
     { sign: rest, text: String(Math.abs(rest)) },
   ].filter(({ sign }) => sign !== 0);
   const text = parts.map(({ sign, text }) => `${sign < 0 ? "-" : "+"} ${text}`).join(" ");

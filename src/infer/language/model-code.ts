@@ -27,7 +27,8 @@ export interface ModelCode {
 
 export function readModelCode(probes: Probes): ModelCode {
   const all = new Map<Instance, ModelFunction[]>();
-  const functionsAt = (instance: Instance): ModelFunction[] => entry(all, instance, () => functionsOf(instance));
+  const functionsAt = (instance: Instance): ModelFunction[] =>
+    entry(all, instance, () => functionsOf(instance));
   const [first] = probes.instances as [Instance];
   const found = { tests: new Map<string, Arithmetic>(), functions: new Map<string, Arithmetic>() };
   const ordered = new Set<string>();
@@ -51,10 +52,12 @@ export function readModelCode(probes: Probes): ModelCode {
         const arithmetic = { formula: formulaOf(text, probes.free), operand: lastName(operands[0]!) };
         found[isTest ? "tests" : "functions"].set(`${text} ${arithmetic.operand}`, arithmetic);
       }
-      if (isTest && /[<>]/.test(node.operator) && distinct.size > 1) for (const one of operands) ordered.add(lastName(one));
+      if (isTest && /[<>]/.test(node.operator) && distinct.size > 1)
+        for (const one of operands) ordered.add(lastName(one));
       hasFirst ||= /(\[|\.get\()0[\])]$/.test(own.source.slice(node.start, node.end));
       const skipped = node.type === "ForStatement" ? node.test : undefined;
-      for (const child of childrenOf(node)) if (child !== skipped) visit(child, distinct.size === 1 && !isTest);
+      for (const child of childrenOf(node))
+        if (child !== skipped) visit(child, distinct.size === 1 && !isTest);
     };
     visit(own.syntax, false);
   }
@@ -68,19 +71,29 @@ function isComposed(node: AnyNode): boolean {
   if (node.type === "BinaryExpression") return OPERATORS.includes(node.operator);
   if (node.type === "ConditionalExpression") return isComposed(node.test);
   const callee = node.type === "CallExpression" ? node.callee : undefined;
-  return callee?.type === "MemberExpression" && lastName(callee.object) === "Math" && ROUNDINGS.includes(lastName(callee));
+  return (
+    callee?.type === "MemberExpression" &&
+    lastName(callee.object) === "Math" &&
+    ROUNDINGS.includes(lastName(callee))
+  );
 }
 
 /** The text of some arithmetic, with `$` for each part that is neither a number nor fixed. Those are added to `operands`. */
-function formulaText(node: AnyNode, fixedCode: (node: AnyNode) => string | undefined, operands: AnyNode[]): string {
+function formulaText(
+  node: AnyNode,
+  fixedCode: (node: AnyNode) => string | undefined,
+  operands: AnyNode[],
+): string {
   const text = (part: AnyNode): string => formulaText(part, fixedCode, operands);
   const inner = (part: AnyNode): string =>
     isComposed(part) && part.type !== "CallExpression" ? `(${text(part)})` : text(part);
   if (node.type === "Literal" && typeof node.value === "number") return String(node.value);
   if (isComposed(node)) {
     if (node.type === "BinaryExpression") return `${inner(node.left)} ${node.operator} ${inner(node.right)}`;
-    if (node.type === "CallExpression") return `Math.${lastName(node.callee)}(${node.arguments.map(text).join(", ")})`;
-    if (node.type === "ConditionalExpression") return `${text(node.test)} ? ${text(node.consequent)} : ${text(node.alternate)}`;
+    if (node.type === "CallExpression")
+      return `Math.${lastName(node.callee)}(${node.arguments.map(text).join(", ")})`;
+    if (node.type === "ConditionalExpression")
+      return `${text(node.test)} ? ${text(node.consequent)} : ${text(node.alternate)}`;
   }
   const fixed = fixedCode(node);
   if (fixed === undefined) operands.push(node);
@@ -91,7 +104,8 @@ function formulaText(node: AnyNode, fixedCode: (node: AnyNode) => string | undef
 function lastName(node: AnyNode): string {
   if (node.type === "Identifier") return node.name;
   if (node.type === "MemberExpression") return lastName(node.computed ? node.object : node.property);
-  if (node.type === "CallExpression" && node.callee.type === "MemberExpression") return lastName(node.callee.object);
+  if (node.type === "CallExpression" && node.callee.type === "MemberExpression")
+    return lastName(node.callee.object);
   return "";
 }
 
@@ -111,7 +125,8 @@ function functionsOf({ transitions }: Instance): ModelFunction[] {
     if (Object(value) !== value || seen.has(value) || depth > MAX_DEPTH) return;
     seen.add(value);
     if (typeof value !== "function") {
-      for (const { value: field } of Object.values(Object.getOwnPropertyDescriptors(value))) visit(field, depth + 1);
+      for (const { value: field } of Object.values(Object.getOwnPropertyDescriptors(value)))
+        visit(field, depth + 1);
       return;
     }
     const reflection = reflect(value as RealFunction);
@@ -121,7 +136,8 @@ function functionsOf({ transitions }: Instance): ModelFunction[] {
     if (isOfModel) found.push(own);
     // A function of the engine may wrap one of the model.
     for (const node of nodesOf(own.syntax))
-      if (node.type === "Identifier") visit(own.valueOf(node), isOfModel ? 2 : Math.max(depth + 1, MAX_DEPTH));
+      if (node.type === "Identifier")
+        visit(own.valueOf(node), isOfModel ? 2 : Math.max(depth + 1, MAX_DEPTH));
   };
   const { init, actions, faults, properties } = systemOf.get(transitions)!;
   visit([{ init }, actions, faults, properties], 0);
@@ -136,7 +152,8 @@ function opened({ syntax, source, scopes }: Reflection): ModelFunction {
   );
   const locals = new Set(patterns.flatMap(nodesOf).map(lastName));
   const valueOf = (node: AnyNode): unknown => {
-    if (node.type === "MemberExpression" && !node.computed) return Object(valueOf(node.object))[lastName(node)];
+    if (node.type === "MemberExpression" && !node.computed)
+      return Object(valueOf(node.object))[lastName(node)];
     if (node.type !== "Identifier" || locals.has(node.name)) return undefined;
     return scopes.find((scope) => Object.hasOwn(scope, node.name))?.[node.name];
   };

@@ -1,10 +1,37 @@
 /** Atoms with a quantifier of their own: that a set has an element like this, or that some node or a quorum passes a test. */
 
-import { atomsOf, type Condition, ELEMENT, fieldsOf, hasOrder, limitOf, patternIn, testOf, valuesFor } from "./atoms.ts";
-import { type Binder, compare, constant, type Expression, joined, mentions, negated, type Variable } from "./expression.ts";
+import {
+  atomsOf,
+  type Condition,
+  ELEMENT,
+  fieldsOf,
+  hasOrder,
+  limitOf,
+  patternIn,
+  testOf,
+  valuesFor,
+} from "./atoms.ts";
+import {
+  type Binder,
+  compare,
+  constant,
+  type Expression,
+  joined,
+  mentions,
+  negated,
+  type Variable,
+} from "./expression.ts";
 import { formulaOf } from "./formulas.ts";
 import type { NamedDomain, Signature } from "./signature.ts";
-import { binderOver, type Collection, type Term, type Terms, type TypedBinder, termsOf, termsOfBinders } from "./terms.ts";
+import {
+  binderOver,
+  type Collection,
+  type Term,
+  type Terms,
+  type TypedBinder,
+  termsOf,
+  termsOfBinders,
+} from "./terms.ts";
 
 /** There are thousands of such atoms. Those of one group share their binder, and are conjunctions of a few tests. */
 export interface Group {
@@ -42,19 +69,28 @@ export function groupsOf(signature: Signature, binders: readonly TypedBinder[], 
   const near = found.terms.filter(({ isFar }) => !isFar);
   return [
     ...found.collections.filter(hasPatterns).map((collection) => patternGroup(signature, collection, near)),
-    ...signature.domains.flatMap((domain) => (domain.quorums ? nodeGroup(signature, binders, domain, near) : [])),
+    ...signature.domains.flatMap((domain) =>
+      domain.quorums ? nodeGroup(signature, binders, domain, near) : [],
+    ),
   ];
 }
 
 const hasPatterns = (collection: Collection): boolean =>
-  !collection.isFar && (collection.form.kind === "list" || collection.form.isBag || fieldsOf(collection).length > 1);
+  !collection.isFar &&
+  (collection.form.kind === "list" || collection.form.isBag || fieldsOf(collection).length > 1);
 
 /** Each field is free or equal to a term, and one may be above or below a term if `isOrdered` says so. */
-function patternsIn(collection: Collection, terms: readonly Term[], isOrdered: (field: Term) => boolean): Condition[][] {
+function patternsIn(
+  collection: Collection,
+  terms: readonly Term[],
+  isOrdered: (field: Term) => boolean,
+): Condition[][] {
   let patterns: Condition[][] = [[]];
   for (const field of fieldsOf(collection)) {
     const relations = isOrdered(field) ? (["===", ">=", "<=", ">", "<"] as const) : (["==="] as const);
-    const conditions = valuesFor(field, terms).flatMap((value) => relations.map((by) => ({ field, by, value })));
+    const conditions = valuesFor(field, terms).flatMap((value) =>
+      relations.map((by) => ({ field, by, value })),
+    );
     const mayFollow = (pattern: readonly Condition[], next: Condition): boolean =>
       pattern.length < MAX_CONJUNCTS && (next.by === "===" || pattern.every(({ by }) => by === "==="));
     patterns = patterns.flatMap((pattern) => [
@@ -93,17 +129,29 @@ function patternGroup(signature: Signature, collection: Collection, terms: reado
   return { binder, tests: [...conditions.keys()].map(testOf), thresholds: [ONE, TWO], members };
 }
 
-function nodeGroup(signature: Signature, binders: readonly TypedBinder[], named: NamedDomain, terms: readonly Term[]): Group {
+function nodeGroup(
+  signature: Signature,
+  binders: readonly TypedBinder[],
+  named: NamedDomain,
+  terms: readonly Term[],
+): Group {
   const { domain, form, quorums = [] } = named;
   const binder: TypedBinder = { variable: VOTER, over: domain, form };
   const inner = termsOf(signature, [...binders, binder]);
-  const known = [...termsOfBinders(binders).terms.filter((term) => term.form.sort !== form.sort), ...termsOfBinders([binder]).terms];
+  const known = [
+    ...termsOfBinders(binders).terms.filter((term) => term.form.sort !== form.sort),
+    ...termsOfBinders([binder]).terms,
+  ];
   const isAboutVoter = (test: Expression): boolean => mentions(test, VOTER);
-  const plain = atomsOf(signature, inner).flatMap(({ test, isFar }) => (!isFar && isAboutVoter(test) ? test : []));
+  const plain = atomsOf(signature, inner).flatMap(({ test, isFar }) =>
+    !isFar && isAboutVoter(test) ? test : [],
+  );
   const patternsWith = (values: readonly Term[]): Expression[] =>
     inner.collections
       .filter(hasPatterns)
-      .flatMap((collection) => patternsIn(collection, values, () => false).map((one) => patternIn(collection, one)))
+      .flatMap((collection) =>
+        patternsIn(collection, values, () => false).map((one) => patternIn(collection, one)),
+      )
       .filter(isAboutVoter);
   const wide = patternsWith([...terms, ...termsOfBinders([binder]).terms]);
   const tests = [...plain, ...(wide.length <= MAX_VOTER_PATTERNS ? wide : patternsWith(known))];
@@ -112,21 +160,39 @@ function nodeGroup(signature: Signature, binders: readonly TypedBinder[], named:
   const counted = counters.flatMap(({ expression }) => (expression.kind === "variable" ? [] : expression));
 
   const passes = (conjuncts: readonly number[]): Expression =>
-    joined("and", conjuncts.map((i) => (i % 2 === 0 ? tests[i / 2]! : negated(tests[(i - 1) / 2]!))));
+    joined(
+      "and",
+      conjuncts.map((i) => (i % 2 === 0 ? tests[i / 2]! : negated(tests[(i - 1) / 2]!))),
+    );
   const membersFor = (conjuncts: readonly number[]): Member[] => {
     const count = (): Expression => ({ kind: "count", binder, body: passes(conjuncts) });
-    const common = { conjuncts, cost: conjuncts.length + 1, isDeep: true, mayNegate: conjuncts.length === 1, rank: 0 };
+    const common = {
+      conjuncts,
+      cost: conjuncts.length + 1,
+      isDeep: true,
+      mayNegate: conjuncts.length === 1,
+      rank: 0,
+    };
     const some = (): Expression => ({ kind: "some", binder, body: passes(conjuncts) });
     return [
       { ...common, threshold: 0, cost: common.cost + 1, mayNegate: false, test: some },
-      ...quorums.map((quorum, i) => ({ ...common, threshold: 1 + i, test: () => reaches(count(), limitOf(quorum), named) })),
-      ...counted.map((counter, i) => ({ ...common, threshold: 1 + quorums.length + i, test: () => compare(count(), ">=", counter) })),
+      ...quorums.map((quorum, i) => ({
+        ...common,
+        threshold: 1 + i,
+        test: () => reaches(count(), limitOf(quorum), named),
+      })),
+      ...counted.map((counter, i) => ({
+        ...common,
+        threshold: 1 + quorums.length + i,
+        test: () => compare(count(), ">=", counter),
+      })),
     ];
   };
   const members: Member[] = [];
   for (let first = 0; first < 2 * tests.length; first++) members.push(...membersFor([first]));
   for (let first = 0; first < 2 * plain.length && plain.length * tests.length < MAX_PAIRS; first++)
-    for (let second = (first | 1) + 1; second < 2 * tests.length; second++) members.push(...membersFor([first, second]));
+    for (let second = (first | 1) + 1; second < 2 * tests.length; second++)
+      members.push(...membersFor([first, second]));
   return { binder, tests, thresholds: [ONE, ...quorums.map(limitOf), ...counted], members };
 }
 
@@ -134,7 +200,8 @@ const MAX_VOTER_PATTERNS = 60;
 
 /** `count >= quorum`; a majority is written as people write it. */
 function reaches(count: Expression, quorum: Expression, { domain }: NamedDomain): Expression {
-  const isMajority = quorum.kind === "formula" && quorum.formula.text === `Math.floor(${domain.count.text} / 2) + 1`;
+  const isMajority =
+    quorum.kind === "formula" && quorum.formula.text === `Math.floor(${domain.count.text} / 2) + 1`;
   return isMajority
     ? compare({ kind: "formula", formula: DOUBLE, of: count }, ">", limitOf(domain.count))
     : compare(count, ">=", quorum);

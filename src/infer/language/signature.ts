@@ -51,14 +51,29 @@ export class Signature {
     this.free = free;
     this.#probes = probes;
     this.#code = readModelCode(probes);
-    this.state = formOf(instances.map(({ root }) => root), probes);
+    this.state = formOf(
+      instances.map(({ root }) => root),
+      probes,
+    );
     const parameters = instances.map(({ transitions }) => transitions.flatMap((one) => one.parameters));
     const typesOf = (i: number) => parameters.map((all) => all[i]?.[1].type);
     const chosen = parameters[0]!.flatMap(([name], i) => formsIn(formOf(typesOf(i), probes), name));
-    this.#numbers = [...formsIn(this.state), ...chosen].filter((one): one is [string, NumberForm] => one[1].kind === "number");
+    this.#numbers = [...formsIn(this.state), ...chosen].filter(
+      (one): one is [string, NumberForm] => one[1].kind === "number",
+    );
     this.#limits = [
-      ...parameters[0]!.map((_, i) => this.#limit(typesOf(i).map((type) => (type instanceof SubsetType ? type.atLeast : undefined)), "")),
-      ...this.#code.tests.map((test) => this.#limit(instances.map((one) => flipOf(test, one)), test.operand)),
+      ...parameters[0]!.map((_, i) =>
+        this.#limit(
+          typesOf(i).map((type) => (type instanceof SubsetType ? type.atLeast : undefined)),
+          "",
+        ),
+      ),
+      ...this.#code.tests.map((test) =>
+        this.#limit(
+          instances.map((one) => flipOf(test, one)),
+          test.operand,
+        ),
+      ),
     ].filter((limit) => limit !== undefined);
     this.domains = this.#domains();
     this.hints = hintsOf(probes);
@@ -70,7 +85,10 @@ export class Signature {
 
   /** Numbers are ordered, and nodes only if the model compares their ids. */
   isOrdered({ prefix, sort }: NumberForm): boolean {
-    return prefix === undefined || this.#numbers.some(([name, form]) => form.sort === sort && this.#code.ordered.has(name));
+    return (
+      prefix === undefined ||
+      this.#numbers.some(([name, form]) => form.sort === sort && this.#code.ordered.has(name))
+    );
   }
 
   /** What the guards compare a number of this form and name with. */
@@ -89,7 +107,10 @@ export class Signature {
     };
     return distinctFormulas(this.#code.functions.filter(takes)).flatMap((formula) => {
       const results = this.#probes.instances.map(({ bounds }, i) =>
-        Array.from({ length: form.highs[i]! - form.low + 1 }, (_, at) => formula.at(bounds, form.low + at) as number),
+        Array.from(
+          { length: form.highs[i]! - form.low + 1 },
+          (_, at) => formula.at(bounds, form.low + at) as number,
+        ),
       );
       const low = Math.min(...results.flat());
       const holdsAll = ({ highs, bounds }: NumberForm): boolean =>
@@ -116,9 +137,21 @@ export class Signature {
       const sizes = highs.map((top) => top! - low + 1);
       const count = this.#probes.fit(sizes);
       if (high === undefined || count === undefined) return [];
-      const domain: Domain = { kind: "domain", id: `domain${i}`, isNode: prefix !== undefined, low, high, count };
+      const domain: Domain = {
+        kind: "domain",
+        id: `domain${i}`,
+        isNode: prefix !== undefined,
+        low,
+        high,
+        count,
+      };
       const hasNodes = domain.isNode || (low === 0 && bounds.includes(count.text));
-      return { domain, form, noun: prefix ?? "i", quorums: hasNodes ? this.#quorums(form, sizes) : undefined };
+      return {
+        domain,
+        form,
+        noun: prefix ?? "i",
+        quorums: hasNodes ? this.#quorums(form, sizes) : undefined,
+      };
     });
   }
 
@@ -127,7 +160,9 @@ export class Signature {
       own.kind === "number" ? own.bounds : own.kind === "list" ? own.size.bounds : [],
     );
     const isQuorum = ({ bounds, readings }: Limit): boolean =>
-      (bounds.length === 0 ? form.bounds.length === 0 : bounds.every((name) => form.bounds.includes(name) || !sized.includes(name))) &&
+      (bounds.length === 0
+        ? form.bounds.length === 0
+        : bounds.every((name) => form.bounds.includes(name) || !sized.includes(name))) &&
       readings.some((limit, i) => limit! > 1 && limit! < sizes[i]!) &&
       readings.every((limit, i) => limit! <= sizes[i]!);
     return distinctFormulas(this.#limits.filter(isQuorum));
@@ -139,7 +174,8 @@ const distinctFormulas = (all: readonly { readonly formula: Formula }[]): Formul
 ];
 
 function flipOf({ formula }: Arithmetic, { bounds }: Instance): number | undefined {
-  for (let value = 0; value <= MAX_LIMIT; value++) if (formula.at(bounds, value) !== formula.at(bounds, -1)) return value;
+  for (let value = 0; value <= MAX_LIMIT; value++)
+    if (formula.at(bounds, value) !== formula.at(bounds, -1)) return value;
   return undefined;
 }
 
@@ -147,7 +183,18 @@ function hintsOf(probes: Probes): HintForm[] {
   const all = probes.instances.map(({ transitions }) => systemOf.get(transitions)!.hints ?? {});
   return Object.entries(all[0]!).map(([name, { of = [], is }]) => ({
     name,
-    given: of.map((_, i) => formOf(all.map((hints) => hints[name]?.of?.[i]), probes)),
-    result: is === undefined ? { kind: "flag" } : formOf(all.map((hints) => hints[name]?.is), probes),
+    given: of.map((_, i) =>
+      formOf(
+        all.map((hints) => hints[name]?.of?.[i]),
+        probes,
+      ),
+    ),
+    result:
+      is === undefined
+        ? { kind: "flag" }
+        : formOf(
+            all.map((hints) => hints[name]?.is),
+            probes,
+          ),
   }));
 }

@@ -18,13 +18,23 @@ export function templatesOf(signature: Signature): Template[] {
   const variable = (at: number, noun: string): Variable => ({ kind: "variable", id: `v${at}`, noun });
   const templates: Template[] = [];
   for (const domains of multisets(signature.domains, MAX_COST)) {
-    const outer = domains.map(({ domain, form, noun }, i) => ({ variable: variable(i, noun), over: domain, form }));
-    const indicesOf = ({ expression }: Collection): number => outer.filter((one) => mentions(expression, one.variable)).length;
+    const outer = domains.map(({ domain, form, noun }, i) => ({
+      variable: variable(i, noun),
+      over: domain,
+      form,
+    }));
+    const indicesOf = ({ expression }: Collection): number =>
+      outer.filter((one) => mentions(expression, one.variable)).length;
     const isPlain = (collection: Collection): boolean =>
-      indicesOf(collection) === partsOf(collection.expression).filter(({ kind }) => kind === "element").length;
-    const collections = termsOf(signature, outer).collections.filter((one) => isPlain(one) && needsVariable(one));
+      indicesOf(collection) ===
+      partsOf(collection.expression).filter(({ kind }) => kind === "element").length;
+    const collections = termsOf(signature, outer).collections.filter(
+      (one) => isPlain(one) && needsVariable(one),
+    );
     for (const chosen of multisets(collections, MAX_COST + 1 - outer.length)) {
-      const inner = chosen.map((one, i) => binderOver(one, variable(outer.length + i, one.tag ?? singular(one.name))));
+      const inner = chosen.map((one, i) =>
+        binderOver(one, variable(outer.length + i, one.tag ?? singular(one.name))),
+      );
       const cost = outer.length + inner.length - Number(chosen.some((one) => indicesOf(one) > 0));
       if (cost <= MAX_COST) templates.push({ binders: [...outer, ...inner], cost });
     }
@@ -35,13 +45,18 @@ export function templatesOf(signature: Signature): Template[] {
 /** A variable for nodes, with `has`, says all about a set of nodes. */
 function needsVariable(collection: Collection): boolean {
   const fields = fieldsOf(collection).map(({ form }) => form);
-  const grows = fields.some((form) => (form.kind === "name" ? !form.names && form.sort !== "flag" : form.prefix === undefined));
+  const grows = fields.some((form) =>
+    form.kind === "name" ? !form.names && form.sort !== "flag" : form.prefix === undefined,
+  );
   return collection.form.kind === "list" || fields.length > 1 || grows;
 }
 
 /** The ways to choose at most so many items, with repetition. */
 function multisets<T>(items: readonly T[], most: number): T[][] {
-  const longer = most === 0 ? [] : items.flatMap((item, i) => multisets(items.slice(i), most - 1).map((rest) => [item, ...rest]));
+  const longer =
+    most === 0
+      ? []
+      : items.flatMap((item, i) => multisets(items.slice(i), most - 1).map((rest) => [item, ...rest]));
   return [[], ...longer];
 }
 

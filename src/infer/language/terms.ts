@@ -1,7 +1,14 @@
 /** The terms that some variables give: their fields, and the parts of the state at those. */
 
 import { type Binder, compare, constant, type Expression, STATE, type Variable } from "./expression.ts";
-import { type CollectionForm, type Form, isWithin, type NameForm, type NumberForm, type RecordForm } from "./forms.ts";
+import {
+  type CollectionForm,
+  type Form,
+  isWithin,
+  type NameForm,
+  type NumberForm,
+  type RecordForm,
+} from "./forms.ts";
 import type { Signature } from "./signature.ts";
 
 interface Reached {
@@ -48,13 +55,27 @@ export const noTerms = (): Terms => ({ terms: [], tests: [], collections: [] });
 /** Whether a term is always a value of a form. */
 export const fits = ({ form, isNullable }: Term, other: Form): boolean =>
   !isNullable &&
-  (form.kind === "number" ? other.kind === "number" && isWithin(form, other) : "sort" in other && form.sort === other.sort);
+  (form.kind === "number"
+    ? other.kind === "number" && isWithin(form, other)
+    : "sort" in other && form.sort === other.sort);
 
-export function binderOver({ expression, form, item, tag }: Collection, variable: Variable, isInner = false): TypedBinder {
-  const over: Expression = (form.kind === "list" && !form.isValue) || form.isBag ? { kind: "values", of: expression } : expression;
+export function binderOver(
+  { expression, form, item, tag }: Collection,
+  variable: Variable,
+  isInner = false,
+): TypedBinder {
+  const over: Expression =
+    (form.kind === "list" && !form.isValue) || form.isBag ? { kind: "values", of: expression } : expression;
   if (form.kind === "set" || isInner) return { variable, over, tag, form: item };
   const positions = { ...form.size, highs: form.size.highs.map((most) => most! - 1) };
-  return { variable, over, tag, form: item, position: { kind: "variable", id: `${variable.id}At`, noun: "i" }, positions };
+  return {
+    variable,
+    over,
+    tag,
+    form: item,
+    position: { kind: "variable", id: `${variable.id}At`, noun: "i" },
+    positions,
+  };
 }
 
 /** The variables of some binders, and their fields. */
@@ -102,12 +123,15 @@ function resultsFor(signature: Signature, { expression, form, isNullable }: Term
 /** Adds what lies in a value to `found`. Arrays and lists are read at each of `indices` that suits them. */
 function collect(form: Form, from: Reached, indices: readonly Term[], found: Terms): Terms {
   const { expression: of, isNullable = false, isFar } = from;
-  const into = (inner: Form, next: Partial<Reached>): void => void collect(inner, { ...from, ...next }, indices, found);
+  const into = (inner: Form, next: Partial<Reached>): void =>
+    void collect(inner, { ...from, ...next }, indices, found);
   const fieldsOf = ({ fields }: RecordForm): void => {
-    for (const [name, field] of fields) into(field, { expression: { kind: "field", of, name, isOptional: isNullable }, name });
+    for (const [name, field] of fields)
+      into(field, { expression: { kind: "field", of, name, isOptional: isNullable }, name });
   };
   if (form.kind === "number" || form.kind === "name") found.terms.push({ ...from, form });
-  else if (form.kind === "flag") found.tests.push({ test: isNullable ? compare(of, "===", constant(true)) : of, isFar });
+  else if (form.kind === "flag")
+    found.tests.push({ test: isNullable ? compare(of, "===", constant(true)) : of, isFar });
   else if (form.kind === "record") fieldsOf(form);
   else if (form.kind === "option") {
     if (!isNullable) found.tests.push({ test: compare(of, "===", constant(null)), isFar });
@@ -115,7 +139,14 @@ function collect(form: Form, from: Reached, indices: readonly Term[], found: Ter
   } else if (form.kind === "array") {
     for (const { expression: index } of indices.filter((term) => fits(term, form.index)))
       into(form.item, {
-        expression: { kind: "element", of, index, by: form.hasCells ? "get" : "[]", low: form.index.low, high: form.index.high?.text },
+        expression: {
+          kind: "element",
+          of,
+          index,
+          by: form.hasCells ? "get" : "[]",
+          low: form.index.low,
+          high: form.index.high?.text,
+        },
         isFar: isFar || index.kind !== "variable",
       });
   } else if ("item" in form && !isNullable) {

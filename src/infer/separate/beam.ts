@@ -28,7 +28,11 @@ export function beam(size: Size, width: number, random: Random, from?: object): 
   const { instance } = packed;
   const [steps, seen, found] = [new EnabledSteps(instance), new Set<number>(), [] as Reached[]];
   let level: Candidate[] = packed.starts.map((words) => ({ words, parent: undefined }));
-  for (let depth = 0; level.length > 0 && depth < MAX_DEPTH && found.length < MAX_LEVELS_OF_FULL_WIDTH * width; depth++) {
+  for (
+    let depth = 0;
+    level.length > 0 && depth < MAX_DEPTH && found.length < MAX_LEVELS_OF_FULL_WIDTH * width;
+    depth++
+  ) {
     // Each action gets its share of the next level, so that rare steps, such as a commit, are not crowded out.
     const shares = instance.transitions.map(() => ({ met: 0, kept: [] as Candidate[] }));
     for (const { words, parent } of level) {
@@ -44,13 +48,19 @@ export function beam(size: Size, width: number, random: Random, from?: object): 
         if (place < width) share.kept[place] = { words: after.slice(), parent: sample };
       }
     }
-    level = inTurns(shares.map(({ kept }) => shuffled(kept, random)), width);
+    level = inTurns(
+      shares.map(({ kept }) => shuffled(kept, random)),
+      width,
+    );
   }
   return found;
 }
 
 function packedStart({ model, bounds, budgets }: Instance, from: object | undefined) {
-  const unlimited = Object.entries(model.bounds).map(([name, bound]) => [name, { ...bound, max: Math.max(bound.max, bounds[name] ?? 0) }]);
+  const unlimited = Object.entries(model.bounds).map(([name, bound]) => [
+    name,
+    { ...bound, max: Math.max(bound.max, bounds[name] ?? 0) },
+  ]);
   try {
     const instance = instantiate({ ...model, bounds: Object.fromEntries(unlimited) }, bounds, budgets);
     return { instance, starts: from ? [pack(instance, from)] : firstStates(instance, MAX_FIRST_STATES) };

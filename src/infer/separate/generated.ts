@@ -61,15 +61,24 @@ export class Generator {
   }
 
   tuples(): Code<[], Tuple[]> {
-    return this.#compile([], `const $all = []; ${this.#loops(() => "", `$all.push(${this.#tuple});`)} return $all;`);
+    return this.#compile(
+      [],
+      `const $all = []; ${this.#loops(() => "", `$all.push(${this.#tuple});`)} return $all;`,
+    );
   }
 
   /** Finds a tuple for which all literals are false. Each is asked as soon as its variables have values. */
   counterexample(literals: readonly Expression[]): Code<[], Tuple | undefined> {
     const depthOf = (literal: Expression): number =>
-      this.#binders.findLastIndex(({ variable, position }) => mentions(literal, variable) || (position && mentions(literal, position)));
+      this.#binders.findLastIndex(
+        ({ variable, position }) => mentions(literal, variable) || (position && mentions(literal, position)),
+      );
     const testsAt = (depth: number): string =>
-      literals.flatMap((literal) => (depthOf(literal) === depth ? `if (${code(literal)}) ${depth < 0 ? "return" : "continue"};` : [])).join("");
+      literals
+        .flatMap((literal) =>
+          depthOf(literal) === depth ? `if (${code(literal)}) ${depth < 0 ? "return" : "continue"};` : [],
+        )
+        .join("");
     return this.#compile([], testsAt(-1) + this.#loops(testsAt, `return ${this.#tuple};`));
   }
 
@@ -80,7 +89,11 @@ export class Generator {
   }
 
   /** For each test of a group and for its negation, sets a bit for each value that passes. It returns those of all values, and the thresholds. */
-  masks({ binder, tests, thresholds }: Group): Code<[Tuple, Int32Array], { all: number; thresholds: number[] }> {
+  masks({
+    binder,
+    tests,
+    thresholds,
+  }: Group): Code<[Tuple, Int32Array], { all: number; thresholds: number[] }> {
     const lines = tests.map((test, i) => `$masks[(${code(test)}) ? ${2 * i} : ${2 * i + 1}] |= $bit;`);
     return this.#compile(
       [this.#tuple, "$masks"],
@@ -91,7 +104,10 @@ export class Generator {
   }
 
   #loops(testsAt: (depth: number) => string, body: string): string {
-    return this.#binders.reduceRight((inner, binder, i) => `${loopCode(binder)} ${testsAt(i)} ${inner} }`, body);
+    return this.#binders.reduceRight(
+      (inner, binder, i) => `${loopCode(binder)} ${testsAt(i)} ${inner} }`,
+      body,
+    );
   }
 
   #compile<T>(parameters: readonly string[], body: string): T {

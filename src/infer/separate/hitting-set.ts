@@ -53,9 +53,16 @@ export class HittingSet {
     const unused = left === 0 ? allowed : allowed.slice();
     while (open.length > 0) {
       const row = left === 0 ? open.pop()! : this.#takeHardest(open, unused);
-      for (const atom of left === 0 ? [] : this.#hitting(left === 1 && !members ? [row, ...open] : [row], unused)) {
+      for (const atom of left === 0
+        ? []
+        : this.#hitting(left === 1 && !members ? [row, ...open] : [row], unused)) {
         unused[atom >> 5]! &= ~(1 << atom);
-        const found = this.extend({ atoms: [...atoms, atom], members }, this.#missed(open, [atom]), left - 1, unused);
+        const found = this.extend(
+          { atoms: [...atoms, atom], members },
+          this.#missed(open, [atom]),
+          left - 1,
+          unused,
+        );
         if (found !== undefined) return found;
       }
       // No plain atom that hits this row will do, so the quantified one must.
@@ -70,7 +77,8 @@ export class HittingSet {
       const after = this.#missed(this.#table.rowsOf(step.after), atoms);
       if (after.length === 0) continue;
       const before = this.#missed(this.#table.rowsOf(step.before), atoms);
-      if (members === undefined && before.length === 0) return this.extend({ atoms, members }, after, left, allowed);
+      if (members === undefined && before.length === 0)
+        return this.extend({ atoms, members }, after, left, allowed);
       members &&= this.#narrowed(members, before, after);
       if (members?.length === 0) return undefined;
     }
@@ -84,7 +92,8 @@ export class HittingSet {
     for (let at = 0; at < rows.length && least > 0; at++) {
       const { plain } = rows[at]!;
       let count = 0;
-      for (let word = 0; word < bad.length && count < least; word++) count += bitCount((plain[word]! ^ bad[word]!) & allowed[word]!);
+      for (let word = 0; word < bad.length && count < least; word++)
+        count += bitCount((plain[word]! ^ bad[word]!) & allowed[word]!);
       if (count < least) [hardest, least] = [at, count];
     }
     spend(rows.length * bad.length);

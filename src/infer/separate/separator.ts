@@ -3,12 +3,12 @@
  * a template. Each binder and each plain literal costs 1, and it may have one quantified literal, which costs 2 to 4.
  */
 
-import type { Tuple } from "./generated.ts";
 import { spend } from "../../prove/logic/work.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type Expression, forAll, joined, negated } from "../language/expression.ts";
 import type { Signature } from "../language/signature.ts";
 import { type Template, templatesOf } from "../language/templates.ts";
+import type { Tuple } from "./generated.ts";
 import { type Choice, type DeadEnd, HittingSet, membersIn } from "./hitting-set.ts";
 import type { Sample } from "./sizes.ts";
 import { hasBit, hasRoomForMore, type Row, Table, type Tier } from "./table.ts";
@@ -68,7 +68,9 @@ export class Separator {
       for (const isDeep of mayBeDeep ? [false, true] : [false])
         for (const family of this.#families(state, cost, isDeep)) {
           const rows = family.table.rowsOf(state);
-          for (const bad of family.tier ? rows : new Map(rows.map((row) => [row.plain.join(), row])).values()) {
+          for (const bad of family.tier
+            ? rows
+            : new Map(rows.map((row) => [row.plain.join(), row])).values()) {
             const clause = this.#clauseAgainst(bad, family, deadEnds);
             if (clause !== undefined) return clause;
           }
@@ -85,7 +87,8 @@ export class Separator {
       if (!isDeep && left <= MAX_LITERALS.alone) yield { ...plain, literals: left };
       if (!hasRoomForMore(template)) continue;
       const literals = left - Math.max(1, template.cost);
-      if (!isDeep && literals > 0 && literals <= MAX_LITERALS.alone) yield { ...plain, literals, hasFarAtoms: true };
+      if (!isDeep && literals > 0 && literals <= MAX_LITERALS.alone)
+        yield { ...plain, literals, hasFarAtoms: true };
       for (const tier of left < MIN_QUANTIFIED_COST ? [] : table.quantified.tiers)
         if (tier.isDeep === isDeep && tier.cost <= left && left - tier.cost <= MAX_LITERALS.withQuantified)
           yield { ...plain, tier, literals: left - tier.cost };
@@ -143,9 +146,11 @@ export class Separator {
 
 const STEPS_PER_SAMPLE = 50;
 
-export const excludes = (clause: Clause, sample: Sample): boolean => clause.counterexampleIn(sample) !== undefined;
+export const excludes = (clause: Clause, sample: Sample): boolean =>
+  clause.counterexampleIn(sample) !== undefined;
 
-const leadsOut = (clause: Clause, { before, after }: DeadEnd): boolean => excludes(clause, after) && !excludes(clause, before);
+const leadsOut = (clause: Clause, { before, after }: DeadEnd): boolean =>
+  excludes(clause, after) && !excludes(clause, before);
 
 /** The members of a tier that give a literal which is false in a row. */
 function falseMembers({ quantified }: Table, { bits }: Tier, row: Row): number[] {
@@ -158,18 +163,28 @@ function falseMembers({ quantified }: Table, { bits }: Tier, row: Row): number[]
 }
 
 function literalsOf(table: Table, bad: Row, { atoms, members }: Choice): Expression[] {
-  const falseIn = (bits: Int32Array, i: number, test: Expression): Expression => (hasBit(bits, i) ? negated(test) : test);
+  const falseIn = (bits: Int32Array, i: number, test: Expression): Expression =>
+    hasBit(bits, i) ? negated(test) : test;
   const plain = atoms.toSorted((a, b) => a - b).map((i) => falseIn(bad.plain, i, table.atoms[i]!.test));
   if (members === undefined) return plain;
   const { quantified } = table;
-  const [bits, rows] = [quantified.bitsOf(bad), table.refuting.flatMap((row) => (row.quantified ? [row.quantified] : [])).slice(-STRONGEST.rows)];
-  const weaknessOf = (i: number): number => rows.filter((own) => hasBit(own, i) !== hasBit(bits, i)).length + quantified.members[i]!.rank;
-  const scored = membersIn(members).slice(0, STRONGEST.members).map((member) => ({ member, weakness: weaknessOf(member) }));
+  const [bits, rows] = [
+    quantified.bitsOf(bad),
+    table.refuting.flatMap((row) => (row.quantified ? [row.quantified] : [])).slice(-STRONGEST.rows),
+  ];
+  const weaknessOf = (i: number): number =>
+    rows.filter((own) => hasBit(own, i) !== hasBit(bits, i)).length + quantified.members[i]!.rank;
+  const scored = membersIn(members)
+    .slice(0, STRONGEST.members)
+    .map((member) => ({ member, weakness: weaknessOf(member) }));
   const { member } = scored.reduce((best, other) => (other.weakness < best.weakness ? other : best));
   return [...plain, falseIn(bits, member, quantified.members[member]!.test())];
 }
 
-function clauseOf({ table: { template, generator }, tier, cost }: Family, literals: readonly Expression[]): Clause {
+function clauseOf(
+  { table: { template, generator }, tier, cost }: Family,
+  literals: readonly Expression[],
+): Clause {
   const counterexample = generator.counterexample(literals);
   return {
     template,

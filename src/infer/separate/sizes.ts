@@ -4,8 +4,8 @@ import type { Assignments } from "../../model/assignments.ts";
 import { type Instance, instantiateUnpacked, systemOf } from "../../model/instance.ts";
 import { draftOf } from "../../model/plain.ts";
 import { distinct } from "../../schema/plain/same.ts";
-import { boundCode } from "../language/formulas.ts";
 import { formsIn } from "../language/forms.ts";
+import { boundCode } from "../language/formulas.ts";
 import type { Signature } from "../language/signature.ts";
 
 export interface Size {
@@ -33,10 +33,17 @@ export const namesIn = ({ free, domains }: Signature): string[] => [
 ];
 
 /** `undefined` if the model throws for these bounds. */
-export function sizeAt({ model, budgets }: Instance, signature: Signature, bounds: Assignments): Size | undefined {
+export function sizeAt(
+  { model, budgets }: Instance,
+  signature: Signature,
+  bounds: Assignments,
+): Size | undefined {
   let instance: Instance;
   try {
-    const faults = Object.entries(budgets).map(([name, budget]) => [name, budget && Math.max(budget, BUDGET)]);
+    const faults = Object.entries(budgets).map(([name, budget]) => [
+      name,
+      budget && Math.max(budget, BUDGET),
+    ]);
     instance = instantiateUnpacked(model, bounds, Object.fromEntries(faults));
   } catch {
     return undefined;
@@ -47,7 +54,9 @@ export function sizeAt({ model, budgets }: Instance, signature: Signature, bound
   ]);
   const values = [
     ...signature.free.map((name) => bounds[name]),
-    ...signature.domains.map(({ domain: { count, low } }) => Array.from({ length: count.at(bounds) as number }, (_, i) => low + i)),
+    ...signature.domains.map(({ domain: { count, low } }) =>
+      Array.from({ length: count.at(bounds) as number }, (_, i) => low + i),
+    ),
     Object.fromEntries(hints),
   ];
   return { instance, names: Object.fromEntries(namesIn(signature).map((name, i) => [name, values[i]])) };
@@ -59,15 +68,23 @@ export function sizeAt({ model, budgets }: Instance, signature: Signature, bound
  */
 export function sizesFor(instance: Instance, signature: Signature): { tried: Size[]; larger: Size[] } {
   const { free, domains } = signature;
-  const changed = (from: Assignments, names: readonly string[], change: (value: number) => number): Assignments => ({
+  const changed = (
+    from: Assignments,
+    names: readonly string[],
+    change: (value: number) => number,
+  ): Assignments => ({
     ...from,
-    ...Object.fromEntries(names.map((name) => [name, Math.max(instance.model.bounds[name]!.min, change(from[name]!))])),
+    ...Object.fromEntries(
+      names.map((name) => [name, Math.max(instance.model.bounds[name]!.min, change(from[name]!))]),
+    ),
   });
   const lowered = changed(instance.bounds, free, (value) => Math.min(value, FIRST_VALUE));
   const first = sizeAt(instance, signature, lowered) ? lowered : instance.bounds;
   const raised = (names: readonly string[], by: number): Assignments[] =>
     names.map((name) => changed(first, [name], (value) => value + by));
-  const numbers = formsIn(signature.state).flatMap(([, form]) => (form.kind === "number" && form.prefix === undefined ? form.bounds : []));
+  const numbers = formsIn(signature.state).flatMap(([, form]) =>
+    form.kind === "number" && form.prefix === undefined ? form.bounds : [],
+  );
   const ordered = free.filter((name) => numbers.includes(name));
   const voters = domains.flatMap(({ form, quorums }) => (quorums?.length ? form.bounds : []));
   const tried = distinct([
@@ -75,12 +92,17 @@ export function sizesFor(instance: Instance, signature: Signature): { tried: Siz
     ...raised(ordered.slice(0, 1), 1),
     ...raised(voters, 2),
     ...raised([...ordered, ...free], 1),
-    ...raised(ordered.filter((name) => first[name]! < FIRST_VALUE), 2),
+    ...raised(
+      ordered.filter((name) => first[name]! < FIRST_VALUE),
+      2,
+    ),
     ...[2, 1].map((value) => changed(first, free, () => value)),
   ]);
   const all = distinct([...tried, ...[1, 2].map((by) => changed(first, free, (value) => value + by))]);
   const isSmall = (bounds: Assignments): boolean =>
-    bounds === first || domains.every(({ domain, quorums }) => !quorums || (domain.count.at(bounds) as number) <= MAX_NODES);
-  const built = (some: readonly Assignments[]): Size[] => some.filter(isSmall).flatMap((bounds) => sizeAt(instance, signature, bounds) ?? []);
+    bounds === first ||
+    domains.every(({ domain, quorums }) => !quorums || (domain.count.at(bounds) as number) <= MAX_NODES);
+  const built = (some: readonly Assignments[]): Size[] =>
+    some.filter(isSmall).flatMap((bounds) => sizeAt(instance, signature, bounds) ?? []);
   return { tried: built(tried), larger: built(all.slice(tried.length)) };
 }

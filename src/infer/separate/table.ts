@@ -62,12 +62,17 @@ export class Table {
   }
 
   get quantified(): QuantifiedAtoms {
-    this.#quantified ??= new QuantifiedAtoms(groupsOf(this.#signature, this.template.binders, this.#terms), this.generator);
+    this.#quantified ??= new QuantifiedAtoms(
+      groupsOf(this.#signature, this.template.binders, this.#terms),
+      this.generator,
+    );
     return this.#quantified;
   }
 
   rowsOf(sample: Sample): Row[] {
-    return entry(this.#rows, sample, () => this.#tuples(sample.state, sample.size.names).map((tuple) => this.rowOf(sample, tuple)));
+    return entry(this.#rows, sample, () =>
+      this.#tuples(sample.state, sample.size.names).map((tuple) => this.rowOf(sample, tuple)),
+    );
   }
 
   rowOf(sample: Sample, tuple: Tuple): Row {
@@ -129,7 +134,11 @@ export class QuantifiedAtoms {
       const { all, thresholds } = fill(state, size.names, tuple, masks.fill(0));
       masks[masks.length - 1] = all;
       for (let at = 0; at < program.length; at += MAX_CONJUNCTS + 1, member++) {
-        const passing = masks[program[at]!]! & masks[program[at + 1]!]! & masks[program[at + 2]!]! & masks[program[at + 3]!]!;
+        const passing =
+          masks[program[at]!]! &
+          masks[program[at + 1]!]! &
+          masks[program[at + 2]!]! &
+          masks[program[at + 3]!]!;
         if (bitCount(passing) >= thresholds[program[at + MAX_CONJUNCTS]!]!) bits[member >> 5]! |= 1 << member;
       }
     }

@@ -37,7 +37,8 @@ export class Circuit {
   choice<T>(values: readonly T[]): Cases<T> {
     if (values.length > MAX_FLAGS) return this.#binaryChoice(values);
     const others = values.slice(1).map(() => this.input());
-    for (const [i, one] of others.entries()) for (const other of others.slice(0, i)) this.facts.push(not(this.both(one, other)));
+    for (const [i, one] of others.entries())
+      for (const other of others.slice(0, i)) this.facts.push(not(this.both(one, other)));
     const wires = [not(this.or(others)), ...others];
     return new Map(values.map((value, i) => [value, wires[i]!]));
   }
@@ -84,7 +85,8 @@ export class Circuit {
 
   flatMap<A, B>(cases: Cases<A>, code: (value: A) => Cases<B>): Cases<B> {
     const all: [B, Wire][] = [];
-    for (const [value, wire] of cases) for (const [result, own] of code(value)) all.push([result, this.both(wire, own)]);
+    for (const [value, wire] of cases)
+      for (const [result, own] of code(value)) all.push([result, this.both(wire, own)]);
     return this.merged(all);
   }
 
@@ -103,7 +105,9 @@ export class Circuit {
     let atLeast = [ON];
     for (const wire of wires.filter((one) => one !== OFF)) {
       const before = atLeast;
-      atLeast = [...before, OFF].map((own, i) => (i === 0 ? ON : this.or([own, this.both(before[i - 1]!, wire)])));
+      atLeast = [...before, OFF].map((own, i) =>
+        i === 0 ? ON : this.or([own, this.both(before[i - 1]!, wire)]),
+      );
     }
     return this.merged(atLeast.map((own, i) => [i, this.both(own, not(atLeast[i + 1] ?? OFF))]));
   }

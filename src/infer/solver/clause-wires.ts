@@ -3,7 +3,14 @@
 import type { Assignments } from "../../model/assignments.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { taggedBody } from "../language/code.ts";
-import { type Comparison, type Expression, type Primitive, partsOf, type Quantifier, STATE } from "../language/expression.ts";
+import {
+  type Comparison,
+  type Expression,
+  type Primitive,
+  partsOf,
+  type Quantifier,
+  STATE,
+} from "../language/expression.ts";
 import { always, type Circuit, not, OFF, ON, truthCases, type Wire } from "./circuit.ts";
 import type { Data, Items } from "./term-wires.ts";
 
@@ -29,7 +36,12 @@ interface Binding {
   readonly key: number;
 }
 
-export function wireOfClause(clause: Expression, circuit: Circuit, state: WiredState, bounds: Assignments): Wire {
+export function wireOfClause(
+  clause: Expression,
+  circuit: Circuit,
+  state: WiredState,
+  bounds: Assignments,
+): Wire {
   return new Evaluation(circuit, state, bounds).wireOf(clause);
 }
 
@@ -39,7 +51,10 @@ class Evaluation {
   readonly #bounds: Assignments;
   readonly #bindings = new Map<Expression, Binding>();
   /** For each expression, the variables in it and its value for each of their values. */
-  readonly #known = new Map<Expression, { readonly variables: Expression[]; readonly values: Map<string, Data> }>();
+  readonly #known = new Map<
+    Expression,
+    { readonly variables: Expression[]; readonly values: Map<string, Data> }
+  >();
   readonly #keys = new Map<unknown, number>();
 
   constructor(circuit: Circuit, state: WiredState, bounds: Assignments) {
@@ -69,7 +84,10 @@ class Evaluation {
       case "constant":
         return always(expression.value);
       case "field":
-        return circuit.flatMap(this.#dataOf(expression.of), (of) => (of instanceof Map && of.get(expression.name)) || NOTHING);
+        return circuit.flatMap(
+          this.#dataOf(expression.of),
+          (of) => (of instanceof Map && of.get(expression.name)) || NOTHING,
+        );
       case "element":
         return circuit.flatMap(this.#dataOf(expression.index), (index) =>
           this.#itemAt(this.#itemsOf(expression.of), (index as number) - expression.low),
@@ -87,7 +105,13 @@ class Evaluation {
       case "hint":
         return this.#hint(expression, []);
       case "compare":
-        return truthCases(circuit.related(this.#dataOf(expression.left), this.#dataOf(expression.right), COMPARISONS[expression.by]));
+        return truthCases(
+          circuit.related(
+            this.#dataOf(expression.left),
+            this.#dataOf(expression.right),
+            COMPARISONS[expression.by],
+          ),
+        );
       case "not":
         return truthCases(not(this.wireOf(expression.of)));
       case "and":
@@ -101,7 +125,9 @@ class Evaluation {
   #hint(call: Expression & { kind: "hint" }, given: readonly Primitive[]): Data {
     const next = call.given[given.length];
     if (next === undefined) return this.#state.hint(call.name, given);
-    return this.#circuit.flatMap(this.#dataOf(next), (value) => this.#hint(call, [...given, value as Primitive]));
+    return this.#circuit.flatMap(this.#dataOf(next), (value) =>
+      this.#hint(call, [...given, value as Primitive]),
+    );
   }
 
   #quantified(quantifier: Quantifier): Data {
@@ -109,7 +135,10 @@ class Evaluation {
     const { variable, over, position } = binder;
     const items =
       over.kind === "domain"
-        ? Array.from({ length: over.count.at(this.#bounds) as number }, (_, i) => ({ when: ON, item: always(over.low + i) }))
+        ? Array.from({ length: over.count.at(this.#bounds) as number }, (_, i) => ({
+            when: ON,
+            item: always(over.low + i),
+          }))
         : this.#itemsOf(over);
     const wires = items.map(({ when, item }, i) => {
       this.#bind(variable, item);
@@ -129,7 +158,9 @@ class Evaluation {
 
   #itemsOf(expression: Expression): Items {
     return [...this.#dataOf(expression)].flatMap(([items, wire]) =>
-      Array.isArray(items) ? (items as Items).map(({ when, item }) => ({ when: this.#circuit.both(wire, when), item })) : [],
+      Array.isArray(items)
+        ? (items as Items).map(({ when, item }) => ({ when: this.#circuit.both(wire, when), item }))
+        : [],
     );
   }
 
@@ -140,7 +171,10 @@ class Evaluation {
   #itemAt(items: Items, position: number): Data {
     if (items.every(({ when }) => when === ON)) return items[position]?.item ?? NOTHING;
     const circuit = this.#circuit;
-    const cases = items.map(({ when, item }, i) => [item, circuit.both(when, this.#positionOf(items, i).get(position) ?? OFF)] as const);
+    const cases = items.map(
+      ({ when, item }, i) =>
+        [item, circuit.both(when, this.#positionOf(items, i).get(position) ?? OFF)] as const,
+    );
     const none = not(circuit.or(cases.map(([, wire]) => wire)));
     return circuit.flatMap(circuit.merged([...cases, [NOTHING, none]]), (item) => item);
   }

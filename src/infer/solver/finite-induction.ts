@@ -31,7 +31,10 @@ export interface Attempt {
   assuming(
     clauses: readonly Expression[],
     conflicts: number,
-  ): { readonly core: readonly Expression[] } | { readonly before: object; after(): object | undefined } | undefined;
+  ):
+    | { readonly core: readonly Expression[] }
+    | { readonly before: object; after(): object | undefined }
+    | undefined;
 }
 
 export class FiniteInduction {
@@ -48,7 +51,10 @@ export class FiniteInduction {
   constructor(instance: Instance, { fixed, properties, unlimited }: Proof) {
     this.#instance = instance;
     this.#isRoomChecked = unlimited.length === 0;
-    this.#system = new SymbolicSystem(instance.model, { fixed: { ...fixed, ...instance.bounds }, slots: SLOTS });
+    this.#system = new SymbolicSystem(instance.model, {
+      fixed: { ...fixed, ...instance.bounds },
+      slots: SLOTS,
+    });
     this.#obligations = new Obligations(this.#system, claimsOf(this.#system, properties));
     // The inputs of the state come first, so that they keep their defaults before those of the parameters do.
     this.#stateOf(this.#system.arbitrary);
@@ -60,7 +66,10 @@ export class FiniteInduction {
    * @param assumesModel whether those properties and conjuncts hold before the step
    */
   attempt(goal: Expression | undefined, action: string | undefined, assumesModel: boolean): Attempt {
-    const failure = goal === undefined ? entry(this.#failures, action, () => this.#failure(action)) : this.#breach(goal, action);
+    const failure =
+      goal === undefined
+        ? entry(this.#failures, action, () => this.#failure(action))
+        : this.#breach(goal, action);
     if (failure === OFF) return { assuming: () => ({ core: [] }) };
     const question = new Question(this.#circuit);
     const hypotheses = assumesModel && action !== undefined ? this.#obligations.hypotheses([]) : [];
@@ -91,12 +100,16 @@ export class FiniteInduction {
     const limits = [this.#obligations.step(action), ...open]
       .flatMap(({ hazards }) => hazards)
       .filter(({ kind }) => kind === "limit" || (kind === "room" && !this.#isRoomChecked));
-    return this.#wires.wireOf(and(isDefined(limits), or(...open.map(({ premise, goal }) => and(premise, negation(goal))))));
+    return this.#wires.wireOf(
+      and(isDefined(limits), or(...open.map(({ premise, goal }) => and(premise, negation(goal))))),
+    );
   }
 
   #wireOf(clause: Expression, store: Store): Wire {
     const state = this.#stateOf(store);
-    return entry(state.clauses, clause, () => wireOfClause(clause, this.#circuit, state, this.#instance.bounds));
+    return entry(state.clauses, clause, () =>
+      wireOfClause(clause, this.#circuit, state, this.#instance.bounds),
+    );
   }
 
   #stateOf(store: Store): KnownState {
@@ -108,7 +121,9 @@ export class FiniteInduction {
       clauses: new Map(),
       hint: (name, given) =>
         entry(asked, JSON.stringify([name, given]), () =>
-          dataOf(() => system.run(hints![name]!.value, system.draft(store), ...given.map((one) => literal(one!)))),
+          dataOf(() =>
+            system.run(hints![name]!.value, system.draft(store), ...given.map((one) => literal(one!))),
+          ),
         ),
     }));
   }
@@ -116,7 +131,10 @@ export class FiniteInduction {
 
 function plainOf(data: Data, question: Question): unknown {
   const [value] = [...data].find(([, wire]) => question.isOn(wire)) ?? [];
-  if (value instanceof Map) return Object.fromEntries([...value].map(([name, field]) => [name, plainOf(field, question)]));
+  if (value instanceof Map)
+    return Object.fromEntries([...value].map(([name, field]) => [name, plainOf(field, question)]));
   if (!Array.isArray(value)) return value;
-  return (value as Items).filter(({ when }) => question.isOn(when)).map(({ item }) => plainOf(item, question));
+  return (value as Items)
+    .filter(({ when }) => question.isOn(when))
+    .map(({ item }) => plainOf(item, question));
 }

@@ -192,7 +192,9 @@ export class SatSolver {
 
     const isImplied = (literal: number): boolean =>
       this.#reasons[literal >> 1]?.every((other) => isSeen[other >> 1] || levels[other >> 1] === 0) === true;
-    const kept = earlier.filter((literal) => !isImplied(literal)).sort((a, b) => levels[b >> 1]! - levels[a >> 1]!);
+    const kept = earlier
+      .filter((literal) => !isImplied(literal))
+      .sort((a, b) => levels[b >> 1]! - levels[a >> 1]!);
     for (const literal of earlier) isSeen[literal >> 1] = false;
     const learnt = [pivot ^ 1, ...kept];
     this.#backtrack(kept.length === 0 ? 0 : levels[kept[0]! >> 1]!);

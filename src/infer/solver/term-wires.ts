@@ -37,22 +37,28 @@ export class TermWires {
   /** Must run within an execution.  @param value has no drafts */
   dataOf(value: Value): Data {
     const circuit = this.#circuit;
-    const cases = circuit.merged(casesOf(value).map(({ when, value }) => [value, this.wireOf(when)] as const));
+    const cases = circuit.merged(
+      casesOf(value).map(({ when, value }) => [value, this.wireOf(when)] as const),
+    );
     return circuit.flatMap(cases, (single) => this.#dataOf(single));
   }
 
   #dataOf(single: Single): Data {
-    if (single instanceof Fields) return always(new Map(single.entries().map(([name, field]) => [name, this.dataOf(field)])));
+    if (single instanceof Fields)
+      return always(new Map(single.entries().map(([name, field]) => [name, this.dataOf(field)])));
     if (!(single instanceof Thing)) return single ? this.#casesOf(single) : always(single);
     const segments = isListed(single) ? single.items().segments : undefined;
-    if (segments === undefined || segments.some(({ binders }) => binders.length > 0)) return refuse(TOO_LARGE);
+    if (segments === undefined || segments.some(({ binders }) => binders.length > 0))
+      return refuse(TOO_LARGE);
     // An array whose indices begin above 0 has gaps before them.
     const present = segments.filter(({ item }) => item !== undefined);
     return always(present.map(({ when, item }) => ({ when: this.wireOf(when), item: this.dataOf(item) })));
   }
 
   #casesOf(term: Term): Cases<Literal> {
-    return term.sort === "Bool" ? truthCases(this.wireOf(term)) : entry(this.#cases, term, () => this.#value(term));
+    return term.sort === "Bool"
+      ? truthCases(this.wireOf(term))
+      : entry(this.#cases, term, () => this.#value(term));
   }
 
   #wire(term: Term): Wire {
@@ -70,20 +76,28 @@ export class TermWires {
     const circuit = this.#circuit;
     if (operator === "forall" || operator === "variable") return refuse(TOO_LARGE);
     const all = operands.map((operand) => this.#casesOf(operand));
-    const combined = (a: Cases<Literal>, b: Cases<Literal>, code: (x: number, y: number) => number): Cases<Literal> =>
-      circuit.flatMap(a, (x) => circuit.map(b, (y) => code(x as number, y as number)));
+    const combined = (
+      a: Cases<Literal>,
+      b: Cases<Literal>,
+      code: (x: number, y: number) => number,
+    ): Cases<Literal> => circuit.flatMap(a, (x) => circuit.map(b, (y) => code(x as number, y as number)));
     switch (operator) {
       case "ite":
         return circuit.flatMap(all[0]!, (isFirst) => all[isFirst ? 1 : 2]!);
       case "sum":
-        return all.reduce((sum, part, i) => combined(sum, part, (x, y) => x + factors![i]! * y), always(value!));
+        return all.reduce(
+          (sum, part, i) => combined(sum, part, (x, y) => x + factors![i]! * y),
+          always(value!),
+        );
       case "div":
         return combined(all[0]!, all[1]!, (x, y) => Math.floor(x / y));
       case "mod":
         return combined(all[0]!, all[1]!, (x, y) => ((x % y) + y) % y);
       case "apply": {
         const at = (keys: readonly Literal[]): Cases<Literal> =>
-          keys.length === all.length ? this.#cell(symbol!, keys) : circuit.flatMap(all[keys.length]!, (key) => at([...keys, key]));
+          keys.length === all.length
+            ? this.#cell(symbol!, keys)
+            : circuit.flatMap(all[keys.length]!, (key) => at([...keys, key]));
         return at([]);
       }
       default:
@@ -95,7 +109,8 @@ export class TermWires {
     const circuit = this.#circuit;
     const isNew = !this.#cells.has(symbol);
     const cells = entry(this.#cells, symbol, () => new Map());
-    const values = symbol.range === "Bool" ? [false, true] : (symbol.values?.map(({ literal }) => literal!) ?? ANY_NUMBER);
+    const values =
+      symbol.range === "Bool" ? [false, true] : (symbol.values?.map(({ literal }) => literal!) ?? ANY_NUMBER);
     const cell = entry(cells, JSON.stringify(keys), () => circuit.choice([...new Set(values)]));
     for (const { term, level } of isNew ? symbol.facts : []) {
       const fact = level === 0 ? this.wireOf(term) : ON;

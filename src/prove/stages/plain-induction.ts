@@ -62,7 +62,7 @@ export class PlainInduction {
   }
 
   /** The simplest counterexample that is like `state`; `undefined` if no step of `action` from there is one. */
-  from(state: object, action: string): InductionCounterexample | undefined {
+  from(state: object, action: string, { isKept = false } = {}): InductionCounterexample | undefined {
     if (!isListable(this.#transition(action))) return undefined;
     const found = this.#isAssumed(state) ? this.#breachBy(action, state, this.#tests) : undefined;
     if (found === undefined) return undefined;
@@ -73,7 +73,7 @@ export class PlainInduction {
     const least = shrink(
       this.#instance.root,
       state,
-      (other) => this.#isAssumed(other) && again(other) !== undefined,
+      (other) => !isKept && this.#isAssumed(other) && again(other) !== undefined,
     );
     const obligation = found.step ? `${action} keeps ${found.test[0]}` : `${action} runs without an error`;
     const { trace, ...rest } = this.#described(least, again(least)!, obligation);

@@ -9,6 +9,7 @@ import { count, duration, plural } from "../text/figures.ts";
 import { printable, printableLines } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";
 import { type TraceOptions, traceLines } from "../traces/trace-text.ts";
+import { adviceLines } from "./inference-text.ts";
 
 /** `nodes=any, inherited=0; faults: crash=any` */
 export function scopeText({ free, fixed, faults }: Proof, budgets: Run["faults"]): string {
@@ -36,7 +37,8 @@ export function proofLines({ theorem, limit, vacuous }: Run, proof: Proof, optio
     lines.flatMap((line) => wrap(printable(line), (options.width ?? Infinity) - 2, 2));
   const listing = (words: string, names: readonly string[]): string[] =>
     names.length === 0 ? [] : [`${words}: ${names.join(", ")}`];
-  if (counterexample !== null) return counterexampleLines(counterexample, options, wrapped);
+  if (counterexample !== null)
+    return [...counterexampleLines(counterexample, options, wrapped), ...adviceLines(proof, wrapped)];
   if (refusal !== null) return wrapped(printableLines(refusal));
   if (verdict === "proved")
     return wrapped([
@@ -98,7 +100,6 @@ function counterexampleLines(
     ...wrapped([
       ...(reads.length === 0 ? [] : [`${name} reads ${reads.join(", ")}`]),
       "State 0 satisfies every conjunct, and its other fields are as at the start.",
-      "If no run reaches it, add a conjunct that excludes it.",
     ]),
   ];
 }

@@ -22,6 +22,7 @@ import { printable, printableLines } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
 import { wrap } from "../text/wrap.ts";
 import { sequelLines, traceLines } from "../traces/trace-text.ts";
+import { inferredLines } from "./inference-text.ts";
 import { proofFigures, proofLines, scopeText } from "./proof-text.ts";
 import { reductionLines } from "./reduction-lines.ts";
 import { sweepFigures, sweepLines } from "./sweep-text.ts";
@@ -86,6 +87,7 @@ export function runText(run: Run, options: TextOptions): string {
       ? [
           ...proofLines(run, run.proof, options),
           ...fileLines(options.traceFiles?.get(run.proof.counterexample?.name ?? ""), paint),
+          ...inferredLines(run.proof, options),
         ]
       : statusLines(run, status as SearchStatus, options)
     ).map((line) => `  ${line}`),

@@ -1,7 +1,9 @@
 /** Writes the folder of `--out`: a JSON file for each run and a file for each trace, all atomically. */
 
-import { readdirSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { readdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { join, relative, sep } from "node:path";
+import { fileURLToPath } from "node:url";
+import type { ModelReference } from "../../model/load.ts";
 import type { Script } from "../../prove/prove.ts";
 import { proofDocument } from "../../report/runs/proof-document.ts";
 import { printable } from "../../report/text/printable.ts";
@@ -52,6 +54,23 @@ export class OutFolder {
       const file = `${String(i + 1).padStart(3, "0")}-${safeName(name, 2 * LONGEST_PROPERTY_BYTES)}.smt2`;
       writeAtomically(join(folder, file), `; ${printable(name)}: it holds if this is unsat\n${text}`);
     }
+  }
+
+  /**
+   * Writes a model with its inferred conjuncts.
+   * @param codeWith gets what follows `import`, for the author's model.  @returns the path of the file
+   */
+  writeModel(
+    run: Run,
+    origin: ModelReference,
+    extension: string,
+    codeWith: (imported: string) => string,
+  ): string {
+    const path = relative(realpathSync(this.#path), fileURLToPath(origin.module)).replaceAll(sep, "/");
+    const from = JSON.stringify(path.startsWith("../") ? path : `./${path}`);
+    const name = origin.export === "default" ? "model" : `{ ${origin.export} as model }`;
+    const stem = stemOf({ ...run, bounds: run.proof!.fixed, faults: {} });
+    return this.#write(`${stem}-inferred`, extension, codeWith(`${name} from ${from}`));
   }
 
   /** Writes a trace.  @returns the path of the file. */

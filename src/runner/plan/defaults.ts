@@ -19,3 +19,8 @@ export const MAX_MACHINES = 256;
 
 /** The longest that a timer can wait. */
 export const MAX_SECONDS = 2_000_000;
+
+export const INFERENCE_SEED = 1;
+
+/** How many states are searched for a violation before inference ends without a proof. */
+export const LAST_SEARCH_STATES = 3_000_000;

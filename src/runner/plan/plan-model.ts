@@ -18,6 +18,7 @@ import { reductionsOf } from "../../verdict/reductions.ts";
 import type { Reduction } from "../../verdict/run.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import type { Target } from "../targets/targets.ts";
+import { INFERENCE_SEED } from "./defaults.ts";
 import { payingReducers, type RunConstraints } from "./paying-reductions.ts";
 import type { Reducers, RunAnalysis } from "./reductions.ts";
 import { allowedReducers, NO_REDUCERS } from "./reductions.ts";
@@ -30,6 +31,8 @@ export interface Plan extends Reducers {
   readonly instance: Instance;
   /** Where other threads load the model. A model in hand has none, so only the calling thread can search it. */
   readonly reference?: ModelReference;
+  /** Where the model's author wrote it. */
+  readonly origin?: ModelReference;
   /** The model file, if the user named one. */
   readonly file?: string | undefined;
   /** Names of the properties to check. */
@@ -52,6 +55,10 @@ export interface Plan extends Reducers {
 
 export interface ProofPlan extends ProofRequest {
   readonly solver: FoundSolver;
+  /** Set if missing conjuncts are inferred. */
+  readonly inference?: { readonly seed: number };
+  /** Whether inference has asked for it, and so needs no guess. */
+  readonly isInner?: boolean;
 }
 
 type Subject = Pick<Target, "name" | "model" | "pinned">;
@@ -153,6 +160,7 @@ function planProof(target: string, instance: Instance, options: ModelOptions): O
       scope,
       overridden: Object.keys(options.faults),
       solver: findSolver(options.proving?.solver),
+      ...(options.proving?.infer && { inference: { seed: options.proving.seed ?? INFERENCE_SEED } }),
     };
     return { target, instance, properties, reductions: [], ...NO_REDUCERS, canReduce: false, proof };
   } catch (cause) {

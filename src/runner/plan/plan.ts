@@ -26,7 +26,6 @@ type Command = "check" | "simulate" | "prove";
 /** The plan for a model that other threads and processes can load. */
 export interface PlannedRun extends Plan {
   readonly reference: ModelReference;
-  /** Where the model's author wrote it. */
   readonly origin: ModelReference;
   readonly file: string | undefined;
   /** Set if the run is a sweep. Its instance is then only the model at its usual bounds. */
@@ -50,7 +49,7 @@ export async function planRuns(
   const planAll = async (found: readonly Target[]): Promise<PlannedRun[]> => {
     const plans: PlannedRun[] = [];
     const refusals: ReductionRefused[] = [];
-    for (const target of proving ? await Promise.all(found.map(withInvariant)) : found) {
+    for (const target of proving && !proving.infer ? await Promise.all(found.map(withInvariant)) : found) {
       await deliverSignals();
       const pinned = targets.length === 0 && command === "check" ? target.pinned?.reduce : undefined;
       const own = pinned === undefined ? reductions : [pinned];
@@ -189,6 +188,8 @@ function optionWords(options: RunOptions): string[] {
     ...(options.reductions.length > 0 ? [`--reduce ${options.reductions.join(",")}`] : []),
     ...options.limits.typed,
     ...(options.proving?.solver === undefined ? [] : [`--solver ${shellWord(options.proving.solver)}`]),
+    ...(options.proving?.infer ? ["--infer"] : []),
+    ...(options.proving?.seed === undefined ? [] : [`--seed ${options.proving.seed}`]),
     ...(options.inconclusive === "warn" ? ["--inconclusive=warn"] : []),
   ];
 }

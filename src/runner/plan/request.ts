@@ -44,6 +44,10 @@ export interface ProveOptions<B extends string = string>
   readonly solver?: string;
   /** Whether to ask the solver again, even about obligations that have not changed. */
   readonly fresh?: boolean;
+  /** Whether to look for the conjuncts that are missing. */
+  readonly infer?: boolean;
+  /** Chooses the states from which they are inferred. */
+  readonly seed?: number;
 }
 
 /** What to sweep. The defaults are those of `muchado sweep`. */

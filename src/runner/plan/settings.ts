@@ -39,8 +39,8 @@ export interface CheckSettings extends CheckpointSettings {
   readonly traceEncoding: TraceEncoding;
   /** Whether model files are type-checked beside their search. */
   readonly checksTypes: boolean;
-  /** Set for `muchado prove`, with the solver's program if the user names one. */
-  readonly proving?: { readonly solver?: string | undefined } | undefined;
+  /** Set for `muchado prove`. */
+  readonly proving?: ProofSettings | undefined;
   /** Whether a proof asks the solver again what it has answered before. */
   readonly isFresh?: boolean;
   /** Set for `muchado sweep`. Its ranges take the place of `bounds` and `faults`. */
@@ -107,4 +107,11 @@ export function usableWorkers(asked: number | undefined): number {
   if (asked !== undefined && asked > cores)
     remark(`${asked} workers are asked for and ${cores} cores are available: ${cores} workers are used`);
   return Math.min(asked ?? cores, cores, mostThreads());
+}
+
+export interface ProofSettings {
+  /** The solver's program, if the user names one. */
+  readonly solver?: string | undefined;
+  readonly infer?: boolean | undefined;
+  readonly seed?: number | undefined;
 }

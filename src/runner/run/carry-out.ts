@@ -19,7 +19,7 @@ import type { Answers } from "../../verdict/judge-properties.ts";
 import { blankProof } from "../../verdict/proof.ts";
 import type { Limit, Run } from "../../verdict/run.ts";
 import { bareFailure } from "../../verdict/run.ts";
-import { PROOF_STATES } from "../plan/defaults.ts";
+import { LAST_SEARCH_STATES, PROOF_STATES } from "../plan/defaults.ts";
 import type { Plan } from "../plan/plan-model.ts";
 import type { Reducers } from "../plan/reductions.ts";
 import { allowedReducers, NO_REDUCERS } from "../plan/reductions.ts";
@@ -76,10 +76,36 @@ async function runStages(context: RunContext): Promise<Run> {
   const searched = await searchAndJudge(context);
   await releaseReservations();
   const induced = await (await import("./induction.ts")).induce(searched, proof, context);
-  const run = againstExpectation((await violationLike(induced, context)) ?? induced);
+  const run = againstExpectation(
+    (await violationLike(induced, context)) ?? (await strengthened(induced, context)),
+  );
   // A conjunct may break a few steps before a property does, and hide that.
   const mayHide = run.verdict === "violated" && !isRefuted(run) && !isSame(run.bounds, instance.bounds);
   return (mayHide ? await refutationAt(run.bounds, context) : undefined) ?? run;
+}
+
+/** A proof that has failed, with a guess at what is missing; or the proof with inferred conjuncts. */
+async function strengthened(run: Run, context: RunContext): Promise<Run> {
+  const { inference, isInner } = context.plan.proof!;
+  const { verdict } = run.proof!;
+  const isWanted = verdict === "not inductive" ? !isInner : verdict === "unknown" && inference !== undefined;
+  if (!isWanted || run.failure !== null || context.ending.aborted) return run;
+  const { inferAndProve, withGuess } = await import("./inference.ts");
+  if (inference === undefined) return withGuess(run, context);
+  const inferred = await inferAndProve(run, context, (plan) => carryOutWithin(context, plan));
+  return (await violationLike(inferred, context, LAST_SEARCH_STATES)) ?? inferred;
+}
+
+/** Carries out another plan as a stage of a run, which ends it when its own time is up. */
+function carryOutWithin(
+  context: RunContext,
+  plan: Plan,
+  maxStates = context.settings.limits.maxStates,
+): Promise<Run> {
+  const { settings, resources, ending, deadline } = context;
+  const maxSeconds = deadline === Infinity ? undefined : Math.max(0, deadline - performance.now()) / 1000;
+  const limits = { ...settings.limits, maxStates, maxSeconds };
+  return carryOut(plan, { ...settings, limits }, { ...resources, signal: ending });
 }
 
 async function unreducedIfSmall({ plan, settings, resources }: RunContext): Promise<Run | undefined> {
@@ -92,7 +118,6 @@ async function unreducedIfSmall({ plan, settings, resources }: RunContext): Prom
 
 /** If the model of a proof expects a violation, searches as a check does: with all kinds of properties, and without the conjuncts. */
 async function refutationAt(bounds: Run["bounds"], context: RunContext): Promise<Run | undefined> {
-  const { settings, resources, ending } = context;
   const { proof, instance, ...plan } = context.plan;
   const { scope } = proof!;
   const names = [...scope.properties, ...scope.uncovered];
@@ -103,7 +128,7 @@ async function refutationAt(bounds: Run["bounds"], context: RunContext): Promise
     instance: instanceAt(instance, bounds),
     properties: chosenProperties(instance, names),
   };
-  const { reductionAdvice: _, ...found } = await carryOut(check, settings, { ...resources, signal: ending });
+  const { reductionAdvice: _, ...found } = await carryOutWithin(context, check);
   await releaseReservations();
   if (found.failure !== null) return found;
   if (!isRefuted(found)) return undefined;
@@ -154,15 +179,17 @@ function withoutSymmetry({ instance, properties }: Plan, { dead, order }: Reduce
   return order === undefined ? { ...NO_REDUCERS, dead } : allowedReducers(instance, properties, ["order"]);
 }
 
-/** A counterexample to induction at other bounds than those of the search may be a real defect, so those are searched too. */
-async function violationLike(run: Run, context: RunContext): Promise<Run | undefined> {
-  const { settings, resources, ending } = context;
+/**
+ * A counterexample to induction at other bounds than those of the search may be a real defect, so those are searched too.
+ * @param moreStates set to search the bounds of any counterexample, and for longer
+ */
+async function violationLike(run: Run, context: RunContext, moreStates?: number): Promise<Run | undefined> {
   const { proof: _, instance, ...plan } = context.plan;
-  const bounds = run.proof?.counterexample?.bounds ?? run.bounds;
-  if (isSame(bounds, run.bounds) || isPlainOnly(instance.model, { bounds, faults: {} })) return undefined;
-  const limits = { ...settings.limits, maxStates: settings.limits.maxStates ?? PROOF_STATES };
-  const other = { ...plan, instance: instanceAt(instance, bounds) };
-  const found = await carryOut(other, { ...settings, limits }, { ...resources, signal: ending });
+  const bounds = run.proof?.counterexample?.bounds;
+  if (bounds === undefined || isPlainOnly(instance.model, { bounds, faults: {} })) return undefined;
+  if (moreStates === undefined && isSame(bounds, run.bounds)) return undefined;
+  const maxStates = context.settings.limits.maxStates ?? moreStates ?? PROOF_STATES;
+  const found = await carryOutWithin(context, { ...plan, instance: instanceAt(instance, bounds) }, maxStates);
   if (found.verdict !== "violated" || found.failure !== null) return undefined;
   const proof = { ...run.proof!, verdict: "violated", counterexample: null } as const;
   return { ...found, seconds: context.seconds, proof };

@@ -49,7 +49,7 @@ export async function induce(
   const queries = new Queries(solver, { threads: settings.workers, memory, signal });
   const counts = Object.entries({ ...search.coverage.actions, ...search.coverage.faults });
   const seen = counts.flatMap(([name, count]) => (count > 0 ? [name] : []));
-  const pace = new Pace(signal, () => performance.now() > context.deadline || hasUnheardSignal());
+  const pace = paceOf(context, signal);
   const prover = new Prover({
     instance: plan.instance,
     scope,
@@ -91,6 +91,9 @@ export async function induce(
   }
 }
 
+export const paceOf = ({ deadline }: RunContext, signal: AbortSignal): Pace =>
+  new Pace(signal, () => performance.now() > deadline || hasUnheardSignal());
+
 const withLack = (warnings: Run["warnings"] = []): string[] => [
   ...warnings,
   "the solver ran out of memory; with more, or with fewer --workers, it may decide more",
@@ -100,7 +103,7 @@ const withLack = (warnings: Run["warnings"] = []): string[] => [
 export const scripts = new WeakMap<Proof, readonly Script[]>();
 
 /** A search says nothing of all sizes, so only the proof decides the properties. */
-function concluded(run: Run, proof: Proof): Run {
+export function concluded(run: Run, proof: Proof): Run {
   const search = { ...run };
   for (const name of ["growing", "remarks", "usedUp", "assumptions"] as const) delete search[name];
   const { counterexample, properties } = proof;

@@ -1,13 +1,15 @@
 /** Writes the files of `--out` and `--html` as the runs finish. A file that cannot be written does not stop the runs. */
 
 import { unlessInterrupted } from "../../explore/paths/interruptible.ts";
-import { type Instance, instanceAt } from "../../model/instance.ts";
+import { instanceAt } from "../../model/instance.ts";
+import { INFERRED_FILE } from "../../report/runs/inference-text.ts";
 import { documenting } from "../../trace/document-trace.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";
 import type { Document } from "../../verdict/document.ts";
 import { tracesOf } from "../../verdict/run.ts";
 import { OutFolder } from "../files/out-folder.ts";
 import { PageFile } from "../files/page-file.ts";
+import type { Plan } from "../plan/plan-model.ts";
 import type { CheckSettings } from "../plan/settings.ts";
 import { remark } from "../process/notices.ts";
 import { withGrace } from "./clock.ts";
@@ -30,7 +32,11 @@ export class ResultFiles {
   }
 
   /** Writes the document of one run, and its traces. */
-  async add(instance: Instance, document: Document, interrupt: AbortSignal): Promise<TraceFiles> {
+  async add(
+    { instance, origin: written }: Plan,
+    document: Document,
+    interrupt: AbortSignal,
+  ): Promise<TraceFiles> {
     if (this.#page === undefined && this.#folder === undefined) return [];
     const run = document.runs[0]!;
     this.#page?.addRun(run);
@@ -41,6 +47,14 @@ export class ResultFiles {
     const origin = { tool: document.tool, target, repeat, ...(simulation && { seed: simulation.seed }) };
     const grace = withGrace(interrupt);
     const files: [string, string][] = [];
+    const module = run.proof?.inferred && (await import("./inference.ts")).modules.get(run.proof);
+    // A mutant is made by a call, and cannot be imported.
+    if (module && written && written.argument === undefined) {
+      const file = await this.#attempt(() =>
+        this.#folder?.writeModel(run, written, module.extension, module.codeWith),
+      );
+      if (file !== undefined) files.push([INFERRED_FILE, file]);
+    }
     const { findings, bounds, faults } = tracesOf(run);
     for (const finding of findings) {
       const trace = await unlessInterrupted(

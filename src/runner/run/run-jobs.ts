@@ -55,7 +55,7 @@ export async function runJobs(
     const run = await addTypeErrors(plan, result);
     runs.push(run);
     const document = documentOf([run], settings, run.limit === "interrupted");
-    traceFiles.push(await files.add(plan.instance, document, signal));
+    traceFiles.push(await files.add(plan, document, signal));
     onRun(run, traceFiles.at(-1)!, jobs.length);
   }
   const unbegun = jobs.slice(runs.length).map(({ plan }) => notBegun(plan, "interrupted", workers));

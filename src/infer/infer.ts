@@ -1,0 +1,176 @@
+/**
+ * Infers conjuncts that make a model's claims inductive. Start reading this module here.
+ *
+ * `language` says which clauses there are, `separate` finds the cheapest one that holds in sampled states and excludes a
+ * counterexample to induction, and `solver` finds those counterexamples at small sizes. Nothing here is trusted: the prover
+ * takes the result as it takes an author's conjuncts.
+ */
+
+import type { Assignments } from "../model/assignments.ts";
+import type { Instance } from "../model/instance.ts";
+import { stepsTaken, withinSteps } from "../prove/logic/work.ts";
+import { isSame } from "../schema/plain/same.ts";
+import type { InductionCounterexample, InferredConjunct, Proof } from "../verdict/proof.ts";
+import { conjunctsOf } from "./conjuncts.ts";
+import { type Addition, functionCode, moduleCode } from "./invariant-code.ts";
+import { laidOut } from "./layout.ts";
+import { type Breach, Sampling } from "./samples.ts";
+import type { Clause } from "./separate/separator.ts";
+import { type Sample, type Size, sizeAt } from "./separate/sizes.ts";
+import { SmallProofs } from "./small-proofs.ts";
+import { Strengthening, Stuck } from "./strengthening.ts";
+
+/** The width of the beams that sample states. */
+const WIDTH = { guess: 50, inference: 200 };
+/** Ten million steps take about a second. */
+const MAX_STEPS = { guess: 15e6, inference: 2e9 };
+const MAX_GUESS_COST = 6;
+/** Before it begins, inference looks for a violation in one of so many samples. */
+const EARLY_SHARE = 16;
+const MORE_PATIENCE = 10;
+
+/** The simplest conjunct that holds in some sampled states, and excludes the first state of a proof's counterexample. */
+export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): InferredConjunct | undefined {
+  const { bounds, trace } = proof.counterexample!;
+  const sampling = new Sampling(instance, proof, { seed: 1, width: WIDTH.guess });
+  const { signature, separator } = sampling;
+  const size = sizeAt(instance, signature, bounds)!;
+  sampling.add(size, WIDTH.guess);
+  const sought = { maxCost: MAX_GUESS_COST, mayBeDeep: true, deadEnds: [] };
+  const clause = withinSteps(MAX_STEPS.guess, () =>
+    separator.separate({ state: trace.first.state, size }, sought),
+  );
+  return clause && conjunctsOf([clause], { signature, taken: namesOf(instance), isTyped })[0];
+}
+
+const namesOf = ({ properties }: Instance): string[] => properties.map(([name]) => name);
+
+/** How the search for clauses has ended. */
+export type Ending =
+  | { readonly kind: "inductive" }
+  | { readonly kind: "violated"; readonly breach: Breach }
+  | { readonly kind: "stuck"; readonly sample: Sample };
+
+export class Inference {
+  readonly #instance: Instance;
+  readonly #sampling: Sampling;
+  readonly #proofs: SmallProofs;
+  readonly #strengthening: Strengthening;
+  /** What the prover has found, and the next call of {@link advance} takes in. */
+  #news: (() => void) | undefined;
+  #steps = 0;
+  #clauses: readonly Clause[] = [];
+
+  /** Samples the model.  @param proof one that has failed without inference */
+  constructor(instance: Instance, proof: Proof, seed: number) {
+    this.#instance = instance;
+    this.#sampling = new Sampling(instance, proof, { seed, width: WIDTH.inference });
+    this.#proofs = new SmallProofs(proof, this.#sampling.sizes[0]!);
+    this.#strengthening = new Strengthening(this.#sampling, this.#proofs);
+  }
+
+  get counterexamples(): number {
+    return this.#strengthening.counterexamples;
+  }
+
+  /** Does a part of the work.  @returns how it has ended, if it has */
+  advance(): Ending | undefined {
+    const [{ reachable }, strengthening, start] = [this.#sampling, this.#strengthening, stepsTaken()];
+    try {
+      if (this.#steps === 0 && this.#sampling.firstBreach(reachable.filter((_, i) => i % EARLY_SHARE === 0)))
+        return this.#violated();
+      const news = this.#news;
+      this.#news = undefined;
+      news?.();
+      if (this.#steps > MAX_STEPS.inference) strengthening.giveUp();
+      if (strengthening.advance()) return undefined;
+      this.#clauses = strengthening.graph.needed;
+      return { kind: "inductive" };
+    } catch (error) {
+      if (!(error instanceof Stuck)) throw error;
+      return this.#violated() ?? { kind: "stuck", sample: error.sample };
+    } finally {
+      this.#steps += stepsTaken() - start;
+    }
+  }
+
+  #violated(): Ending | undefined {
+    const breach = this.#sampling.firstBreach(this.#sampling.reachable);
+    return breach && { kind: "violated", breach };
+  }
+
+  /** Takes in the prover's counterexample to induction. */
+  refute({ bounds, trace, obligation }: InductionCounterexample): void {
+    const [step] = trace.steps;
+    const action = step?.action ?? this.#proofs.actions.find((name) => obligation.startsWith(`${name} `))!;
+    this.#news = () => {
+      const size = this.#sizeAt(bounds);
+      const before = { state: trace.first.state, size };
+      if (this.#clauses.every((clause) => this.#strengthening.graph.has(clause)))
+        this.#strengthening.refute(before, action, step && { state: step.state, size });
+    };
+  }
+
+  /** Takes in a reachable state in which a clause fails. */
+  admit(state: object, bounds: Assignments): void {
+    this.#news = () => this.#strengthening.removeRefuted(this.#sampling.add(this.#sizeAt(bounds), 1, state));
+  }
+
+  /** Asks again, and for longer, where the solver has given up. */
+  insist(): void {
+    this.#proofs.patience *= MORE_PATIENCE;
+    this.#strengthening.graph.reopen(({ isGuess }) => isGuess);
+  }
+
+  /** A size that the prover has come to is sampled and tried from then on. */
+  #sizeAt(bounds: Assignments): Size {
+    const { sizes, signature } = this.#sampling;
+    const known = sizes.find(({ instance }) => isSame(instance.bounds, bounds));
+    const size = known ?? sizeAt(this.#instance, signature, bounds)!;
+    if (known === undefined) sizes.push(size);
+    this.#strengthening.removeRefuted(this.#sampling.add(size, WIDTH.inference));
+    return size;
+  }
+
+  /** After a failure: keeps the clauses that are inductive at the first sizes without the model's own claims. */
+  keepInductive(): void {
+    const [proofs, sizes] = [this.#proofs, this.#sampling.sizes];
+    proofs.assumesModel = false;
+    let clauses = this.#strengthening.graph.clauses;
+    const isKept = (goal: Clause): boolean =>
+      sizes.every((size) =>
+        proofs.actions.every((action) => "core" in proofs.begin({ goal, size, action }, []).using(clauses)),
+      );
+    for (let count = Infinity; clauses.length < count; clauses = clauses.filter(isKept))
+      count = clauses.length;
+    this.#clauses = clauses;
+  }
+
+  /** The result so far, as code. */
+  written(isTyped: boolean, isAlone = false): Written {
+    const { signature } = this.#sampling;
+    const conjunctsIn = (isTyped: boolean): InferredConjunct[] =>
+      conjunctsOf(this.#clauses, { signature, taken: namesOf(this.#instance), isTyped }).map(
+        ({ name, code }) => ({
+          name,
+          code: laidOut(`${name}: ${code}`).join("\n").slice(`${name}: `.length),
+        }),
+      );
+    const conjuncts = conjunctsIn(isTyped);
+    return {
+      conjuncts,
+      addition: { code: functionCode(conjunctsIn(false), signature, false), isAlone },
+      module: {
+        extension: isTyped ? ".ts" : ".mjs",
+        codeWith: (imported) => moduleCode(conjuncts, signature, isTyped, imported),
+      },
+    };
+  }
+}
+
+export interface Written {
+  readonly conjuncts: readonly InferredConjunct[];
+  readonly addition: Addition;
+  /** See {@link moduleCode}. */
+  readonly module: { readonly extension: string; readonly codeWith: (imported: string) => string };
+}

@@ -1,0 +1,24 @@
+/** Adds conjuncts to a model from outside, as the file does that `muchado prove --infer --out` writes. */
+
+import type { Invariant, Model } from "../model/model.ts";
+
+/**
+ * The same model with more conjuncts in its invariant.
+ * @param conjuncts gets the bounds, and the function of each hint by its name
+ */
+export function withConjuncts<M extends Model>(
+  model: M,
+  conjuncts: (bounds: never, hints: never) => Invariant<never>,
+): M {
+  const system: Model["system"] = (bounds, budgets) => {
+    const own = model.system(bounds, budgets);
+    const hints = Object.entries(own.hints ?? {}).map(([name, { value }]) => [name, value]);
+    const added = conjuncts(bounds as never, Object.fromEntries(hints) as never);
+    const restsOn = Object.entries(own.restsOn ?? {}).map(([claim, others]) => [
+      claim,
+      [...others, ...Object.keys(added)],
+    ]);
+    return { ...own, invariant: { ...own.invariant, ...added }, restsOn: Object.fromEntries(restsOn) };
+  };
+  return { ...model, system };
+}
