@@ -27,8 +27,10 @@ export interface Wording {
 }
 
 const MIN_WORDS = 2;
+/** Names for a variable whose own is taken. */
+const [INDICES, ELEMENTS] = [["i", "j", "k", "l", "m"], ["other", "third", "fourth"]];
 const RESERVED =
-  "s node range hints case class default delete do else for if in new null return switch this true false try var void while with let static yield await enum function const".split(
+  "s range case class default delete do else for if in new null return switch this true false try var void while with let static yield await enum function const".split(
     " ",
   );
 
@@ -54,7 +56,9 @@ export function conjunctsOf(
     const test = forAll(group[0]!.template.binders, body);
     const name = unusedName(namesFor(test), names);
     names.add(name);
-    return { name, code: `(s) => ${codeOf(test, new Readable(isTyped, reserved))}` };
+    const codeWithout = (more: string[]): string => codeOf(test, new Readable(isTyped, [...reserved, ...more]));
+    // A variable may be called `node`, unless that hides the function.
+    return { name, code: `(s) => ${codeWithout(codeWithout([]).includes("node(") ? ["node"] : [])}` };
   });
 }
 
@@ -129,9 +133,11 @@ class Readable implements Style {
       : over.kind === "domain"
         ? domainCode(over)
         : codeOf(over, this);
-    const names = [through?.name, variable.noun, position?.noun].map((noun) =>
-      noun === undefined ? undefined : this.#declare(noun),
-    );
+    const names = [
+      through && this.#declare(through.name, ELEMENTS),
+      this.#declare(variable.noun, over.kind === "domain" ? INDICES : ELEMENTS),
+      position && this.#declare(position.noun, INDICES),
+    ];
     const [element, own, place] = names;
     this.#names.set(variable, own!);
     if (position) this.#names.set(position, place!);
@@ -152,8 +158,8 @@ class Readable implements Style {
     );
   }
 
-  #declare(noun: string): string {
-    const name = unusedName([isIdentifier(noun) ? noun : "x"], this.#inScope);
+  #declare(noun: string, others: readonly string[]): string {
+    const name = unusedName([noun, ...others].filter(isIdentifier), this.#inScope);
     this.#inScope.add(name);
     return name;
   }

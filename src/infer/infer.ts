@@ -36,7 +36,7 @@ export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): In
   const { signature, separator } = sampling;
   const size = sizeAt(instance, signature, bounds)!;
   sampling.add(size, WIDTH.guess);
-  const sought = { maxCost: MAX_GUESS_COST, mayBeDeep: true, deadEnds: [] };
+  const sought = { maxCost: MAX_GUESS_COST, mayBeDeep: true, deadEnds: [], others: () => [] };
   const clause = withinSteps(MAX_STEPS.guess, () =>
     separator.separate({ state: trace.first.state, size }, sought),
   );

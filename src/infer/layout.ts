@@ -11,11 +11,13 @@ export function laidOut(code: string, indent = ""): string[] {
   const outer = outermost(code);
   const separator = BREAKS.find((one) => outer.includes(one));
   if (separator !== undefined) {
-    const at = outer.indexOf(separator);
-    const [first, rest] = [code.slice(0, at), code.slice(at + separator.length)];
-    const lines = laidOut(first, indent);
-    lines.push(lines.pop() + separator.trimEnd());
-    return [...lines, ...laidOut(rest, separator === " => " ? indent + INDENT : indent)];
+    const isArrow = separator === " => ";
+    const ends = [...outer.matchAll(new RegExp(separator.replaceAll("|", "\\|"), "g"))].map(({ index }) => index);
+    const starts = [0, ...ends.map((end) => end + separator.length)];
+    return starts.flatMap((start, i) => {
+      const lines = laidOut(code.slice(start, ends[i]), isArrow && i > 0 ? indent + INDENT : indent);
+      return i < ends.length ? lines.with(-1, lines.at(-1) + separator.trimEnd()) : lines;
+    });
   }
   const [longest] = [...outer.matchAll(/\(#+\)/g)].sort((a, b) => b[0].length - a[0].length);
   if (longest === undefined) return [indent + code];

@@ -1,5 +1,6 @@
 /** Discharges duties at small sizes. The solver gets a clause only once a counterexample has shown that it is needed. */
 
+import { Random } from "../prove/check/random.ts";
 import { withinSteps } from "../prove/logic/work.ts";
 import { Unprovable } from "../prove/values/execution.ts";
 import { entry } from "../schema/plain/entry.ts";
@@ -13,12 +14,15 @@ export interface Counterexample {
   readonly before: Sample;
   /** `undefined` if the step fails. */
   readonly after: Sample | undefined;
+  /** The first states of further ones. */
+  others(): readonly Sample[];
 }
 
 /** The steps for writing out a size, or one action. */
 const MAX_STEPS = 20_000_000;
 /** A counterexample is mostly found at once, whereas to exclude all can take long. */
-const CONFLICTS = { firstSize: 3000, others: 700 };
+const CONFLICTS = { firstSize: 3000, others: +(process.env.CO ?? 700) };
+const OTHERS = +(process.env.OT ?? 12);
 
 export class SmallProofs {
   /** The actions and faults, and `undefined` for the first states. */
@@ -102,7 +106,10 @@ class SmallProof {
       const clause = action === undefined ? undefined : usable.find((one) => excludes(one, before));
       if (clause === undefined) {
         const state = answer.after();
-        return { before, after: state && { state, size } };
+        let others: Sample[] | undefined;
+        const more = (random = new Random(clauses.length)): Sample[] =>
+          Array.from({ length: OTHERS }, () => answer.another(random)).flatMap((one) => (one ? { state: one, size } : []));
+        return { before, after: state && { state, size }, others: () => (others ??= more()) };
       }
       if (assumed.has(clause)) throw new Error("the circuit and the code of an inferred clause disagree");
       assumed.add(clause);

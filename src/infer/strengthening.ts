@@ -13,7 +13,7 @@ import type { Sampling } from "./samples.ts";
 import type { DeadEnd } from "./separate/hitting-set.ts";
 import { type Clause, excludes, type Sought } from "./separate/separator.ts";
 import type { Sample, Size } from "./separate/sizes.ts";
-import type { SmallProofs } from "./small-proofs.ts";
+import type { Counterexample, SmallProofs } from "./small-proofs.ts";
 
 /** A state that no clause excludes, and from which a step breaks a claim of the model. */
 export class Stuck extends Error {
@@ -75,7 +75,7 @@ export class Strengthening {
   refute(before: Sample, action: string, after: Sample | undefined): void {
     const { graph } = this;
     const goal = graph.needed.find((clause) => after && excludes(clause, after)) ?? "model";
-    const clause = graph.clauses.find((one) => excludes(one, before)) ?? this.#learn(goal, before, after);
+    const clause = graph.clauses.find((one) => excludes(one, before)) ?? this.#learn(goal, { before, after, others: () => [] });
     if (clause === undefined) return;
     const core = [...new Set([...this.#earlierCore({ goal, action }), clause])];
     graph.close({ goal, size: before.size, action, core, isGuess: true });
@@ -106,14 +106,14 @@ export class Strengthening {
       const clause =
         duty.action === undefined
           ? this.#admit(outcome.after!, false)
-          : this.#learn(duty.goal, outcome.before, outcome.after);
+          : this.#learn(duty.goal, outcome);
       if (clause === undefined || clause.isDeep) return;
       usable.push(clause);
     }
   }
 
   /** Adds a clause against a counterexample, or else removes the goal. */
-  #learn(goal: Goal, before: Sample, after: Sample | undefined): Clause | undefined {
+  #learn(goal: Goal, { before, after, others }: Counterexample): Clause | undefined {
     const { graph } = this;
     const isTrusted = this.#trusted.has(goal);
     const standing = graph.clauses.filter((clause) => !clause.isDeep || clause !== goal || isTrusted);
@@ -122,7 +122,7 @@ export class Strengthening {
     );
     const separate = (sought: Sought) =>
       withinSteps(MAX_STEPS, () => this.#sampling.separator.separate(before, sought));
-    const sought = { maxCost: MAX_COST[isTrusted ? "trusted" : "onTrial"], mayBeDeep: isTrusted, deadEnds };
+    const sought = { maxCost: MAX_COST[isTrusted ? "trusted" : "onTrial"], mayBeDeep: isTrusted, deadEnds, others };
     this.counterexamples++;
     if (goal === "model") this.#latest = before;
     const onTrial = separate(sought);

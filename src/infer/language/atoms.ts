@@ -1,8 +1,7 @@
 /** The plain atoms of some terms: comparisons, flags, and whether a set has an element. */
 
 import { compare, constant, type Expression, type Formula, joined, type Variable } from "./expression.ts";
-import { formsIn, type NumberForm } from "./forms.ts";
-import { formulaOf } from "./formulas.ts";
+import { type NumberForm } from "./forms.ts";
 import type { Signature } from "./signature.ts";
 import {
   binderOver,
@@ -27,7 +26,6 @@ export const ELEMENT: Variable = { kind: "variable", id: "element", noun: "x" };
 const MAX_CONSTANTS = 6;
 const MAX_LOOKUPS = 30;
 
-const SUCCESSOR = formulaOf("$ + 1", []);
 
 export const limitOf = (formula: Formula): Expression => ({ kind: "formula", formula });
 
@@ -85,9 +83,11 @@ function withConstants(signature: Signature, term: Term): Atom[] {
   const atoms = all.slice(all.length === 2 && !isNullable ? 1 : 0).map(equals);
   if (form.kind === "name") return atoms;
   if (form.prefix !== undefined) return [{ ...equals(0), isFar: true }];
-  if (form.bounds.length > 0) atoms.push(...[...new Set([form.low, Math.max(0, form.low)])].map(equals));
+  if (form.bounds.length > 0 && form.low <= 0) atoms.push(...[...new Set([form.low, 0])].map(equals));
+  // A clause about the last ballot is seldom of use, but one about the last vote is.
+  const isCount = signature.domains.some(({ quorums, form: nodes }) => quorums && form.sort === `:${nodes.bounds}`);
   for (const limit of signature.limitsOf(form, name))
-    atoms.push({ test: compare(numberOf(term), ">=", limitOf(limit)), isFar });
+    atoms.push({ test: compare(numberOf(term), ">=", limitOf(limit)), isFar: isFar || !isCount });
   return atoms;
 }
 
@@ -100,13 +100,12 @@ function comparisonsOf(signature: Signature, a: Term, b: Term): Atom[] {
     { test: equality(a, b), isFar, isOrdered: !a.isNullable && !b.isNullable },
     ...(["<", ">"] as const).map((by) => ({ test: compare(left, by, right), isFar, isOrdered: true })),
   ];
-  const offByOne = (one: Expression, other: Expression): Atom[] =>
-    (["===", "<="] as const).map((by) => ({
-      test: compare(one, by, { kind: "formula", formula: SUCCESSOR, of: other }),
-      isFar: true,
-    }));
-  const areNeighbours = !isFar && (a.form as NumberForm).prefix === undefined;
-  return areNeighbours ? [...near, ...offByOne(left, right), ...offByOne(right, left)] : near;
+  const apart = (one: Expression, other: Expression): Atom[] =>
+    signature.offsets.flatMap((formula) =>
+      (["===", "<="] as const).map((by) => ({ test: compare(one, by, { kind: "formula", formula, of: other }), isFar: true })),
+    );
+  const mayBeApart = !isFar && (a.form as NumberForm).prefix === undefined;
+  return mayBeApart ? [...near, ...apart(left, right), ...apart(right, left)] : near;
 }
 
 function sizeAtoms(
@@ -115,18 +114,8 @@ function sizeAtoms(
   terms: readonly Term[],
 ): Atom[] {
   const size: Expression = { kind: "size", of: expression, name: form.isValue ? "length" : "size" };
-  const hasFields = formsIn(form.item).some(([, { kind }]) => kind !== "record");
-  const atoms: Atom[] = [
-    ...(hasFields
-      ? [
-          {
-            test: compare(size, "===", constant(0)),
-            isFar: isFar || !(form.isBag || form.item.kind === "number"),
-          },
-        ]
-      : []),
-    ...(form.isBag ? [{ test: compare(size, "<=", constant(1)), isFar }] : []),
-  ];
+  const atoms: Atom[] = form.isBag ? [{ test: compare(size, "<=", constant(1)), isFar }] : [];
+  if (form.item.kind === "number") atoms.push({ test: compare(size, "===", constant(0)), isFar: true });
   if (form.item.kind !== "number") return atoms;
   const own: Term = { expression: size, name, form: form.size, isFar: isFar === true };
   return [
@@ -138,12 +127,12 @@ function sizeAtoms(
   ];
 }
 
-/** Whether a set has an element that is made of some terms. Those of several fields count as far. */
+/** Whether a set has an element that is made of some terms. */
 function lookupsIn(set: Collection, terms: readonly Term[]): Atom[] {
   const fields = fieldsOf(set);
   const isWide = fields.length > 1;
   const choices = fields.map((field) =>
-    valuesFor(field, isWide ? terms.filter(({ isFar }) => !isFar) : terms),
+    valuesFor(field, isWide ? terms.filter((term) => !term.isFar && fits(term, field.form)) : terms),
   );
   if (isWide && choices.reduce((product, { length }) => product * length, 1) > MAX_LOOKUPS) return [];
   return productOf(choices).map((values) => ({
@@ -151,7 +140,7 @@ function lookupsIn(set: Collection, terms: readonly Term[]): Atom[] {
       set,
       values.map((value, i) => ({ field: fields[i]!, by: "===", value })),
     ),
-    isFar: isWide || set.isFar || values.some(({ isFar }) => isFar),
+    isFar: set.isFar || values.some(({ isFar }) => isFar),
   }));
 }
 

@@ -19,6 +19,8 @@ export interface ModelCode {
   readonly tests: readonly Arithmetic[];
   /** Numbers that are computed from one value and some bounds. */
   readonly functions: readonly Arithmetic[];
+  /** The constants that it adds to a value, or subtracts. */
+  readonly offsets: readonly number[];
   /** The last names in values that are compared by size with other values. */
   readonly ordered: ReadonlySet<string>;
   /** Whether it takes element 0 of something. */
@@ -32,6 +34,7 @@ export function readModelCode(probes: Probes): ModelCode {
   const [first] = probes.instances as [Instance];
   const found = { tests: new Map<string, Arithmetic>(), functions: new Map<string, Arithmetic>() };
   const ordered = new Set<string>();
+  const offsets: number[] = [];
   let hasFirst = false;
 
   for (const [i, own] of functionsAt(first).entries()) {
@@ -54,6 +57,7 @@ export function readModelCode(probes: Probes): ModelCode {
       }
       if (isTest && /[<>]/.test(node.operator) && distinct.size > 1)
         for (const one of operands) ordered.add(lastName(one));
+      offsets.push(...(/^\$ [+-] ([1-9]\d*)$/.exec(text)?.slice(1).map(Number) ?? []));
       hasFirst ||= /(\[|\.get\()0[\])]$/.test(own.source.slice(node.start, node.end));
       const skipped = node.type === "ForStatement" ? node.test : undefined;
       for (const child of childrenOf(node))
@@ -61,7 +65,7 @@ export function readModelCode(probes: Probes): ModelCode {
     };
     visit(own.syntax, false);
   }
-  return { tests: [...found.tests.values()], functions: [...found.functions.values()], ordered, hasFirst };
+  return { tests: [...found.tests.values()], functions: [...found.functions.values()], offsets, ordered, hasFirst };
 }
 
 const OPERATORS = ["+", "-", "*", "/", "%", "<", "<=", ">", ">=", "===", "!=="];

@@ -4,7 +4,7 @@ import { type Instance, systemOf } from "../../model/instance.ts";
 import { SubsetType } from "../../schema/types/subset.ts";
 import type { Domain, Formula } from "./expression.ts";
 import { type Form, formOf, formsIn, type NumberForm } from "./forms.ts";
-import { Probes, type Readings } from "./formulas.ts";
+import { formulaOf, Probes, type Readings } from "./formulas.ts";
 import { type Arithmetic, type ModelCode, readModelCode } from "./model-code.ts";
 
 export interface NamedDomain {
@@ -33,12 +33,15 @@ export interface HintForm {
 
 /** No guard is asked about larger numbers. */
 const MAX_LIMIT = 100;
+const MAX_OFFSETS = 3;
 
 export class Signature {
   readonly free: readonly string[];
   readonly state: Form;
   readonly domains: readonly NamedDomain[];
   readonly hints: readonly HintForm[];
+  /** `$ + 1`, and the like for each other number that the model adds or subtracts. */
+  readonly offsets: readonly Formula[];
   readonly #probes: Probes;
   readonly #code: ModelCode;
   readonly #limits: readonly Limit[];
@@ -75,6 +78,7 @@ export class Signature {
         ),
       ),
     ].filter((limit) => limit !== undefined);
+    this.offsets = [...new Set([1, ...this.#code.offsets])].slice(0, MAX_OFFSETS).map((by) => formulaOf(`$ + ${by}`, []));
     this.domains = this.#domains();
     this.hints = hintsOf(probes);
   }

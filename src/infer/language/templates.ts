@@ -1,62 +1,59 @@
 /** The quantifiers with which a clause can begin. */
 
 import { fieldsOf } from "./atoms.ts";
-import { mentions, partsOf, type Variable } from "./expression.ts";
+import { type Expression, partsOf, type Variable } from "./expression.ts";
 import type { Signature } from "./signature.ts";
 import { binderOver, type Collection, type TypedBinder, termsOf } from "./terms.ts";
 
 export interface Template {
   readonly binders: readonly TypedBinder[];
-  /** The number of its binders. One that only leads to a set or list in an array is free. */
+  /** The number of its binders. Those that lead to a set or a list in an array are free. */
   readonly cost: number;
 }
 
-const MAX_COST = 3;
+const MAX = { cost: 3, indices: 4, binders: 6 };
+
+/** Far and quantified atoms stand for one more variable. */
+export const hasRoomForMore = ({ cost, binders }: Template): boolean => cost < MAX.cost && binders.length <= MAX.indices;
 
 /** All templates, cheap ones first. Each has variables for nodes and indices, and then for elements of sets and lists. */
 export function templatesOf(signature: Signature): Template[] {
   const variable = (at: number, noun: string): Variable => ({ kind: "variable", id: `v${at}`, noun });
   const templates: Template[] = [];
-  for (const domains of multisets(signature.domains, MAX_COST)) {
-    const outer = domains.map(({ domain, form, noun }, i) => ({
-      variable: variable(i, noun),
-      over: domain,
-      form,
-    }));
-    const indicesOf = ({ expression }: Collection): number =>
-      outer.filter((one) => mentions(expression, one.variable)).length;
-    const isPlain = (collection: Collection): boolean =>
-      indicesOf(collection) ===
-      partsOf(collection.expression).filter(({ kind }) => kind === "element").length;
-    const collections = termsOf(signature, outer).collections.filter(
-      (one) => isPlain(one) && needsVariable(one),
-    );
-    for (const chosen of multisets(collections, MAX_COST + 1 - outer.length)) {
-      const inner = chosen.map((one, i) =>
-        binderOver(one, variable(outer.length + i, one.tag ?? singular(one.name))),
-      );
-      const cost = outer.length + inner.length - Number(chosen.some((one) => indicesOf(one) > 0));
-      if (cost <= MAX_COST) templates.push({ binders: [...outer, ...inner], cost });
+  for (const domains of multisets(signature.domains, MAX.indices)) {
+    const outer = domains.map(({ domain, form, noun }, i) => ({ variable: variable(i, noun), over: domain, form }));
+    const placed = termsOf(signature, outer)
+      .collections.filter(needsVariable)
+      .map((collection) => ({ collection, indices: indicesOf(collection).map((index) => outer.findIndex((one) => one.variable === index)) }))
+      .filter(({ indices }) => !indices.includes(-1) && new Set(indices).size === indices.length);
+    for (const chosen of multisets(placed, Math.min(MAX.cost, MAX.binders - outer.length))) {
+      const used = [...new Set(chosen.flatMap(({ indices }) => indices))];
+      const cost = outer.length - used.length + chosen.length;
+      // Variables of one domain are alike, so they are used in their order.
+      const isInOrder = used.every((at, i) => outer[at - 1]?.over !== outer[at]!.over || used.slice(0, i).includes(at - 1));
+      if (cost > MAX.cost || !isInOrder || chosen.filter(({ indices }) => indices.length > 0).length > 2) continue;
+      const inner = chosen.map(({ collection }, i) => binderOver(collection, variable(outer.length + i, singular(collection.noun))));
+      templates.push({ binders: [...outer, ...inner], cost });
     }
   }
-  return templates.sort((a, b) => a.cost - b.cost || a.binders.length - b.binders.length);
+  // A clause about all nodes says more than one about the senders of some messages.
+  const elementsIn = ({ binders }: Template): number => binders.filter(({ over }) => over.kind !== "domain").length;
+  return templates.sort((a, b) => a.cost - b.cost || a.binders.length - b.binders.length || elementsIn(a) - elementsIn(b));
 }
+
+const indicesOf = ({ expression }: Collection): Expression[] =>
+  partsOf(expression).flatMap((part) => (part.kind === "element" ? part.index : []));
 
 /** A variable for nodes, with `has`, says all about a set of nodes. */
 function needsVariable(collection: Collection): boolean {
   const fields = fieldsOf(collection).map(({ form }) => form);
-  const grows = fields.some((form) =>
-    form.kind === "name" ? !form.names && form.sort !== "flag" : form.prefix === undefined,
-  );
+  const grows = fields.some((form) => (form.kind === "name" ? !form.names && form.sort !== "flag" : form.prefix === undefined));
   return collection.form.kind === "list" || fields.length > 1 || grows;
 }
 
 /** The ways to choose at most so many items, with repetition. */
 function multisets<T>(items: readonly T[], most: number): T[][] {
-  const longer =
-    most === 0
-      ? []
-      : items.flatMap((item, i) => multisets(items.slice(i), most - 1).map((rest) => [item, ...rest]));
+  const longer = most === 0 ? [] : items.flatMap((item, i) => multisets(items.slice(i), most - 1).map((rest) => [item, ...rest]));
   return [[], ...longer];
 }
 

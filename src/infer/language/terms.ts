@@ -35,6 +35,8 @@ export interface Test {
 export interface Collection extends Reached {
   readonly form: CollectionForm;
   readonly item: Form;
+  /** What its elements are called. */
+  readonly noun: string;
   readonly tag?: string | undefined;
 }
 
@@ -151,8 +153,10 @@ function collect(form: Form, from: Reached, indices: readonly Term[], found: Ter
       });
   } else if ("item" in form && !isNullable) {
     const items = form.item.kind === "variant" ? form.item.records : [form.item];
-    const tagOf = (item: Form) => (item === form.item ? undefined : (item as RecordForm).tag);
-    found.collections.push(...items.map((item) => ({ ...from, form, item, tag: tagOf(item) })));
+    for (const item of items) {
+      const tag = item === form.item ? undefined : (item as RecordForm).tag;
+      found.collections.push({ ...from, form, item, noun: tag ?? from.name, tag: items.length > 1 ? tag : undefined });
+    }
     if (form.kind === "set") return found;
     found.terms.push({ ...from, expression: { kind: "size", of, name: "length" }, form: form.size });
     const list: Expression = form.isValue ? of : { kind: "values", of };

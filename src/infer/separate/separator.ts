@@ -3,15 +3,15 @@
  * a template. Each binder and each plain literal costs 1, and it may have one quantified literal, which costs 2 to 4.
  */
 
-import { spend } from "../../prove/logic/work.ts";
+import { spend, stepsTaken } from "../../prove/logic/work.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type Expression, forAll, joined, negated } from "../language/expression.ts";
 import type { Signature } from "../language/signature.ts";
-import { type Template, templatesOf } from "../language/templates.ts";
+import { hasRoomForMore, type Template, templatesOf } from "../language/templates.ts";
 import type { Tuple } from "./generated.ts";
 import { type Choice, type DeadEnd, HittingSet, membersIn } from "./hitting-set.ts";
 import type { Sample } from "./sizes.ts";
-import { hasBit, hasRoomForMore, type Row, Table, type Tier } from "./table.ts";
+import { hasBit, type Row, Table, type Tier } from "./table.ts";
 
 export interface Clause {
   readonly template: Template;
@@ -28,6 +28,8 @@ export interface Sought {
   readonly maxCost: number;
   readonly mayBeDeep: boolean;
   readonly deadEnds: readonly DeadEnd[];
+  /** Further counterexamples of the same step. */
+  others(): readonly Sample[];
 }
 
 /** The clauses of one template with the same kinds of atoms. */
@@ -46,6 +48,7 @@ const MIN_QUANTIFIED_COST = 2;
 const STRONGEST = { members: 400, rows: 60 };
 /** Each refuted clause leaves a row that refutes it, except where a set has more elements than a word has bits. */
 const MAX_REFUTED = 3000;
+const FURTHER_STEPS = +(process.env.FS ?? 2_000_000);
 
 const STRICTER = { "!==": ["<", ">"], "<=": ["<", "==="], ">=": [">", "==="] } as const;
 
@@ -63,19 +66,25 @@ export class Separator {
     this.#templates = templatesOf(signature);
   }
 
-  separate(state: Sample, { maxCost, mayBeDeep, deadEnds }: Sought): Clause | undefined {
-    for (let cost = 1; cost <= maxCost; cost++)
-      for (const isDeep of mayBeDeep ? [false, true] : [false])
-        for (const family of this.#families(state, cost, isDeep)) {
-          const rows = family.table.rowsOf(state);
-          for (const bad of family.tier
-            ? rows
-            : new Map(rows.map((row) => [row.plain.join(), row])).values()) {
-            const clause = this.#clauseAgainst(bad, family, deadEnds);
-            if (clause !== undefined) return clause;
+  /** Once it has a clause, it looks a little further for one that excludes more of the `others`. */
+  separate(state: Sample, { maxCost, mayBeDeep, deadEnds, others }: Sought): Clause | undefined {
+    const start = stepsTaken();
+    let best: { clause: Clause; score: number; maxCost: number; maxSteps: number } | undefined;
+    const scoreOf = (clause: Clause): number => others().filter((other) => excludes(clause, other)).length;
+    const isBetter = (clause: Clause): boolean => best === undefined || scoreOf(clause) > best.score;
+    for (let cost = 1; cost <= Math.min(maxCost, best?.maxCost ?? maxCost); cost++)
+      for (const isDeep of [false, true]) {
+        if (isDeep && !(best?.clause.isDeep ?? mayBeDeep)) continue;
+        for (const family of this.#families(state, cost, isDeep))
+          for (const bad of badRows(family, state)) {
+            if (best && (best.score === others().length || stepsTaken() > best.maxSteps)) return best.clause;
+            const clause = this.#clauseAgainst(bad, family, deadEnds, isBetter);
+            if (clause === undefined) continue;
+            const maxSteps = stepsTaken() + Math.max(FURTHER_STEPS, stepsTaken() - start);
+            best = { maxCost: cost + 1, maxSteps, ...best, clause, score: scoreOf(clause) };
           }
-        }
-    return undefined;
+      }
+    return best?.clause;
   }
 
   *#families(state: Sample, cost: number, isDeep: boolean): Generator<Family> {
@@ -95,7 +104,7 @@ export class Separator {
     }
   }
 
-  #clauseAgainst(bad: Row, family: Family, deadEnds: readonly DeadEnd[]): Clause | undefined {
+  #clauseAgainst(bad: Row, family: Family, deadEnds: readonly DeadEnd[], isWanted: (clause: Clause) => boolean): Clause | undefined {
     const { table, tier, hasFarAtoms } = family;
     const allowed = hasFarAtoms ? table.all : table.near;
     const members = tier && falseMembers(table, tier, bad);
@@ -106,6 +115,7 @@ export class Separator {
       const choice = search.extend({ atoms: [], members }, table.refuting, family.literals, allowed);
       if (choice === undefined) break;
       const clause = clauseOf(family, literalsOf(table, bad, choice));
+      if (!isWanted(clause)) break;
       const step = deadEnds.find((one) => leadsOut(clause, one));
       if (step !== undefined) for (const steps of [known, relevant]) steps.push(step);
       else if (this.#holds(table, clause)) return this.#strictest(family, clause, choice, deadEnds);
@@ -151,6 +161,11 @@ export const excludes = (clause: Clause, sample: Sample): boolean =>
 
 const leadsOut = (clause: Clause, { before, after }: DeadEnd): boolean =>
   excludes(clause, after) && !excludes(clause, before);
+
+function badRows({ table, tier }: Family, state: Sample): Iterable<Row> {
+  const rows = table.rowsOf(state);
+  return tier ? rows : new Map(rows.map((row) => [row.plain.join(), row])).values();
+}
 
 /** The members of a tier that give a literal which is false in a row. */
 function falseMembers({ quantified }: Table, { bits }: Tier, row: Row): number[] {

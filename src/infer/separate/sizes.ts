@@ -78,14 +78,15 @@ export function sizesFor(instance: Instance, signature: Signature): { tried: Siz
       names.map((name) => [name, Math.max(instance.model.bounds[name]!.min, change(from[name]!))]),
     ),
   });
-  const lowered = changed(instance.bounds, free, (value) => Math.min(value, FIRST_VALUE));
+  const ofNodes = domains.flatMap(({ form, quorums }) => (quorums ? form.bounds : []));
+  const lowered = changed(instance.bounds, ofNodes, (value) => Math.min(value, FIRST_VALUE));
   const first = sizeAt(instance, signature, lowered) ? lowered : instance.bounds;
   const raised = (names: readonly string[], by: number): Assignments[] =>
     names.map((name) => changed(first, [name], (value) => value + by));
   const numbers = formsIn(signature.state).flatMap(([, form]) =>
     form.kind === "number" && form.prefix === undefined ? form.bounds : [],
   );
-  const ordered = free.filter((name) => numbers.includes(name));
+  const ordered = free.filter((name) => numbers.includes(name) && !ofNodes.includes(name));
   const voters = domains.flatMap(({ form, quorums }) => (quorums?.length ? form.bounds : []));
   const tried = distinct([
     first,

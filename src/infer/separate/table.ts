@@ -5,7 +5,7 @@ import { entry } from "../../schema/plain/entry.ts";
 import { type Atom, atomsOf } from "../language/atoms.ts";
 import { type Group, groupsOf, MAX_CONJUNCTS, type Member } from "../language/quantified.ts";
 import type { Signature } from "../language/signature.ts";
-import type { Template } from "../language/templates.ts";
+import { hasRoomForMore, type Template } from "../language/templates.ts";
 import { type Terms, termsOf } from "../language/terms.ts";
 import { Generator, type Tuple } from "./generated.ts";
 import { namesIn, type Sample } from "./sizes.ts";
@@ -82,9 +82,6 @@ export class Table {
     return { sample, tuple, plain };
   }
 }
-
-/** Far and quantified atoms stand for one more variable. */
-export const hasRoomForMore = ({ cost }: Template): boolean => cost < 3;
 
 const STEPS_PER_ATOM = 200;
 

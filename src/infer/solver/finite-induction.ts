@@ -1,5 +1,6 @@
 /** Induction at one small size, as questions about a circuit. The prover translates the model's steps and properties. */
 
+import type { Random } from "../../prove/check/random.ts";
 import { type Instance, systemOf } from "../../model/instance.ts";
 import { and, not as negation, or } from "../../prove/logic/formulas.ts";
 import { literal } from "../../prove/logic/term.ts";
@@ -19,7 +20,7 @@ import { Question } from "./question.ts";
 import { type Data, type Items, TermWires } from "./term-wires.ts";
 
 /** The most elements of a set with a large domain. */
-const SLOTS = 8;
+const SLOTS = +(process.env.SL ?? 8);
 
 interface KnownState extends WiredState {
   readonly clauses: Map<Expression, Wire>;
@@ -33,7 +34,12 @@ export interface Attempt {
     conflicts: number,
   ):
     | { readonly core: readonly Expression[] }
-    | { readonly before: object; after(): object | undefined }
+    | {
+        readonly before: object;
+        after(): object | undefined;
+        /** Another state before such a step. Ask for `after` first. */
+        another(random: Random): object | undefined;
+      }
     | undefined;
 }
 
@@ -83,7 +89,7 @@ export class FiniteInduction {
         const answer = question.ask(wires, conflicts);
         if (answer === "unsat") return { core: clauses.filter((_, i) => question.isInCore(wires[i]!)) };
         const state = answer === "sat" ? read(before) : undefined;
-        return state && { before: state, after: () => read(after) };
+        return state && { before: state, after: () => read(after), another: (random) => (question.vary(wires, random) ? read(before) : undefined) };
       },
     };
   }

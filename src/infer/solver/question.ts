@@ -1,10 +1,13 @@
 /** A series of related questions about a circuit. The solver gets only the gates that they need. */
 
+import type { Random } from "../../prove/check/random.ts";
 import { type Circuit, not, type Wire } from "./circuit.ts";
 import { type Answer, SatSolver } from "./sat.ts";
 
 /** The conflicts that may be spent on making a solution simple. */
 const SIMPLIFYING = 300;
+/** One in so many. */
+const VARIED_INPUTS = +(process.env.VI ?? 5);
 
 export class Question {
   readonly #circuit: Circuit;
@@ -29,18 +32,24 @@ export class Question {
 
   /** Whether some wires can be on together. A solution has as many inputs at their defaults as is easily possible. */
   ask(wires: readonly Wire[], conflicts: number): Answer {
-    const { facts, defaults } = this.#circuit;
+    const { facts } = this.#circuit;
     while (this.#facts < facts.length) this.require(facts[this.#facts++]!);
+    const answer = this.#solve(wires, conflicts);
+    if (answer === "sat") this.#solve(wires, SIMPLIFYING, (wire) => wire);
+    return answer;
+  }
+
+  /** After `sat`: looks for another solution, in which some inputs are not at their defaults.  @returns whether it has one */
+  vary(wires: readonly Wire[], random: Random): boolean {
+    return this.#solve(wires, SIMPLIFYING, (wire) => (random.oneIn(VARIED_INPUTS) ? not(wire) : wire)) === "sat";
+  }
+
+  /** @param wish gives the wire that should be on, for the default of an input */
+  #solve(wires: readonly Wire[], conflicts: number, wish?: (wire: Wire) => Wire): Answer {
     const assumptions = wires.map((wire) => this.#literal(wire));
-    const answer = this.#solver.solve(assumptions, conflicts);
-    if (answer !== "sat") return answer;
-    const inputs = defaults.filter((wire) => this.#literals.has(wire >> 1));
-    const preferred = inputs.map((wire) => this.#literal(wire));
-    const keepSolution = (): void => {
-      this.#solution = new Map(inputs.map((wire, i) => [wire >> 1, !this.#solver.isTrue(preferred[i]!)]));
-    };
-    keepSolution();
-    if (this.#solver.solve(assumptions, SIMPLIFYING, preferred) === "sat") keepSolution();
+    const inputs = this.#circuit.defaults.filter((wire) => this.#literals.has(wire >> 1));
+    const answer = this.#solver.solve(assumptions, conflicts, wish && inputs.map((wire) => this.#named(wish(wire))));
+    if (answer === "sat") this.#solution = new Map(inputs.map((wire) => [wire >> 1, !this.#solver.isTrue(this.#named(wire))]));
     return answer;
   }
 
