@@ -7,9 +7,7 @@ import { refinesSmr } from "../../properties/refines-smr.ts";
 import { sortsToAdo21 } from "../../properties/sorts-to-ado-21.ts";
 import {
   type AdoView,
-  type HeldLog,
   type Method,
-  matchesBranch,
   persist,
   type Round,
   range,
@@ -46,17 +44,6 @@ export function roundOf(
     methods: Array.from({ length: invoked }, (_, i) => method(round, i + 1)),
     committed,
   };
-}
-
-/** Log match, as {@link matchesBranch} has it; only the rounds on the way to the position are read. */
-export function matchesHistory(
-  roundAt: (round: number) => Round,
-  held: HeldLog,
-  replay: (methods: readonly Method[]) => unknown = (methods) => methods,
-): true | string {
-  const rounds: Round[] = [];
-  for (let { round } = held.at; round > 0; { round } = rounds[0]!.parent) rounds.unshift(roundAt(round));
-  return matchesBranch(rounds, held, replay);
 }
 
 /** What follows from the refinement of the ADO, checked by itself where it is asked for. */

@@ -18,6 +18,7 @@ import {
   isBoundless,
   type Method,
   type Model,
+  matchesBranch,
   messages,
   node,
   oneOf,
@@ -34,7 +35,7 @@ import {
   type Vocabulary,
   volatile,
 } from "../../src/index.ts";
-import { consequences, historyFields, matchesHistory, methodName, roundOf } from "./past-rounds.ts";
+import { consequences, historyFields, methodName, roundOf } from "./past-rounds.ts";
 
 export interface RaftBounds {
   readonly servers: number;
@@ -133,15 +134,16 @@ export function raftFields({ servers, terms, entries, longest = Infinity }: Raft
   };
 }
 
-/** Where the last entry of a log stands in the tree. */
-export function positionOf(log: Log): Position {
-  const round = log.at(-1) ?? 0;
-  return { round, index: log.filter((term) => term === round).length };
+/** Where the last of the first `length` entries of a log stands in the tree. Those of one term follow each other. */
+export function positionOf(log: Log, length = log.length): Position {
+  if (length === 0) return { round: 0, index: 0 };
+  const round = log[length - 1]!;
+  return { round, index: length - log.indexOf(round) };
 }
 
 /** What its entries are called, where they say no more than that. */
 export const namesIn = (log: Log): string[] =>
-  log.map((term, i) => methodName(term, positionOf(log.slice(0, i + 1)).index));
+  log.map((term, i) => methodName(term, positionOf(log, i + 1).index));
 
 /** What a leader does with its log. */
 export function leaderSteps({ servers, entries, longest = Infinity }: RaftBounds, rules: RaftRules) {
@@ -160,7 +162,7 @@ export function leaderSteps({ servers, entries, longest = Infinity }: RaftBounds
       if (!rules.countsCopies(log[length - 1]!, term)) continue;
       const having = all.filter((one) => one === at || stored.get(one) >= length);
       if (!rules.isQuorum(s, log, having)) continue;
-      const { round, index } = positionOf(log.slice(0, length));
+      const { round, index } = positionOf(log, length);
       s.rounds[round]!.committed = Math.max(index, s.rounds[round]!.committed);
       return;
     }
@@ -286,9 +288,9 @@ export function raftParts(
       ),
       "log-match": alwaysEach(servers, (s, at) => {
         const { log } = s.servers[at]!;
-        const content = log.map((round, i) => method(s, round, positionOf(log.slice(0, i + 1)).index));
+        const content = log.map((round, i) => method(s, round, positionOf(log, i + 1).index));
         const held = { where: server.print(at), at: positionOf(log), content };
-        return matchesHistory((round) => roundAt(s, round), held);
+        return matchesBranch(view(s).rounds, held, (methods) => methods);
       }),
     },
     extraProperties: consequences(refines, view),

@@ -137,7 +137,7 @@ export default model({
             if (role !== "leader" || length <= s.known.get(at) || log[length - 1] !== term) return false;
             const having = server.values().filter((one) => s.acknowledged[at]!.by.get(one) >= length);
             if (!isQuorum([votersAt(s, log, s.applied.get(at))], having)) return false;
-            s.rounds[term]!.committed = positionOf(log.slice(0, length)).index;
+            s.rounds[term]!.committed = positionOf(log, length).index;
             s.known.set(at, length);
           }),
           learnCommit: action({ at: server, length }, (s, { at, length }) => {
