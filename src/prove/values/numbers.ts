@@ -179,6 +179,18 @@ const product = partlyKnown(
     ),
 );
 
+// A product grows with one factor, by the other or more.
+{
+  const [less, more, factor] = [variable("Int"), variable("Int"), variable("Int")];
+  for (const of of [(one: Term) => product(one, factor), (one: Term) => product(factor, one)]) {
+    const grows = implies(
+      and(below(less, more), atMost(ZERO, factor)),
+      atMost(plus(of(less), factor), of(more)),
+    );
+    of(less).details.symbol!.state(forall([less, more, factor], grows, [[of(less), of(more)]]));
+  }
+}
+
 export function multiply(a: Term, b: Term): Term {
   const scaled = (one: Term, other: Term) => byValue(one, (factor) => times(other, factor.literal as number));
   const known = b.literal === undefined ? (scaled(a, b) ?? scaled(b, a)) : scaled(b, a);
