@@ -154,9 +154,9 @@ function checkRestsOn(model: string, { restsOn = {}, invariant = {}, ...rest }: 
   for (const [claim, others] of Object.entries(requireNamed(`${model}: its restsOn`, restsOn))) {
     if (!Array.isArray(others) || others.some((one) => typeof one !== "string"))
       refuse(model, `restsOn.${claim} is no list of names: write ${claim}: ["…", "…"]`);
-    const stray = [claim, ...others.filter((one) => !conjuncts.some((own) => one === `${own}'`))].find(
-      (one) => !isClaim(one),
-    );
+    const isAction = Object.hasOwn({ ...rest.actions, ...rest.faults }, claim);
+    const unprimed = others.filter((one) => !conjuncts.some((own) => one === `${own}'`));
+    const stray = [...(isAction ? [] : [claim]), ...unprimed].find((one) => !isClaim(one));
     if (stray === undefined) continue;
     const advice = stray.endsWith("'")
       ? ": only a conjunct in a list can have a prime"

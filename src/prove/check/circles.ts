@@ -12,7 +12,8 @@ export function circleIn(chain: readonly Obligation[], ofSteps: readonly string[
     .hypotheses.flatMap(({ claim }) => (claim?.kind === "theorem" ? [claim] : []));
   const rulesOf = (owners: readonly { readonly owner: string }[]): string[] =>
     ofSteps.filter((name) => owners.some(({ owner }) => name.startsWith(`${owner}/`)));
-  const needsOf = ({ name, claim, about }: Hypothesis): string[] => {
+  const needsOf = ({ name, claim, about, premises }: Hypothesis): string[] => {
+    if (premises !== undefined) return premises.flatMap(needsOf);
     if (about !== undefined) return rulesOf(theorems);
     if (claim === undefined || name === claim.name) return [];
     return claim.kind === "theorem" ? rulesOf([claim]) : [claim.name];

@@ -86,10 +86,10 @@ export class AllSizes implements Translation {
     return [...this.attempts].flatMap(([obligation, attempt]) => (attempt?.isProved ? [] : [obligation]));
   }
 
-  /** States all obligations. A property that the conjuncts do not readily imply must be inductive itself. */
+  /** States all obligations. A property or corollary that the conjuncts do not readily imply must be inductive itself. */
   async state(): Promise<void> {
     const { obligations } = this;
-    const implications = obligations.properties.map(
+    const implications = obligations.derivable.map(
       (claim) => [claim, obligations.ofImplication(claim)] as const,
     );
     await this.#add(implications.flatMap(([, own]) => own));

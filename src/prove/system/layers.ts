@@ -24,6 +24,15 @@ export class Layers {
     return this.#restsOn.get(name) ?? this.#restsOn.get(owner);
   }
 
+  /** The conjuncts and theorems from which a conjunct may follow in any one state, if it names nothing of the state before a step. */
+  premisesOf(conjunct: StateClaim, claims: readonly StateClaim[]): StateClaim[] | undefined {
+    const named = this.of(conjunct) ?? [];
+    const premises = claims.filter(({ name, kind }) =>
+      kind === "theorem" ? named.includes(name) : kind === "conjunct" && named.includes(primed(name)),
+    );
+    return named.length > 0 && premises.length === named.length ? premises : undefined;
+  }
+
   /**
    * The conjuncts that some claims assume after a step, and those among the claims, each after all that it assumes there.
    * @throws Unprovable if they assume each other

@@ -34,6 +34,8 @@ export interface Hypothesis {
   readonly isAhead?: boolean;
   /** Whether the goal is declared not to rest on it. */
   readonly isAside?: boolean;
+  /** If it has no obligation in this step: the hypotheses that imply it. */
+  readonly premises?: readonly Hypothesis[];
 }
 
 export interface Obligation {
@@ -114,6 +116,15 @@ export class Obligations {
     return this.#ofKind("property");
   }
 
+  /** The claims that need no induction if they follow from conjuncts: the properties, and the corollaries. */
+  get derivable(): StateClaim[] {
+    return [...this.#ofKind("conjunct").filter((one) => this.#premisesOf(one)), ...this.properties];
+  }
+
+  #premisesOf(claim: StateClaim): StateClaim[] | undefined {
+    return claim.kind === "conjunct" ? this.#layers.premisesOf(claim, this.#claims.states) : undefined;
+  }
+
   /** The formula of each claim about the state before a step. */
   get before(): [StateClaim, Formula][] {
     return [...this.#before].map(([claim, { formula }]) => [claim, formula]);
@@ -122,7 +133,7 @@ export class Obligations {
   /** What holds before a step, apart from the properties in `implied`. */
   hypotheses(implied: readonly StateClaim[]): Hypothesis[] {
     return [...this.#before].flatMap(([claim, { formula }]) =>
-      implied.includes(claim) ? [] : hypothesesOf(claim, formula),
+      claim.kind === "property" && implied.includes(claim) ? [] : hypothesesOf(claim, formula),
     );
   }
 
@@ -137,12 +148,15 @@ export class Obligations {
     return obligationsFor("the system is built", "", { ...setup, term: TRUE }, setting);
   }
 
-  /** That a property follows from the conjuncts, in any state. */
+  /** That a property follows from the conjuncts, or a corollary from its premises, in any state. */
   ofImplication(claim: StateClaim): Obligation[] {
+    const premises = this.#premisesOf(claim)?.flatMap((one) =>
+      hypothesesOf(one, this.#before.get(one)!.formula),
+    );
     const setting = {
       action: undefined,
       premise: this.#system.setup.term,
-      hypotheses: this.#offeredTo(claim, this.hypotheses(this.properties)),
+      hypotheses: premises ?? this.#offeredTo(claim, this.hypotheses(this.properties)),
     };
     return obligationsFor(
       `the conjuncts imply ${claim.name}`,
@@ -152,19 +166,20 @@ export class Obligations {
     );
   }
 
-  /** For an action, or for the first states.  @param implied the properties that follow from the conjuncts */
+  /** For an action, or for the first states.  @param implied those of {@link derivable} that follow from the conjuncts */
   ofStep(action: string | undefined, implied: readonly StateClaim[]): Obligation[] {
     const { setup, arbitrary } = this.#system;
     const step = this.step(action);
     const { term: isEnabled, hazards, after } = step;
     const before = action === undefined ? undefined : arbitrary;
     const hypotheses = before ? this.hypotheses(implied) : [];
-    const body = { action, premise: setup.term, hypotheses: [...hypotheses] };
+    const ofBody = this.#offeredTo({ name: action ?? "", owner: "" }, hypotheses);
+    const body = { action, premise: setup.term, hypotheses: ofBody };
     const all = obligationsFor(`${action ?? "init"} runs`, "", { ...step, term: TRUE }, body);
     if (isEnabled === FALSE) return all;
     hypotheses.push({ name: "", term: isDefined(hazards), isMinor: true });
     const spare = before
-      ? this.hypotheses([]).filter(({ claim }) => implied.some((one) => one === claim))
+      ? this.hypotheses([]).filter(({ claim }) => claim?.kind === "property" && implied.includes(claim))
       : [];
     const demand = (claim: Claim, formula: Formula): void => {
       const named = spare.filter((one) => this.#isNamedBy(claim, one));
@@ -179,16 +194,23 @@ export class Obligations {
       const isUntouched = before !== undefined && this.before.some(([, old]) => old === formula);
       all.push(...own.map((one) => (isUntouched ? { ...one, isEvident: true } : one)));
     };
-    const assume = (claim: StateClaim, formula: Formula): void =>
-      void hypotheses.push(...hypothesesOf(claim, formula, primed(claim.name)));
+    const assume = (claim: StateClaim, formula: Formula, more: Partial<Hypothesis> = {}): void =>
+      void hypotheses.push(
+        ...hypothesesOf(claim, formula, primed(claim.name)).map((one) => ({ ...one, ...more })),
+      );
     const demandOfStep = (claim: StepClaim): void => {
       const formula = claim.of(before, after);
       if (formula !== undefined) demand(claim, formula);
     };
     const establish = (claim: StateClaim): void => {
       const formula = this.#after(claim, after);
-      demand(claim, formula);
-      assume(claim, formula);
+      const premises = this.#premisesOf(claim)?.map((own) =>
+        hypotheses.find((one) => one.claim === own && one.name !== own.name),
+      );
+      // A corollary that the ADO's rules assume comes before their theorems.
+      const follows = implied.includes(claim) && premises?.every((one) => one !== undefined);
+      if (!follows) demand(claim, formula);
+      assume(claim, formula, follows ? { premises } : {});
     };
 
     const [theorems, conjuncts] = [this.#ofKind("theorem"), this.#ofKind("conjunct")];

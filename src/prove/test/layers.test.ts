@@ -22,9 +22,14 @@ function chainOf(
   model: Model,
   action: string,
   restsOn: NonNullable<System<unknown>["restsOn"]>,
+  implied: readonly string[] = [],
 ): Obligation[] {
   const layered: Model = { ...model, system: (bounds) => ({ ...model.system(bounds), restsOn }) };
-  return translate(layered, settingOf(instantiate(layered))).obligations.ofStep(action, []);
+  const { obligations } = translate(layered, settingOf(instantiate(layered)));
+  return obligations.ofStep(
+    action,
+    obligations.derivable.filter(({ name }) => implied.includes(name)),
+  );
 }
 
 const orderOf = (chain: readonly Obligation[]): string[] =>
@@ -64,6 +69,33 @@ describe("the chain of obligations", () => {
     expect(circleIn(chain.toSorted((a, b) => isPush(a) - isPush(b)).concat(chain.at(-1)!), rules)).toContain(
       "assumes refines-ado/push before it is shown",
     );
+  });
+
+  test("gives the body of an action only what it rests on", () => {
+    expect(hypothesesOf(chainOf(counters, "move", { move: ["b"] }), "").always).toEqual(["b"]);
+  });
+
+  test("assumes a corollary once its premises are shown", () => {
+    const chain = chainOf(counters, "move", { a: ["c'"], b: ["a'", "c"] }, ["a", "b"]);
+    expect(orderOf(chain)).toEqual(["c", "b", "shifts"]);
+    expect(hypothesesOf(chain, "b").always).toEqual(["b", "c", "a'"]);
+    expect(circleIn(chain, [])).toBeUndefined();
+    expect(
+      circleIn(
+        chain.filter(({ claim }) => claim === "b"),
+        [],
+      ),
+    ).toContain("assumes c before it is shown");
+  });
+
+  test("shows a corollary of the ADO's theorems in each step, if the rules assume it", () => {
+    const restsOn = {
+      voted: ["refines-ado/tree"],
+      stored: ["refines-ado/tree"],
+      "refines-ado/push": ["voted'"],
+    };
+    const order = orderOf(chainOf(withInvariant("single-paxos"), "accept", restsOn, ["voted", "stored"]));
+    expect([order[0], order.includes("stored")]).toEqual(["voted", false]);
   });
 
   test("is found circular if it is turned round", () => {
