@@ -5,7 +5,15 @@ import { loadCatalog as loadModels } from "./catalog.ts";
 import { entry } from "./entries.ts";
 
 /** The protocols for which `properties/proofs.ts` has an invariant. */
-const PROVED = ["two-phase-commit", "paxos", "single-paxos", "multi-paxos", "cas-paxos", "vertical-paxos"];
+const PROVED = [
+  "two-phase-commit",
+  "paxos",
+  "single-paxos",
+  "multi-paxos",
+  "cas-paxos",
+  "vertical-paxos",
+  "raft",
+];
 
 function withProof(entry: CatalogEntry): CatalogEntry {
   const { model, mutant, reference } = entry;

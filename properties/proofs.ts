@@ -11,6 +11,7 @@ import {
 } from "../src/index.ts";
 import { synodInvariant } from "./invariants/paxos.ts";
 import { casPaxosInvariant, multiPaxosInvariant, singlePaxosInvariant } from "./invariants/paxos-family.ts";
+import { raftProof } from "./invariants/raft.ts";
 import { twoPhaseInvariant } from "./invariants/two-phase-commit.ts";
 import { verticalInvariant } from "./invariants/vertical-paxos.ts";
 
@@ -29,6 +30,7 @@ const PROOFS: { readonly [protocol: string]: Addition<Proof> } = {
   "multi-paxos": only(multiPaxosInvariant),
   "cas-paxos": only(casPaxosInvariant),
   "vertical-paxos": only(verticalInvariant),
+  raft: raftProof,
 };
 
 /** The model of that name in the catalog, with the invariant of its protocol.  @param without a conjunct to leave out */

@@ -30,8 +30,9 @@ describe("the check of a translation", () => {
         ["cas-paxos", {}],
         ["vertical-paxos", {}],
         ["vertical-paxos", { variant: 2 }],
+        ["raft", {}],
       ] as const,
-      7,
+      8,
     ),
   )("finds no difference in %s %o, and compares all of it", async ([name, bounds]) => {
     const { summary, uncompared, breaches } = await checked(instantiate(withInvariant(name), bounds));

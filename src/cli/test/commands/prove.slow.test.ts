@@ -303,6 +303,7 @@ describe("the bundled protocols", () => {
     ["cas-paxos"],
     ["vertical-paxos"],
     ["vertical-paxos", "--bound", "variant=2"],
+    ["raft"],
   ];
 
   test.for(sliceOf(PROOFS, PROOFS.length).map((words) => [words.join(" ")]))(
@@ -313,13 +314,13 @@ describe("the bundled protocols", () => {
         exitCode: 0,
         verdict: "proved",
         uncovered: [],
-        free: expect.arrayContaining(["ballots"]),
+        free: expect.arrayContaining(words === "raft" ? ["servers", "terms", "entries"] : ["ballots"]),
       });
     },
   );
 
   const killed = catalog.filter(
-    ({ mutant }) => mutant?.survives === undefined && mutant?.of.endsWith("-paxos"),
+    ({ mutant }) => mutant?.survives === undefined && /(-paxos|^raft)$/.test(mutant?.of ?? ""),
   );
 
   test.for(sliceOf(killed, 16).map(({ model, mutant }) => [model.name, mutant!.at.faults ?? {}] as const))(
