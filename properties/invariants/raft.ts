@@ -86,11 +86,11 @@ function elections(bounds: RaftBounds): Layer {
     },
     restsOn: {
       standing: [],
-      voted: ["standing"],
+      voted: [],
       once: ["voted"],
-      elected: ["standing", "voted", "once"],
+      elected: ["voted", "once"],
       vacant: ["standing'", "elected'"],
-      leading: ["standing", "standing'", "vacant"],
+      leading: ["standing", "vacant"],
     },
   };
 }
@@ -143,8 +143,8 @@ function logs(bounds: RaftBounds): Layer {
       fits: (s) => s.servers.every(({ log }) => log.length === 0 || log.length <= log.at(-1)! * entries),
     },
     restsOn: {
-      blank: ["standing", "leading"],
-      own: ["standing", "standing'", "vacant", "leading", "sent"],
+      blank: ["leading"],
+      own: ["standing", "vacant", "leading", "sent"],
       sent: [...GROWTH, "leading"],
       current: ["sent", "appended"],
       appended: [...GROWTH, "current"],
@@ -152,12 +152,12 @@ function logs(bounds: RaftBounds): Layer {
       tree: [...GROWTH, "rooted"],
       begun: ["rooted'", "appended'"],
       indexed: ["begun'", "rooted'", "appended'"],
-      parents: [...GROWTH, "indexed", "rooted", "tree", "appended"],
-      short: ["standing", "current", "fits"],
+      parents: [...GROWTH, "indexed", "rooted", "tree"],
+      short: ["current", "fits"],
       fits: ["short'", "rooted'", "appended'"],
-      becomeLeader: ["standing", "fits", "indexed", "rooted", "appended"],
-      invoke: ["standing", "own", "fits", "short", "indexed", "appended"],
-      store: ["own", "indexed", "rooted", "appended"],
+      becomeLeader: ["standing", "fits", "rooted", "appended"],
+      invoke: ["standing", "own", "short", "appended"],
+      store: ["own", "appended"],
     },
   };
 }
@@ -240,19 +240,16 @@ function commits(bounds: RaftBounds): Layer {
     restsOn: {
       acked: [...GROWTH, "sent"],
       heard: [],
-      counted: [...GROWTH, "standing'", "leading", "acked", "sent"],
+      counted: [...GROWTH, "leading", "acked", "sent"],
       kept: [...GROWTH, "rooted", "tree", "sent", "acked", "heard"],
-      demanded: [...GROWTH, "voted", "rooted", "appended", "sent", "acked", "heard", "kept"],
-      lost: [...GROWTH, "voted", "elected", "current", "acked", "demanded"],
+      demanded: [...GROWTH, "voted", "rooted", "appended", "acked", "kept"],
+      lost: [...GROWTH, "voted", "elected", "acked", "demanded"],
       complete: ["lost'"],
-      invoked: [...GROWTH, "indexed", "appended"],
-      committed: [...GROWTH, "current", "indexed", "appended", "acked", "counted", "invoked"],
+      invoked: [...GROWTH, "appended"],
+      committed: ["own", "current", "appended", "counted", "invoked"],
     },
   };
 }
-
-/** `branch` is defined only on a tree, which the ADO's rules keep. */
-const ADO_TREE = ["refines-ado/tree"];
 
 /** The same in the words of the ADO. */
 function refinement(bounds: RaftBounds, view: View): Layer {
@@ -295,12 +292,13 @@ function refinement(bounds: RaftBounds, view: View): Layer {
     restsOn: {
       safe: ["complete'", "invoked'", "committed'", "parents'", "appended'", "tree'"],
       tip: ["standing'", "own'", "parents'", "appended'"],
-      named: [...ADO_TREE, ...GROWTH, "leading", "current", "appended", "tree", "tip", "held"],
-      held: [...ADO_TREE, "named'", "rooted'", "appended'", "blank'"],
-      "log-match": [...ADO_TREE, "held", "indexed", "rooted", "appended", "blank"],
+      // `branch` is defined only on a tree, which the ADO's rules keep.
+      named: ["refines-ado/tree", ...GROWTH, "leading", "current", "appended", "tree", "tip", "held"],
+      held: ["refines-ado/tree", "named'", "rooted'"],
+      "log-match": ["refines-ado/tree", "held", "indexed"],
       "refines-ado/rounds": ["invoked'", "appended'"],
       "refines-ado/history": ["vacant"],
-      "refines-ado/pull": ["safe'", "indexed", "rooted", "appended", "blank", "current", "invoked"],
+      "refines-ado/pull": ["safe'", "rooted", "appended", "blank", "current", "invoked"],
       "refines-ado/push": ["safe'", "invoked'"],
     },
   };
