@@ -20,7 +20,7 @@ export async function prove<const B extends string>(
 export async function prove(model: URL | string, options?: ProveOptions): Promise<ProofResult>;
 export async function prove(model: Model | URL | string, options: ProveOptions = {}): Promise<ProofResult> {
   requireOptions("prove", options, model);
-  const { solver, fresh = false, ...rest } = options;
+  const { solver, assumeInRange, fresh = false, ...rest } = options;
   const { proofResult } = await import("./check-result.ts");
-  return proofResult(await runOf(model, { ...rest, proving: { solver }, isFresh: fresh }));
+  return proofResult(await runOf(model, { ...rest, proving: { solver, assumeInRange }, isFresh: fresh }));
 }

@@ -20,7 +20,7 @@ export interface CertifiedRun {
   /** The reductions that the search used. */
   readonly reductions: readonly string[];
   /** Set for a proof. Then `bounds` has only the fixed ones, and a fault that may happen any number of times has 1. */
-  readonly proof?: Pick<Proof, "free">;
+  readonly proof?: Pick<Proof, "free" | "assumeInRange">;
 }
 
 export interface Certificate extends CertifiedRun {
@@ -42,7 +42,10 @@ export interface Certificate extends CertifiedRun {
   readonly workers: number;
   readonly seconds: number;
   /** A proof has no states, so its other figures are 0. */
-  readonly proof?: Pick<Proof, "free" | "conjuncts" | "unlimited" | "obligations" | "solver">;
+  readonly proof?: Pick<
+    Proof,
+    "free" | "assumeInRange" | "conjuncts" | "unlimited" | "obligations" | "solver"
+  >;
   /** A hash of the fields above and of the Muchado build that searched. While it matches, a search need not be repeated; a proof always is. */
   readonly seal?: string;
 }
@@ -83,26 +86,33 @@ export function certify(run: Run, { target, digest, tool }: Provenance): Certifi
 }
 
 function ofProof(proof: Proof, faults: Run["faults"]): Partial<Certificate> {
-  const { free, conjuncts, unlimited, obligations, solver } = proof;
+  const { conjuncts, unlimited, obligations, solver } = proof;
+  const settings = certifiedProof(proof, faults);
   return {
-    ...certifiedProof(proof, faults),
+    ...settings,
     states: 0,
     transitions: 0,
     depth: 0,
     exact: true,
     collisionProbability: 0,
     coverage: { actions: {}, faults: {}, events: {} },
-    proof: { free, conjuncts, unlimited, obligations, solver },
+    proof: { ...settings.proof!, conjuncts, unlimited, obligations, solver },
   };
 }
 
 /** The settings that identify a proof. */
 export function certifiedProof(
-  { free, fixed, faults, properties }: ProofScope,
+  { free, fixed, faults, properties, assumeInRange }: ProofScope,
   budgets: Run["faults"],
 ): Omit<CertifiedRun, "target"> {
   const possible = Object.keys(budgets).map((name) => [name, Number(faults.includes(name))] as const);
-  return { bounds: fixed, faults: Object.fromEntries(possible), properties, reductions: [], proof: { free } };
+  return {
+    bounds: fixed,
+    faults: Object.fromEntries(possible),
+    properties,
+    reductions: [],
+    proof: { free, ...(assumeInRange && { assumeInRange }) },
+  };
 }
 
 /** Whether two certificates are for the same run. */
@@ -119,6 +129,7 @@ function keyOf({ target, bounds, faults, properties, reductions, proof }: Certif
     [...properties].sort(),
     [...reductions].sort(),
     proof?.free,
+    proof?.assumeInRange,
   ]);
 }
 

@@ -60,6 +60,8 @@ export interface ConfiguredRun {
 /** A model to prove, as with `muchado prove`: a bound that is given is fixed, and a fault with 0 is left out. */
 export interface ConfiguredProof
   extends Pick<ConfiguredRun, "target" | "bounds" | "faults" | "properties" | "expected" | "absent"> {
+  /** Whether to assume that no step gives a field a value outside its type. */
+  readonly assumeInRange?: boolean;
   readonly budget?: Pick<Budget, "seconds">;
 }
 

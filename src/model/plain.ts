@@ -159,10 +159,15 @@ export interface Attempt {
   readonly after: object | undefined;
 }
 
-/** Every choice of the parameters of an action in a state, in order. */
-export function* attempts(instance: Instance, state: object, transition: Transition): Generator<Attempt> {
+/** Every choice of the parameters of an action in a state, in order, but those whose error `isLeftOut`. */
+export function* attempts(
+  instance: Instance,
+  state: object,
+  transition: Transition,
+  isLeftOut?: (error: unknown) => boolean,
+): Generator<Attempt> {
   const stage = stageOf(instance);
-  for (const { choice, after } of tryAll(stage, transition, state))
+  for (const { choice, after } of tryAll(stage, transition, state, undefined, isLeftOut))
     yield { label: labelOf(transition, choice), after };
 }
 
@@ -212,6 +217,7 @@ function* tryAll(
   transition: Transition,
   state: object,
   onTry?: (label: StepLabel) => void,
+  isLeftOut?: (error: unknown) => boolean,
 ): Generator<{ readonly choice: StepLabel["choice"]; readonly after: object | undefined }> {
   for (const choice of choices(stage, transition, state)) {
     onTry?.(labelOf(transition, choice));
@@ -225,6 +231,7 @@ function* tryAll(
         return answer;
       });
     } catch (cause) {
+      if (isLeftOut?.(cause)) continue;
       throw new ActionError(labelOf(transition, choice), state, stage.reason(transition, choice, cause));
     }
     yield { choice, after: enabled === false ? undefined : stage.state };

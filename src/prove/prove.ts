@@ -9,16 +9,23 @@
 import { setImmediate } from "node:timers/promises";
 import type { Assignments } from "../model/assignments.ts";
 import type { Instance } from "../model/instance.ts";
-import { blankProof, type InductionCounterexample, type Proof } from "../verdict/proof.ts";
+import {
+  blankProof,
+  type InductionCounterexample,
+  type OpenObligation,
+  type Proof,
+} from "../verdict/proof.ts";
 import { Difference, startOf } from "./check/translation.ts";
 import { TranslationCheck } from "./check/translation-check.ts";
 import { withinSteps } from "./logic/work.ts";
 import { QUICK, THOROUGH } from "./solver/strategies.ts";
+import { adviceFor } from "./stages/advice.ts";
 import { AllSizes, type Setting } from "./stages/all-sizes.ts";
 import { digestOfFormulas } from "./stages/digest.ts";
 import { MissedBranches } from "./stages/missed-branches.ts";
 import { PlainInduction } from "./stages/plain-induction.ts";
 import { SmallSize, smallSizes, TooLarge } from "./stages/small-size.ts";
+import type { Obligation } from "./system/obligations.ts";
 import { NOWHERE, Unprovable } from "./values/execution.ts";
 
 export interface ProofTask extends Setting {
@@ -30,6 +37,8 @@ export interface ProofTask extends Setting {
   readonly pristineDigest: string | undefined;
   /** Aborted by a limit or an interrupt. */
   readonly signal: AbortSignal;
+  /** Hears of each obligation that the quick strategies leave open. */
+  readonly onOpen?: (name: string) => void;
 }
 
 /** A query that proves an obligation, or one that fails to. */
@@ -67,6 +76,12 @@ export class Prover {
     return this.#all === undefined ? 0 : this.#all.attempts.size - this.#all.open.length;
   }
 
+  /** What a proof with these options does not show, to follow "assuming that". */
+  get assumptions(): string[] {
+    const parts = this.#task.scope.assumeInRange ? (this.#all?.overflowing ?? []) : [];
+    return parts.length === 0 ? [] : [`no step gives a field a value outside its type: ${parts.join(", ")}`];
+  }
+
   get scripts(): Script[] {
     const { attempts = [], lemmas } = this.#all ?? {};
     return [
@@ -83,7 +98,7 @@ export class Prover {
     const ending = await this.#stages().catch((error): Partial<Proof> => {
       if (error instanceof Unprovable) return { verdict: "refused", refusal: error.message };
       if (error instanceof Difference || !signal.aborted) throw error;
-      return { open: this.#all?.open.map(({ name }) => ({ name, errors: [] })) ?? [] };
+      return { open: this.#all?.open.map(({ name }) => ({ name, errors: [], advice: [] })) ?? [] };
     });
     const attempts = [...(this.#all?.attempts.values() ?? [])];
     const recalled = attempts.filter(
@@ -103,7 +118,7 @@ export class Prover {
     if (early !== undefined) return refutedBy(early);
 
     await all.state();
-    await all.tryOpen(QUICK);
+    await all.tryOpen(QUICK, this.#task.onOpen);
     const near = await this.#refuteOpen(all, "near");
     if (near !== undefined) return refutedBy(near);
 
@@ -123,7 +138,8 @@ export class Prover {
       sampled ??
       (await this.#refuteAtNumbers(check, all));
     if (far !== undefined) return refutedBy(far);
-    if (all.open.length > 0) return { open: await Promise.all(all.open.map((one) => all.explain(one))) };
+    if (all.open.length > 0)
+      return { open: await Promise.all(all.open.map((one) => this.#explain(all, one))) };
 
     await Promise.all(all.actions.map((action) => this.#requireEnabled(all, check, action)));
     const untested = check.uncompared.filter((name) => !this.neverEnabled.includes(name));
@@ -137,6 +153,19 @@ export class Prover {
       verdict: "proved",
       leftOut: [...(await all.leftOut()), ...check.unbuilt],
       translation: check.summary,
+    };
+  }
+
+  async #explain(all: AllSizes, one: Obligation): Promise<OpenObligation> {
+    const { instance, queries } = this.#task;
+    const isLayered = one.hypotheses.some(({ isAside }) => isAside);
+    const lacking = isLayered
+      ? await this.#at(instance, (size) => size.lackedBy(one, SMALL_STEPS.later))
+      : [];
+    return {
+      name: one.name,
+      errors: await all.errorsOf(one),
+      advice: await adviceFor(one, lacking ?? [], queries),
     };
   }
 

@@ -38,6 +38,7 @@ async function answer(request: CheckRequest, loadCatalog: LoadCatalog): Promise<
 const display: ProgressDisplay = {
   begin: (title) => ({
     show: ({ states, depth }) => report(`${title}: ${plural(states, "state")}, depth ${depth}`),
+    tell: (text) => report(`${title}: ${text}`),
     showCount: (number, noun) => report(`${title}: ${plural(number, noun)}`),
     end() {},
   }),

@@ -23,6 +23,8 @@ export interface ProofScope {
   /** The properties of kinds that a proof does not cover: witnesses, final states and liveness. */
   readonly uncovered: readonly string[];
   readonly conjuncts: readonly string[];
+  /** Set if it assumes that no step gives a part of the state a value outside its type. The run's `assumptions` name those parts. */
+  readonly assumeInRange?: boolean;
 }
 
 export interface Proof extends ProofScope {
@@ -62,6 +64,8 @@ export interface OpenObligation {
   readonly name: string;
   /** The errors that it could not exclude, each with its place. */
   readonly errors: readonly string[];
+  /** What the solver has spent its steps on, and what to try. @optional */
+  readonly advice: readonly string[];
 }
 
 /** A state that satisfies all conjuncts and properties, and a step from it that breaks one. A step that throws is missing from the trace. */
@@ -70,6 +74,8 @@ export interface InductionCounterexample extends Finding {
   readonly bounds: Assignments;
   /** The fields that the broken test reads. */
   readonly reads: readonly string[];
+  /** Set if the step gives a part of the state a value outside its type. */
+  readonly isOverflow?: boolean;
 }
 
 /** A proof that has shown nothing yet. */

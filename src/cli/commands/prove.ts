@@ -8,7 +8,7 @@ import { printRuns } from "../output/print-runs.ts";
 
 /** @returns the exit code.  @throws UsageError */
 export async function prove(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
-  const proving = { solver: typed.value("solver") };
+  const proving = { solver: typed.value("solver"), assumeInRange: typed.has("assume-in-range") };
   const options = { ...checkOptions(typed), proving, isFresh: typed.has("fresh"), isSequential: true };
   if (typed.has("watch")) return (await import("./watch.ts")).watch(options, typed, loadCatalog);
   return printRuns(options, (listener) => checkTargets(options, loadCatalog, listener));

@@ -101,6 +101,9 @@ export const commands = {
       property: text("NAME", "prove this property only, with all conjuncts (repeatable)"),
       watch: flag("keep running, and prove again whenever a model file is saved"),
       solver: text("PROGRAM", "the Z3 to run; by default the package z3-solver, or else z3 on the PATH"),
+      "assume-in-range": flag(
+        "assume that no step gives a field a value outside its type; the verdict says so",
+      ),
       fresh: flag("ask the solver again, even about obligations that have not changed"),
       workers: search.workers,
       "max-states": text(

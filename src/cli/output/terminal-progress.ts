@@ -3,6 +3,7 @@
 import type { WriteStream } from "node:tty";
 import { Pace } from "../../report/runs/pace.ts";
 import { countSentence, progressLine, progressSentence } from "../../report/runs/progress-line.ts";
+import { printable } from "../../report/text/printable.ts";
 import type { ProgressDisplay, ProgressLine } from "../../runner/run/progress.ts";
 import { beforeWriting } from "./streams.ts";
 
@@ -49,6 +50,11 @@ export class TerminalProgress implements ProgressDisplay {
       showCount(number, noun, seconds, workers) {
         const sentence = (): string => countSentence(title, number, noun, seconds, workers);
         write(seconds, (width) => sentence().slice(0, width), sentence);
+      },
+      tell: (text) => {
+        if (this.#isQuiet) return;
+        this.#clear();
+        this.#stream.write(`${printable(`${title}: ${text}`)}\n`);
       },
       end: () => this.#end(own),
     };

@@ -2,7 +2,7 @@
 
 import { painter } from "../../report/text/paint.ts";
 import { type ChildOptions, checkInChild } from "../../runner/check-in-child.ts";
-import type { CheckRequest } from "../../runner/plan/request.ts";
+import type { CheckRequest, ProveOptions } from "../../runner/plan/request.ts";
 import { type LaunchOptions, launch } from "../../runner/process/launch.ts";
 import { noticeLine } from "../../runner/process/notices.ts";
 import type { Ranges } from "../../sweep/summary.ts";
@@ -58,7 +58,7 @@ const maxSeconds = {
   exclusiveMinimum: 0,
   description: `stop then; ${STANDARD_LIMITS.maxSeconds} unless given. More needs a longer timeout in the client`,
 };
-const trace = text("the file of a counterexample, as `check` names it");
+const trace = text("the file of a counterexample, as `check` or `prove` names it");
 
 export const TOOLS: readonly Tool[] = [
   {
@@ -95,6 +95,27 @@ export const TOOLS: readonly Tool[] = [
     ),
     call: ({ bounds = {}, faults = {}, ...request }: CheckRequest, context) =>
       checkInTime({ ...request, sweeping: { bounds: bounds as Ranges, faults: faults as Ranges } }, context),
+  },
+  {
+    name: "prove",
+    description:
+      "Proves a model for all sizes by induction, from the conjuncts of its invariant. Answers proved; or with a step that breaks a conjunct from a state that satisfies them all, which a further conjunct must exclude; or with the open obligations and what to try. What is proved is kept, so call it again if the time is up.",
+    inputSchema: fields(
+      {
+        target,
+        bounds: numbers("bounds to fix; other sizes stand for any number"),
+        faults: numbers("0 leaves a fault out; the others can happen any number of times"),
+        properties: { ...properties, description: "prove these only, with all conjuncts" },
+        assumeInRange: {
+          type: "boolean",
+          description: "assume that no step gives a field a value outside its type",
+        },
+        maxSeconds,
+      },
+      "target",
+    ),
+    call: ({ assumeInRange, ...request }: CheckRequest & Pick<ProveOptions, "assumeInRange">, context) =>
+      checkInTime({ ...request, proving: { assumeInRange } }, context),
   },
   {
     name: "explain",

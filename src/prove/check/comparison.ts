@@ -7,6 +7,7 @@ import type { Domain } from "../../schema/domain.ts";
 import { NoRoom } from "../../schema/drafts/errors.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { blankDatum, type Datum, keyOf } from "../logic/data.ts";
+import { isOverflow } from "../system/overflows.ts";
 import type { Parameter, Step } from "../system/symbolic-system.ts";
 import { describes, plainOf } from "../values/concrete.ts";
 import { cellsOf, load, mismatchOf } from "./cells.ts";
@@ -73,7 +74,8 @@ export class Comparison {
       this.#operands.compare(step.probes, ({ steps }) =>
         steps.run(scene.state, steps.transition(action), values),
       );
-    if ("error" in result) this.#claims.breach(action, "the step throws");
+    if ("error" in result && !this.#isAssumedAway(step, result.error))
+      this.#claims.breach(action, "the step throws");
     const after = "error" in result ? undefined : result.value;
     if (after === undefined || trouble.kind === "limit") return after;
     this.#claims.ofStep(action, after);
@@ -167,6 +169,16 @@ export class Comparison {
       if (within === undefined || !isSame(own, offers.at(-1)?.value)) offers.push({ data, value: own });
     }
     return offers;
+  }
+
+  /** Whether the step overflows, in the code and in the formulas, and the proof assumes that none does. */
+  #isAssumedAway({ hazards }: Step, error: unknown): boolean {
+    const { instance, world } = this.scene;
+    return (
+      this.#translation.scope.assumeInRange === true &&
+      isOverflow(instance.root, error) &&
+      hazards.find(({ happens }) => world.holds(happens))?.overflows !== undefined
+    );
   }
 
   /** Whether a list or a set is full that the proof takes to have no capacity. */

@@ -48,6 +48,8 @@ export interface QueryOptions {
   readonly weight?: number;
   /** Whether quantifiers without a trigger get one; see `marks.ts`. */
   readonly hasMarks?: boolean;
+  /** Whether each quantifier is named `q` and its hash. */
+  readonly hasNames?: boolean;
   /**
    * Whether integers may be written as bit vectors. The solver then finds small states much sooner. But sums can overflow, so
    * no proof may rest on its answer.
@@ -170,7 +172,7 @@ class Writer {
         const [body, ...rest] = operands.map((operand) => this.text(operand));
         const patterns = details.triggers?.map((length) => `:pattern (${rest.splice(0, length).join(" ")})`);
         const hints = patterns?.length ? patterns.join(" ") : this.#hintsFor(term);
-        return `(forall (${this.#sorted(details.bound!)}) (! ${body} ${hints}))`;
+        return `(forall (${this.#sorted(details.bound!)}) (! ${body} ${hints}${this.#options.hasNames ? ` :qid q${term.hash}` : ""}))`;
       }
       default:
         return this.#call(operator, operands);

@@ -5,7 +5,7 @@ import { setImmediate } from "node:timers/promises";
 import type { Literal } from "../logic/data.ts";
 import { type QueryOptions, writeQuery } from "../logic/smt-lib.ts";
 import type { Term } from "../logic/term.ts";
-import type { Solver } from "./solver.ts";
+import { PROFILE_LINES, type Solver } from "./solver.ts";
 
 /** What earlier proofs have found out. */
 export interface AnswerCache {
@@ -27,6 +27,14 @@ export interface Reply {
   readonly script: string;
   /** Whether an earlier proof has asked the same. */
   readonly isRecalled: boolean;
+}
+
+/** What the solver has done with a query. */
+export interface Profile {
+  /** By the hash of each quantifier. */
+  readonly instances: ReadonlyMap<number, number>;
+  /** Whether it has used all its steps. */
+  readonly isExhausted: boolean;
 }
 
 export class Queries {
@@ -55,11 +63,31 @@ export class Queries {
   }
 
   /** @throws Error if the solver breaks or rejects the script */
-  async ask(assertions: readonly Term[], effort: Effort, watched: readonly Term[] = []): Promise<Reply> {
+  ask(assertions: readonly Term[], effort: Effort, watched: readonly Term[] = []): Promise<Reply> {
+    return this.#inTurn(() => this.#ask(assertions, effort, watched));
+  }
+
+  /** No verdict rests on this.  @throws Error if the solver breaks */
+  profile(assertions: readonly Term[], effort: Effort): Promise<Profile> {
+    return this.#inTurn(async () => {
+      const { text } = writeQuery(assertions, { ...effort, hasNames: true });
+      const script = scriptOf(text, { ...effort, options: { ...effort.options, "smt.qi.profile": true } });
+      // The solver tells its counts when it drops the quantifiers.
+      const printed = await this.#solver.run(`${script}${QUESTIONS}(reset)\n`, this.#signal);
+      const instances = new Map<number, number>();
+      for (const [, name, count] of printed.matchAll(PROFILE_LINES)) {
+        const hash = Number(name!.slice(1));
+        instances.set(hash, (instances.get(hash) ?? 0) + Number(count));
+      }
+      return { instances, isExhausted: Number(STEPS_TAKEN.exec(printed)?.[1]) >= effort.steps };
+    });
+  }
+
+  async #inTurn<T>(work: () => Promise<T>): Promise<T> {
     if (this.#idle-- <= 0) await new Promise<void>((resolve) => this.#waiting.push(resolve));
     try {
       this.#signal.throwIfAborted();
-      return await this.#ask(assertions, effort, watched);
+      return await work();
     } catch (error) {
       throw this.#signal.aborted ? this.#signal.reason : error;
     } finally {
@@ -69,11 +97,8 @@ export class Queries {
   }
 
   async #ask(assertions: readonly Term[], effort: Effort, watched: readonly Term[]): Promise<Reply> {
-    const { steps, options } = effort;
     const query = writeQuery(assertions, effort, watched);
-    const settings = Object.entries({ ...STANDARD, ...options, rlimit: steps });
-    const head = settings.map(([name, value]) => `(set-option :${name} ${value})\n`).join("");
-    const script = `${head}${query.text}(check-sat)\n`;
+    const script = scriptOf(query.text, effort);
     const key = createHash("sha256").update(this.#solver.name).update(script).digest("base64url");
     const known = this.memory.get(key);
     if (known === "unsat" || known === "unknown")
@@ -85,11 +110,16 @@ export class Queries {
     // Ctrl-C reaches a solver's process too, and this thread may hear of it later.
     await setImmediate();
     this.#signal.throwIfAborted();
-    const { outcome, isRepeatable, lacksMemory, rest } = answerIn(printed, steps);
+    const { outcome, isRepeatable, lacksMemory, rest } = answerIn(printed, effort.steps);
     this.#hasLackedMemory ||= lacksMemory;
     if (isRepeatable && outcome !== "sat") this.memory.set(key, outcome);
     return { outcome, values: outcome === "sat" ? query.read(rest) : [], script, isRecalled: false };
   }
+}
+
+function scriptOf(query: string, { steps, options }: Effort): string {
+  const settings = Object.entries({ ...STANDARD, ...options, rlimit: steps });
+  return `${settings.map(([name, value]) => `(set-option :${name} ${value})\n`).join("")}${query}(check-sat)\n`;
 }
 
 /** Z3 says `unknown` also if it is interrupted or has no memory left. The answers to these tell the cases apart. */
@@ -150,4 +180,6 @@ const STANDARD = {
   "smt.arith.solver": 2,
   "smt.qi.eager_threshold": 10,
   "smt.qi.lazy_threshold": 20,
+  "smt.qi.profile": false,
+  "smt.pull_nested_quantifiers": false,
 };

@@ -23,6 +23,11 @@ export class NoSolver extends Error {
   override readonly name = "NoSolver";
 }
 
+/** Z3 writes these to stderr: the name of a quantifier, and how many instances it has had. */
+export const PROFILE_LINES = /^\[quantifier_instances\] +(\S+) : +(\d+).*\r?\n/gm;
+
+const linesOf = (pattern: RegExp, text: string): string => (text.match(pattern) ?? []).join("");
+
 const PACKAGE = "z3-solver";
 
 /** The program of that name; without one, the package, or else `z3` on the PATH.  @throws NoSolver */
@@ -58,7 +63,8 @@ function inThreads(name: string, module: string, threads: number): Solver {
     name,
     async run(script, signal) {
       pool ??= workerPool({ module: new URL("./z3-worker.js", import.meta.url), threads, keepsIdle: true });
-      return (await pool).run({ module, script }, { signal });
+      const { stdout, stderr } = await (await pool).run({ module, script }, { signal });
+      return stdout + linesOf(PROFILE_LINES, stderr);
     },
     close: async () => (await pool)?.destroy(),
   };
@@ -76,7 +82,8 @@ function findProgram(program: string): FoundSolver | undefined {
     new Promise((resolve, reject) => {
       const child = execFile(program, ["-in"], { signal, maxBuffer: Infinity }, (error, printed, stderr) => {
         // Z3 exits with 1 after any error message, as when it is asked for values and has none.
-        if (error === null || error.code === 1) resolve((stderr.match(ERROR_LINES) ?? []).join("") + printed);
+        if (error === null || error.code === 1)
+          resolve(linesOf(ERROR_LINES, stderr) + printed + linesOf(PROFILE_LINES, stderr));
         else if (error.code === OUT_OF_MEMORY) resolve('(error "out of memory")\n');
         else reject(error.signal ? new Error(`the solver was killed by ${error.signal}`) : error);
       });

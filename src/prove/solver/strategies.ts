@@ -25,6 +25,9 @@ const depth = (eager: number, lazy = eager) => ({
 /** Its steps take three times as long. */
 const OTHER_ARITHMETIC = { "smt.arith.solver": 6 };
 
+/** In "for all nodes, for all in its set, …" the outer quantifier has no trigger of its own, but the two together have. */
+const PULLED = { "smt.pull_nested_quantifiers": true };
+
 const withoutTree = ({ isMinor, isCostly }: Hypothesis): boolean => !isMinor && !isCostly;
 
 /** Conjuncts about quorums count sets or nest quantifiers. They lead from each round to a node, and from there to more rounds. */
@@ -56,6 +59,7 @@ export const QUICK: readonly Strategy[] = [
   { name: "no tree", steps: 3 * FEW, options: depth(3), uses: withoutTree },
   { name: "no quorums, deep", steps: FEW, options: OTHER_ARITHMETIC, uses: withoutQuorums },
   { name: "counts", steps: FEW, level: LEVELS.counts, options: depth(7) },
+  { name: "pulled", steps: FEW, options: { ...PULLED, ...depth(7) } },
   { name: "models", steps: FEW, level: LEVELS.counts, options: { "smt.mbqi": true } },
 ];
 

@@ -2,7 +2,7 @@
 
 /** What is used of the package `z3-solver`. */
 interface Z3Package {
-  init(): Promise<{
+  init(hooks: { printErr(line: string): void }): Promise<{
     Z3: {
       mk_config(): number;
       del_config(config: number): void;
@@ -20,6 +20,8 @@ interface Z3Package {
 }
 
 let z3: ReturnType<Z3Package["init"]> | undefined;
+/** What the solver has written to stderr for the current script. */
+const remarks: string[] = [];
 
 /** @param task has the URL of the package */
 export default async function run({
@@ -28,8 +30,10 @@ export default async function run({
 }: {
   readonly module: string;
   readonly script: string;
-}): Promise<string> {
-  z3 ??= import(module).then((found: { default: Z3Package }) => found.default.init());
+}): Promise<{ readonly stdout: string; readonly stderr: string }> {
+  z3 ??= import(module).then((found: { default: Z3Package }) =>
+    found.default.init({ printErr: (line) => remarks.push(`${line}\n`) }),
+  );
   const { Z3, em } = await z3;
   // The package's own wrapper starts a thread, and frees the script while that still reads it.
   const bytes = Buffer.from(`${script}\0`);
@@ -39,7 +43,9 @@ export default async function run({
   const context = Z3.mk_context(config);
   try {
     em.HEAPU8.set(bytes, address >>> 0);
-    return em.UTF8ToString(em._Z3_eval_smtlib2_string(context, address));
+    remarks.length = 0;
+    const stdout = em.UTF8ToString(em._Z3_eval_smtlib2_string(context, address));
+    return { stdout, stderr: remarks.join("") };
   } finally {
     Z3.del_context(context);
     Z3.del_config(config);

@@ -2,7 +2,7 @@
 
 import type { Model } from "../../model/model.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import type { OpenObligation, ProofScope } from "../../verdict/proof.ts";
+import type { ProofScope } from "../../verdict/proof.ts";
 import type { Translation } from "../check/translation.ts";
 import { and, not, or } from "../logic/formulas.ts";
 import { FALSE, type Term, ZERO } from "../logic/term.ts";
@@ -45,7 +45,7 @@ export function translate(
         NOWHERE,
         `the budget of ${fault} depends on a bound, and a proof has no budgets: allow it at all sizes with --faults ${fault}=1, leave it out with --faults ${fault}=0, or fix the bound with --bound`,
       );
-  const obligations = new Obligations(system, claimsOf(system, scope.properties));
+  const obligations = new Obligations(system, claimsOf(system, scope.properties), scope);
   const actions = [...system.names("actions"), ...scope.faults];
   obligations.hypotheses([]);
   for (const action of [undefined, ...actions]) obligations.step(action);
@@ -82,6 +82,12 @@ export class AllSizes implements Translation {
     this.#pace = pace;
   }
 
+  /** The parts of the state that a step could give a value outside their type. */
+  get overflowing(): string[] {
+    const hazards = [undefined, ...this.actions].flatMap((action) => this.obligations.step(action).hazards);
+    return [...new Set(hazards.flatMap(({ overflows }) => overflows ?? []))];
+  }
+
   get open(): Obligation[] {
     return [...this.attempts].flatMap(([obligation, attempt]) => (attempt?.isProved ? [] : [obligation]));
   }
@@ -116,9 +122,14 @@ export class AllSizes implements Translation {
     );
   }
 
-  async tryOpen(strategies: readonly Strategy[]): Promise<void> {
+  /** @param onOpen hears of each obligation as soon as these strategies have failed on it */
+  async tryOpen(strategies: readonly Strategy[], onOpen?: (name: string) => void): Promise<void> {
     await Promise.all(
-      this.open.map(async (one) => this.attempts.set(one, await discharge(one, strategies, this.#queries))),
+      this.open.map(async (one) => {
+        const attempt = await discharge(one, strategies, this.#queries);
+        this.attempts.set(one, attempt);
+        if (!attempt.isProved) onOpen?.(one.name);
+      }),
     );
   }
 
@@ -153,8 +164,8 @@ export class AllSizes implements Translation {
     return found.map(({ when, place }) => placed(place, termText(when)));
   }
 
-  /** An open obligation, with the lines at which it may fail. */
-  async explain(obligation: Obligation): Promise<OpenObligation> {
+  /** The lines at which an open obligation may fail. */
+  async errorsOf(obligation: Obligation): Promise<string[]> {
     const byMessage = new Map<string, Hazard[]>();
     for (const hazard of obligation.hazards) entry(byMessage, hazard.message, () => []).push(hazard);
     const isOpen = async (hazards: readonly Hazard[]): Promise<boolean> =>
@@ -169,7 +180,7 @@ export class AllSizes implements Translation {
         break;
       }
     }
-    return { name: obligation.name, errors: [...errors] };
+    return [...errors];
   }
 }
 

@@ -1,7 +1,7 @@
 /** Induction on plain states. What the solver finds is only shown once the plain implementation has confirmed it. */
 
 import { type Instance, propertiesNamed, type Transition } from "../../model/instance.ts";
-import { ActionError, attempts, draftOf, type PlainStep, stepsOf } from "../../model/plain.ts";
+import { ActionError, attempts, draftOf, type PlainStep } from "../../model/plain.ts";
 import { type StepProperty, viewIn } from "../../model/property.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { violationAt } from "../../model/violation.ts";
@@ -15,6 +15,7 @@ import type { InductionCounterexample, ProofScope } from "../../verdict/proof.ts
 import { answersAreTrue, isSafe, isTree, isWellFormed } from "../ado/rules.ts";
 import { PlainSteps } from "../check/plain-steps.ts";
 import { tick } from "../logic/work.ts";
+import { isOverflow } from "../system/overflows.ts";
 import { shrink } from "./shrink.ts";
 
 type Test = readonly [name: string, property: StepProperty<unknown>];
@@ -24,6 +25,7 @@ interface Breach {
   readonly test: Test;
   readonly why: string;
   readonly step?: PlainStep;
+  readonly isOverflow?: boolean;
 }
 
 /** The plain implementation lists all values of a parameter's type. */
@@ -35,10 +37,12 @@ const isListable = ({ parameters }: Transition): boolean =>
 export class PlainInduction {
   readonly #instance: Instance;
   readonly #steps: PlainSteps;
+  readonly #assumesInRange: boolean;
   /** The conjuncts, and then the properties. */
   readonly #tests: readonly Test[];
 
-  constructor(instance: Instance, { conjuncts, properties }: ProofScope) {
+  constructor(instance: Instance, { conjuncts, properties, assumeInRange = false }: ProofScope) {
+    this.#assumesInRange = assumeInRange;
     this.#instance = instance;
     this.#steps = new PlainSteps(instance);
     this.#tests = [conjuncts, properties].flatMap((names) => propertiesNamed(instance, names) as Test[]);
@@ -46,17 +50,21 @@ export class PlainInduction {
 
   /** Whether a state satisfies the hypotheses, and enables an action. */
   enables(state: object, action: string): boolean {
-    return this.#isAssumed(state) && !stepsOf(this.#instance, this.#transition(action), state).next().done;
+    if (!this.#isAssumed(state)) return false;
+    for (const { after } of attempts(this.#instance, state, this.#transition(action), this.#isLeftOut))
+      if (after !== undefined) return true;
+    return false;
   }
 
   /** A first state that fails a test. */
   atStart(): InductionCounterexample | undefined {
     const { init, root } = this.#instance;
     if (!isListable(init)) return undefined;
-    for (const { after } of stepsOf(this.#instance, init, root.initial, tick)) {
-      const breach = this.#breachAt(undefined, after, this.#tests);
+    for (const { after } of attempts(this.#instance, root.initial, init, this.#isLeftOut)) {
+      tick();
+      const breach = after && this.#breachAt(undefined, after, this.#tests);
       if (breach !== undefined)
-        return this.#described(after, breach, `the first states satisfy ${breach.test[0]}`);
+        return this.#described(after!, breach, `the first states satisfy ${breach.test[0]}`);
     }
     return undefined;
   }
@@ -84,6 +92,9 @@ export class PlainInduction {
     return { ...rest, trace: { ...trace, first: { ...trace.first, chosen, isAssumed: true } } };
   }
 
+  readonly #isLeftOut = (error: unknown): boolean =>
+    this.#assumesInRange && isOverflow(this.#instance.root, error);
+
   #transition(action: string): Transition {
     return this.#instance.transitions.find(({ name }) => name === action)!;
   }
@@ -96,7 +107,7 @@ export class PlainInduction {
   #breachBy(action: string, before: object, tests: readonly Test[]): Breach | undefined {
     const transition = this.#transition(action);
     try {
-      const all = Array.from(attempts(this.#instance, before, transition), (one) => {
+      const all = Array.from(attempts(this.#instance, before, transition, this.#isLeftOut), (one) => {
         tick();
         return one;
       });
@@ -110,7 +121,11 @@ export class PlainInduction {
       return undefined;
     } catch (error) {
       if (!(error instanceof ActionError)) throw error;
-      return { test: ANY_STATE as Test, why: error.message };
+      return {
+        test: ANY_STATE as Test,
+        why: error.message,
+        isOverflow: isOverflow(this.#instance.root, error.cause),
+      };
     }
   }
 
@@ -139,7 +154,11 @@ export class PlainInduction {
       : "a client is answered before its own round has committed";
   }
 
-  #described(first: object, { test, why, step }: Breach, obligation: string): InductionCounterexample {
+  #described(
+    first: object,
+    { test, why, step, isOverflow }: Breach,
+    obligation: string,
+  ): InductionCounterexample {
     const [[name, property], instance] = [test, this.#instance];
     const path = { first, steps: step ? [step] : [] };
     const refinement = [test, ...this.#tests].find(([, { kind }]) => kind === "refines")?.[1];
@@ -160,6 +179,7 @@ export class PlainInduction {
       verdict: "violated",
       why,
       reads,
+      ...(isOverflow && { isOverflow }),
       trace: described(),
     };
   }

@@ -10,6 +10,7 @@ import { and, not, or } from "../logic/formulas.ts";
 import { forSome } from "../logic/goals.ts";
 import { FALSE, subterms, type Term, TRUE } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";
+import { assertionsFor } from "../solver/discharge.ts";
 import { claimsOf } from "../system/claims.ts";
 import { type Obligation, Obligations } from "../system/obligations.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
@@ -75,7 +76,9 @@ export class SmallSize {
     this.plain = new PlainInduction(instance, scope);
     this.#root = instance.root;
     this.#system = system;
-    this.#obligations = this.#writtenOut(() => new Obligations(system, claimsOf(system, scope.properties)));
+    this.#obligations = this.#writtenOut(
+      () => new Obligations(system, claimsOf(system, scope.properties), scope),
+    );
     this.#contents = this.#writtenOut(
       () => execute(true, () => system.draft(system.arbitrary).contents()).result,
     );
@@ -125,6 +128,20 @@ export class SmallSize {
     ].filter(isLimit);
     const fails = or(...chosen.map(({ premise, goal }) => and(premise, not(goal))));
     return this.#find(and(fails, isDefined(limits)), steps, (state) => this.plain.from(state, action));
+  }
+
+  /** The claims that `restsOn` hides from an obligation, and that are false in a state where it fails without them. */
+  async lackedBy({ name, action }: Obligation, steps: number): Promise<string[]> {
+    const { queries, pace } = this.#setting;
+    const own = (await pace.run(() => this.#ofStep(action))).find((one) => one.name === name);
+    if (own === undefined) return [];
+    const hidden = own.hypotheses.filter(({ isAside, isAhead, isMinor }) => isAside && !isAhead && !isMinor);
+    const { values } = await queries.ask(
+      assertionsFor(own, { name, steps, uses: () => true }),
+      { ...EFFORT, steps },
+      hidden.map(({ term }) => term),
+    );
+    return [...new Set(hidden.flatMap(({ claim }, i) => (values[i] === false ? [claim!.name] : [])))];
   }
 
   /** Whether some state satisfies the hypotheses and enables `action`. */

@@ -302,11 +302,9 @@ export function taken(scalar: Scalar, given: Value, path: string): Tuple {
   const terms = scalar.shape.flatten(value);
   const isFull = scalar.isFull(terms);
   hazard("room", isFull, `${path} has no room for another item`);
-  hazard(
-    "throws",
-    not(and(scalar.shape.fits(value), or(isFull, scalar.allows(terms)))),
-    `${path} gets a value outside its type`,
-  );
+  const [fits, message] = [scalar.shape.fits(value), `${path} gets a value outside its type`];
+  hazard("throws", not(fits), message);
+  hazard("throws", and(fits, not(or(isFull, scalar.allows(terms)))), message, { overflows: path });
   return terms;
 }
 

@@ -5,6 +5,7 @@
  */
 
 import { entry } from "../../schema/plain/entry.ts";
+import type { ProofScope } from "../../verdict/proof.ts";
 import { positionOf } from "../ado/branches.ts";
 import { THEOREMS } from "../ado/theorems.ts";
 import { and } from "../logic/formulas.ts";
@@ -17,6 +18,7 @@ import { family } from "../values/segment.ts";
 import { truth } from "../values/value.ts";
 import type { Claim, Claims, StateClaim, StepClaim } from "./claims.ts";
 import { Layers, primed } from "./layers.ts";
+import { withoutOverflows } from "./overflows.ts";
 import type { Formula, Step, SymbolicSystem } from "./symbolic-system.ts";
 
 export interface Hypothesis {
@@ -91,10 +93,16 @@ export class Obligations {
   readonly #system: SymbolicSystem;
   readonly #claims: Claims;
   readonly #layers: Layers;
+  readonly #assumesInRange: boolean;
   #formulas: Before | undefined;
   readonly #steps = new Map<string | undefined, Step>();
 
-  constructor(system: SymbolicSystem, claims: Claims) {
+  constructor(
+    system: SymbolicSystem,
+    claims: Claims,
+    { assumeInRange = false }: Pick<ProofScope, "assumeInRange"> = {},
+  ) {
+    this.#assumesInRange = assumeInRange;
     this.#system = system;
     this.#claims = claims;
     this.#layers = new Layers(system.restsOn, [...claims.states, ...claims.steps]);
@@ -156,11 +164,14 @@ export class Obligations {
   ofStep(action: string | undefined, implied: readonly StateClaim[]): Obligation[] {
     const { setup, arbitrary } = this.#system;
     const step = this.step(action);
-    const { term: isEnabled, hazards, after } = step;
+    const { term: isEnabled, after } = step;
+    const { assumed, hazards } = this.#assumesInRange
+      ? withoutOverflows(step.hazards)
+      : { ...step, assumed: TRUE };
     const before = action === undefined ? undefined : arbitrary;
     const hypotheses = before ? this.hypotheses(implied) : [];
     const body = { action, premise: setup.term, hypotheses: [...hypotheses] };
-    const all = obligationsFor(`${action ?? "init"} runs`, "", { ...step, term: TRUE }, body);
+    const all = obligationsFor(`${action ?? "init"} runs`, "", { ...step, hazards, term: TRUE }, body);
     if (isEnabled === FALSE) return all;
     hypotheses.push({ name: "", term: isDefined(hazards), isMinor: true });
     const spare = before
@@ -172,7 +183,7 @@ export class Obligations {
         action === undefined ? `the first states satisfy ${claim.name}` : `${action} keeps ${claim.name}`;
       const own = obligationsFor(name, claim.name, formula, {
         action,
-        premise: and(setup.term, isEnabled),
+        premise: and(setup.term, isEnabled, assumed),
         hypotheses: this.#offeredTo(claim, [...hypotheses, ...named]),
       });
       // A step keeps what it does not touch.

@@ -58,6 +58,8 @@ export interface Hazard {
   readonly place: CodeLocation;
   /** Whether the real code may never return after it. */
   readonly mayBeEndless?: boolean;
+  /** The part of the state, if it gets a value of the right kind outside its type. The user may assume that it never does. */
+  readonly overflows?: string | undefined;
 }
 
 /** The same hazard, with `change` of each of its conditions. */
@@ -196,7 +198,7 @@ export function hazard(
   kind: Hazard["kind"],
   condition: Term,
   message: string,
-  more: Pick<Hazard, "mayBeEndless"> = {},
+  more: Pick<Hazard, "mayBeEndless" | "overflows"> = {},
 ): void {
   const when = and(execution.path, condition);
   if (when !== FALSE)

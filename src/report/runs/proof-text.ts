@@ -59,7 +59,10 @@ export function proofLines({ theorem, limit, vacuous }: Run, proof: Proof, optio
     cause,
     ...open
       .slice(0, MAX_OPEN)
-      .flatMap(({ name, errors }) => [`- ${name}`, ...errors.map((error) => `    ${error}`)]),
+      .flatMap(({ name, errors, advice }) => [
+        `- ${name}`,
+        ...[...errors, ...advice].map((line) => `    ${line}`),
+      ]),
     ...(open.length > MAX_OPEN ? [`- and ${count(open.length - MAX_OPEN)} more`] : []),
     ...(open.some(({ errors }) => errors.length > 0) ? listing("taken to have no capacity", unlimited) : []),
   ]);
@@ -83,7 +86,7 @@ function translationLines({ sizes, steps, branches, untaken }: TranslationTest):
 }
 
 function counterexampleLines(
-  { obligation, bounds, name, kind, why, reads, trace }: InductionCounterexample,
+  { obligation, bounds, name, kind, why, reads, isOverflow, trace }: InductionCounterexample,
   options: TraceOptions,
   wrapped: (lines: readonly string[]) => string[],
 ): string[] {
@@ -99,6 +102,9 @@ function counterexampleLines(
       ...(reads.length === 0 ? [] : [`${name} reads ${reads.join(", ")}`]),
       "State 0 satisfies every conjunct, and its other fields are as at the start.",
       "If no run reaches it, add a conjunct that excludes it.",
+      ...(isOverflow
+        ? ["Or let --assume-in-range assume that no step gives a field a value outside its type."]
+        : []),
     ]),
   ];
 }

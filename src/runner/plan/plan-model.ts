@@ -140,7 +140,10 @@ const mayStayPlain = ({ account, dead }: Instance, options: ModelOptions): boole
   dead === undefined;
 
 function planProof(target: string, instance: Instance, options: ModelOptions): Omit<Plan, "repeat"> {
-  const scope = scopeOf(instance, chosenProperties(instance, options.properties), options.bounds);
+  const scope = {
+    ...scopeOf(instance, chosenProperties(instance, options.properties), options.bounds),
+    ...(options.proving?.assumeInRange && { assumeInRange: true }),
+  };
   const properties = chosenProperties(instance, [...scope.properties, ...scope.conjuncts]);
   const stray = options.properties.find((name) => scope.uncovered.includes(name));
   if (stray !== undefined || scope.properties.length + scope.conjuncts.length === 0) {

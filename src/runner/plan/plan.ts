@@ -189,6 +189,7 @@ function optionWords(options: RunOptions): string[] {
     ...(options.reductions.length > 0 ? [`--reduce ${options.reductions.join(",")}`] : []),
     ...options.limits.typed,
     ...(options.proving?.solver === undefined ? [] : [`--solver ${shellWord(options.proving.solver)}`]),
+    ...(options.proving?.assumeInRange ? ["--assume-in-range"] : []),
     ...(options.inconclusive === "warn" ? ["--inconclusive=warn"] : []),
   ];
 }

@@ -44,6 +44,8 @@ export interface ProveOptions<B extends string = string>
   readonly solver?: string;
   /** Whether to ask the solver again, even about obligations that have not changed. */
   readonly fresh?: boolean;
+  /** Whether to assume, and not prove, that no step gives a part of the state a value outside its type. */
+  readonly assumeInRange?: boolean;
 }
 
 /** What to sweep. The defaults are those of `muchado sweep`. */

@@ -40,7 +40,9 @@ export interface CheckSettings extends CheckpointSettings {
   /** Whether model files are type-checked beside their search. */
   readonly checksTypes: boolean;
   /** Set for `muchado prove`, with the solver's program if the user names one. */
-  readonly proving?: { readonly solver?: string | undefined } | undefined;
+  readonly proving?:
+    | { readonly solver?: string | undefined; readonly assumeInRange?: boolean | undefined }
+    | undefined;
   /** Whether a proof asks the solver again what it has answered before. */
   readonly isFresh?: boolean;
   /** Set for `muchado sweep`. Its ranges take the place of `bounds` and `faults`. */

@@ -59,6 +59,7 @@ export async function induce(
     queries,
     signal,
     pace,
+    onOpen: (name) => resources.line.tell(`still open, trying harder: ${name}`),
   });
   const progress = setInterval(
     () => resources.line.showCount(prover.proved, "proved obligation", context.seconds),
@@ -66,6 +67,7 @@ export async function induce(
   );
   try {
     const proof = { ...(await prover.prove()), solver: solver.name };
+    const assumptions = [...prover.assumptions, ...(reference === undefined ? [KEEPS_NOTHING] : [])];
     const run: Run = {
       ...concluded(search, proof),
       limit: proof.verdict === "unknown" ? limitOf() : null,
@@ -73,7 +75,7 @@ export async function induce(
         .filter(({ name, mayBeAbsent }) => prover.neverEnabled.includes(name) && !mayBeAbsent)
         .map(({ name, budget }) => missing[budget === undefined ? "action" : "fault"](name)),
       ...(queries.hasLackedMemory && proof.verdict !== "proved" && { warnings: withLack(search.warnings) }),
-      ...(proof.verdict === "proved" && reference === undefined && { assumptions: [KEEPS_NOTHING] }),
+      ...(proof.verdict === "proved" && assumptions.length > 0 && { assumptions }),
       workers: settings.workers,
       seconds: context.seconds,
     };

@@ -131,12 +131,15 @@ async function planProof(
   { config, folder }: ConfigFile,
   loadCatalog: LoadCatalog,
 ): Promise<SuiteRun[]> {
-  const { target: name, expected, absent } = configured;
+  const { target: name, expected, absent, assumeInRange } = configured;
   const targets = await Promise.all((await findTargets(name, loadCatalog, { folder })).map(withInvariant));
   const seconds = configured.budget?.seconds ?? config.runBudget?.seconds;
   const budget: Budget = seconds === undefined ? {} : { seconds };
   return targets.map((target) => {
-    const plan = expecting(planRun(target, { ...optionsOf(configured, budget), proving: {} }), expected);
+    const plan = expecting(
+      planRun(target, { ...optionsOf(configured, budget), proving: { assumeInRange } }),
+      expected,
+    );
     checkNames(plan, absent ?? []);
     return {
       plan,

@@ -5,21 +5,19 @@ import { alarm, noted } from "./alarm.ts";
 /** A write outside a type's domain. The message names the field, the value and the range. */
 export class OutOfRange extends RangeError {
   override readonly name = "OutOfRange";
+  readonly path: string;
+  readonly value: unknown;
+
   constructor(path: string, value: unknown, domain: string) {
     super(`${path}: ${show(value)} is not in ${domain}`);
+    this.path = path;
+    this.value = value;
     noted(this);
   }
 }
 
 /** A list, a sequence or a set gets more items than its type has room for. */
-export class NoRoom extends OutOfRange {
-  readonly path: string;
-
-  constructor(path: string, value: unknown, domain: string) {
-    super(path, value, domain);
-    this.path = path;
-  }
-}
+export class NoRoom extends OutOfRange {}
 
 /** Whether a caught error is an {@link OutOfRange}. The caller deals with it, so it no longer counts as swallowed. */
 export function handlesOutOfRange(error: unknown): error is OutOfRange {

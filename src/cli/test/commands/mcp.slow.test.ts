@@ -5,6 +5,7 @@ import { expect, test, vi } from "vitest";
 import { checkInChild } from "../../../runner/check-in-child.ts";
 import { counting, folder, launcher, muchado } from "../fixtures/command.ts";
 import { connect } from "../fixtures/mcp-client.ts";
+import { CONJUNCTS, election } from "../fixtures/proofs.ts";
 
 test("an assistant checks a model, looks at a state of its counterexample, and is told of its mistakes", async () => {
   const properties = "small: always((s) => s.hands.get(0) < 2)";
@@ -16,6 +17,7 @@ test("an assistant checks a model, looks at a state of its counterexample, and i
   expect((await ask("tools/list", {})).tools.map(({ name }) => name)).toEqual([
     "check",
     "sweep",
+    "prove",
     "explain",
     "state",
     "list",
@@ -30,6 +32,22 @@ test("an assistant checks a model, looks at a state of its counterexample, and i
   const long = await call("check", { target: "long.ts" });
   expect(long).toMatch(/^answered: violated .* more characters.*^ {2}trace: /ms);
   expect(await close()).toBe(0);
+});
+
+test("an assistant proves a model, and reads a counterexample to induction", async () => {
+  const cwd = folder({
+    "whole.js": election(),
+    "part.js": election({ conjuncts: { voted: CONJUNCTS.voted } }),
+  });
+  const { call, close } = await connect(cwd);
+  const answer = await call("prove", { target: "part.js" });
+  expect(answer).toMatch(/^answered: not inductive part\.js \(nodes=any/);
+  const [, trace] = /^ {2}trace: (.*)$/m.exec(answer)!;
+  expect(await call("explain", { trace })).toContain("lead(at: ");
+  expect(await call("prove", { target: "whole.js", assumeInRange: true })).toMatch(
+    /^answered: proved .*--assume-in-range/s,
+  );
+  await close();
 });
 
 /** Far too large to finish. It writes the id of its process to the file `pid`. */

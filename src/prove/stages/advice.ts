@@ -1,0 +1,51 @@
+/** Says why an obligation is open, as far as the solver shows it, and what to try. */
+
+import { skolemized } from "../logic/goals.ts";
+import { subterms } from "../logic/term.ts";
+import { assertionsFor } from "../solver/discharge.ts";
+import type { Profile, Queries } from "../solver/queries.ts";
+import { PLAIN } from "../solver/strategies.ts";
+import type { Hypothesis, Obligation } from "../system/obligations.ts";
+
+const AT_LARGE = "it may be false at a size that was not tried, or need a fact that no conjunct states";
+
+/** @param lacking the claims that `restsOn` hides from it, and that exclude a counterexample at a small size */
+export async function adviceFor(
+  obligation: Obligation,
+  lacking: readonly string[],
+  queries: Queries,
+): Promise<string[]> {
+  const { claim, hazards } = obligation;
+  if (lacking.length > 0) return [`it needs more than restsOn gives it: add ${lacking.join(" or ")}`];
+  const profile = await queries.profile(assertionsFor(obligation, PLAIN), PLAIN);
+  return [
+    profile.isExhausted
+      ? aboutBusiest(obligation, profile)
+      : `the solver finds nothing more to try: ${AT_LARGE}`,
+    ...(claim === "" && hazards.some(({ overflows }) => overflows !== undefined)
+      ? ["--assume-in-range assumes that no value lies outside its type"]
+      : []),
+  ];
+}
+
+function aboutBusiest({ claim, hypotheses }: Obligation, { instances }: Profile): string {
+  const counts = new Map<string, number>();
+  for (const one of hypotheses.filter(({ isMinor, isAhead, isAside }) => !isMinor && !isAhead && !isAside))
+    if (one.claim !== undefined)
+      counts.set(one.claim.name, (counts.get(one.claim.name) ?? 0) + countOf(one, instances));
+  const [name, most = 0] = [...counts].toSorted(([, a], [, b]) => b - a)[0] ?? [];
+  if (most === 0)
+    return "the solver runs out of steps without using a conjunct: simplify the arithmetic, or fix a bound";
+  const found = `the solver instantiates ${name} most, ${most} times`;
+  if (name === claim) return `${found}: split it, or state a step of the argument as a conjunct before it`;
+  return claim === ""
+    ? `${found}: split it, or state as a conjunct why there is no error`
+    : `${found}: hide what is not needed with restsOn: { ${JSON.stringify(claim)}: […] }, or state a step of the argument as a conjunct`;
+}
+
+function countOf({ term }: Hypothesis, instances: Profile["instances"]): number {
+  const hashes = new Set(
+    subterms([skolemized(term)]).flatMap(({ operator, hash }) => (operator === "forall" ? [hash] : [])),
+  );
+  return [...hashes].reduce((sum, hash) => sum + (instances.get(hash) ?? 0), 0);
+}

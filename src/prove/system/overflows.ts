@@ -1,0 +1,35 @@
+/** The assumption that no step overflows: gives a part of the state a value of the right kind that lies outside its type. */
+
+import { NoRoom, OutOfRange } from "../../schema/drafts/errors.ts";
+import type { AnyType } from "../../schema/drafts/type.ts";
+import { CellsPlace, RowsPlace } from "../../schema/types/array.ts";
+import { RecordPlace } from "../../schema/types/record.ts";
+import { and } from "../logic/formulas.ts";
+import { type Term, TRUE } from "../logic/term.ts";
+import { changed, type Hazard, seemsDefined } from "../values/execution.ts";
+
+/** That a step does not overflow, and its other hazards. Each of those still counts unless an overflow comes before it. */
+export function withoutOverflows(all: readonly Hazard[]): { assumed: Term; hazards: Hazard[] } {
+  let assumed = TRUE;
+  const hazards: Hazard[] = [];
+  for (const one of all) {
+    if (one.overflows !== undefined) assumed = and(assumed, seemsDefined([one]));
+    else hazards.push(changed(one, (when) => and(assumed, when)));
+  }
+  return { assumed, hazards };
+}
+
+/** Whether a plain step has failed for a value, and not for an index, a position or the history. */
+export function isOverflow(root: RecordPlace<object, unknown>, error: unknown): boolean {
+  if (!(error instanceof OutOfRange) || error instanceof NoRoom || error.path.endsWith(" position"))
+    return false;
+  const parts = error.path.match(/\[[^\]]*\]|\w+/g) ?? [""];
+  if (error.value === null || error.value === undefined || !root.keys.includes(parts[0])) return false;
+  let type: AnyType | undefined = root;
+  for (const part of parts) {
+    if (type instanceof RecordPlace) type = type.fields.find(([name]) => name === part)?.[1];
+    else if (type instanceof RowsPlace || type instanceof CellsPlace)
+      type = part.startsWith("[") ? (type instanceof RowsPlace ? type.row : type.item) : undefined;
+  }
+  return type !== undefined;
+}

@@ -1,0 +1,60 @@
+import { describe, expect, test } from "vitest";
+import { prove } from "../../index.ts";
+import { instantiate } from "../../model/instance.ts";
+import { PLAIN } from "../solver/strategies.ts";
+import { adviceFor } from "../stages/advice.ts";
+import { translate } from "../stages/all-sizes.ts";
+import { SmallSize } from "../stages/small-size.ts";
+import { settingOf } from "./fixtures/checked.ts";
+import { sourceOf } from "./fixtures/false-models.ts";
+import { modelFrom } from "./fixtures/random-program.ts";
+import { OPTIONS, withQueries } from "./fixtures/solver.ts";
+
+/** The last obligation of the action `act`. */
+function lastOf(state: string, parts: string) {
+  const instance = instantiate(modelFrom(sourceOf({ state, parts })));
+  const obligation = translate(instance.model, settingOf(instance)).obligations.ofStep("act", []).at(-1)!;
+  return { instance, obligation };
+}
+
+const POINTERS = "next: array(id, id), other: array(id, id), isUp: array(id, flag()), isBad: flag()";
+const LOOK = `properties: { down: always((s) => !s.isBad) },
+  actions: { act: action({ at: id }, (s, { at }) => void (s.isBad = s.isUp.get(at))) }`;
+
+describe("an open obligation", () => {
+  test("says which conjunct the solver instantiates most", async () => {
+    const { obligation } = lastOf(
+      POINTERS,
+      `${LOOK}, invariant: {
+        small: (s) => s.other.get(0) >= 0,
+        grows: (s) => id.values().every((n) => !s.isUp.get(n) || id.values().some((m) => m > n && s.isUp.get(m)) && id.values().some((m) => m < n && s.isUp.get(m))),
+      }`,
+    );
+    const advice = await withQueries((queries) => adviceFor(obligation, [], queries));
+    expect(advice).toEqual([
+      expect.stringMatching(/^the solver instantiates grows most, \d+ times: .*restsOn/),
+    ]);
+  });
+
+  test("gets advice in the verdict", async () => {
+    const parts = `${LOOK}, invariant: {
+      grows: (s) => id.values().every((n) => !s.isUp.get(n) || (s.isUp.get(s.next.get(n)) && s.next.get(n) > n)),
+    }`;
+    const result = await prove(modelFrom(sourceOf({ state: POINTERS, parts })), OPTIONS);
+    expect(result.open).toMatchObject([{ name: "act keeps down", advice: [expect.any(String)] }]);
+    expect(String(result)).toContain(`- act keeps down\n      ${result.open[0]!.advice[0]}`);
+  });
+
+  test("names the conjunct that restsOn hides from it", async () => {
+    const { instance, obligation } = lastOf(
+      "a: id, b: id, c: id",
+      `actions: { act: action({}, (s) => void (s.c = s.b)) }, restsOn: { c: ["a"] },
+        invariant: { a: (s) => s.a === 0, b: (s) => s.b === 0, c: (s) => s.c === 0 }`,
+    );
+    const lacking = await withQueries((queries) => {
+      const setting = { ...settingOf(instance, queries), isRoomChecked: true, mostSteps: Infinity };
+      return new SmallSize(instance, setting).lackedBy(obligation, PLAIN.steps);
+    });
+    expect(lacking).toEqual(["b"]);
+  });
+});

@@ -1,0 +1,47 @@
+import { describe, expect, test } from "vitest";
+import { prove } from "../../index.ts";
+import { sourceOf } from "./fixtures/false-models.ts";
+import { modelFrom } from "./fixtures/random-program.ts";
+import { OPTIONS } from "./fixtures/solver.ts";
+
+const IN_RANGE = { ...OPTIONS, assumeInRange: true };
+
+/** Its count never passes the nodes, but no conjunct says so. */
+const counting = (more = "", property = "s.count >= 0") =>
+  sourceOf({
+    state: "done: set(id), count: range(0, nodes), cells: array(id, flag()), last: record({ index: id })",
+    parts: `properties: { fine: always((s) => ${property}) },
+      actions: { finish: action({ at: id }, (s, { at }) => {
+        if (s.done.has(at)) return false;
+        s.done.add(at); s.last.index = s.count; s.count++; ${more}
+      }) }`,
+  });
+
+describe("the assumption that no range overflows", () => {
+  test("is suggested, and then printed with the verdict", async () => {
+    const model = modelFrom(counting());
+    expect(String(await prove(model, OPTIONS))).toContain("--assume-in-range");
+    const result = await prove(model, IN_RANGE);
+    expect(result).toMatchObject({ verdict: "proved", assumeInRange: true });
+    expect(result.assumptions![0]).toMatch(/^no step gives a field a value outside its type: .*count/);
+    expect(String(result)).toContain(result.assumptions![0]);
+    expect(result.repeat).toContain("assumeInRange: true");
+  });
+
+  test("proves no false property", async () => {
+    expect((await prove(modelFrom(counting("", "s.count < 4")), IN_RANGE)).verdict).toBe("violated");
+  });
+
+  test.for([
+    ["an index", counting("if (nodes > 3) s.cells.set(s.count, true);")],
+    ["a value of another kind", counting("if (nodes > 3) s.count = null;")],
+    [
+      "history",
+      `withHistory(${counting()}, () => ({ fields: { steps: range(0, 3) }, after: { finish: (s) => s.steps++ } }))`,
+    ],
+  ])("does not cover %s", async ([, source]) => {
+    const { verdict, counterexample } = await prove(modelFrom(source!), IN_RANGE);
+    expect(verdict).toBe("not inductive");
+    expect(counterexample!.why).not.toMatch(/(count|last\.index): \d+ is not/);
+  });
+});
