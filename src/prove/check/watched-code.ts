@@ -8,7 +8,7 @@ import type { Instance, Transition } from "../../model/instance.ts";
 import type { ChangeCode } from "../../schema/domain.ts";
 import { equal } from "../../schema/equal.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { childrenOf } from "../../schema/plain/function-source.ts";
+import { childrenOf, nodesIn } from "../../schema/plain/function-source.ts";
 import { outerWriteIn } from "../code/outer-writes.ts";
 import { type RealFunction, type Reflection, reflect } from "../code/reflection.ts";
 
@@ -88,8 +88,7 @@ const isOfModel = ({ syntax, placeOf }: Reflection): boolean => placeOf(syntax).
 
 /** The variables that a function may close over. */
 function outerValuesOf({ syntax, scopes }: Reflection): Map<string, unknown> {
-  const nodes = [syntax as AnyNode];
-  for (const node of nodes) nodes.push(...childrenOf(node));
+  const nodes = nodesIn(syntax as AnyNode);
   const names = new Set(nodes.flatMap((node) => (node.type === "Identifier" ? [node.name] : [])));
   return new Map(
     [...names].flatMap((name) => {

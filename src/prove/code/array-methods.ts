@@ -1,7 +1,8 @@
 /** The methods of arrays. Those with a callback are loops, so `iterate` does their work. */
 
-import { not } from "../logic/formulas.ts";
+import { greatest, not } from "../logic/formulas.ts";
 import { isIn } from "../logic/sizes.ts";
+import { plus } from "../logic/sums.ts";
 import { FALSE, literal, ONE, Term, TRUE, ZERO } from "../logic/term.ts";
 import { iterateAsWritten } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
@@ -168,6 +169,17 @@ function remove(list: List, position: 0 | -1): Value {
   return item;
 }
 
+/** What `splice` takes out and leaves.  @param given the start, perhaps a count, and the list of new items */
+function spliced(list: List, given: readonly Value[]): { readonly removed: List; readonly result: List } {
+  const low = greatest(list.fromEnd(integer(given[0])), ZERO);
+  const high = given.length > 2 ? plus(low, greatest(integer(given[1]), ZERO)) : undefined;
+  const rest = high === undefined ? [] : [given[2] as List, list.within({ low: high, high: list.length })];
+  return {
+    removed: list.within({ low, high: high ?? list.length }),
+    result: joined(list.within({ low: ZERO, high: low }), ...rest),
+  };
+}
+
 /** What `keys`, `values` and `entries` return. It reads the array only when it is used, and is empty after that. */
 class ArrayIterator extends Thing implements Listed {
   readonly noun = "an iterator";
@@ -199,8 +211,8 @@ class ArrayIterator extends Thing implements Listed {
   }
 }
 
-/** What `push` returns. Reading the length would keep a loop from collecting. */
-const NEW_LENGTH = new Opaque("the result of push", "number");
+/** What `push` and `unshift` return. Reading the length would keep a loop from collecting. */
+const NEW_LENGTH = new Opaque("the result of push or unshift", "number");
 
 const receive = (self: Single): List | undefined =>
   isListed(self) && self.isArray ? self.items() : undefined;
@@ -253,6 +265,22 @@ const METHODS = methods("an array", receive, {
   shift: ["", (list) => remove(list, 0)],
   slice: ["number? number?", slice],
   some: ["callback", some],
+  splice: [
+    "number number? ...value",
+    (list, ...given) => {
+      const { removed, result } = spliced(list, given);
+      list.overwrite(result);
+      return removed;
+    },
+  ],
+  toSpliced: ["number number? ...value", (list, ...given) => spliced(list, given).result],
+  unshift: [
+    "...value",
+    (list, given: List) => {
+      list.prepend(given.segments);
+      return NEW_LENGTH;
+    },
+  ],
   toReversed: ["", (list) => list.reversed()],
   values: ["", (list) => new ArrayIterator(list, joined)],
   with: [

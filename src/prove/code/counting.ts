@@ -11,6 +11,7 @@ import { floor, negated } from "../values/numbers.ts";
 import { denseSpan, interval } from "../values/segment.ts";
 import { integer, type Value } from "../values/value.ts";
 import { evaluate } from "./expressions.ts";
+import { assignedIn, conjunctsIn } from "./measure.ts";
 import { Scope } from "./scope.ts";
 
 /** A loop as the items that it goes through. */
@@ -25,13 +26,8 @@ export interface Counting {
 /** Loops with constant ends run step by step, up to this length. */
 const MAX_UNROLLED = 256;
 
-const conjunctsIn = (test: Expression): Expression[] =>
-  test.type === "LogicalExpression" && test.operator === "&&"
-    ? [...conjunctsIn(test.left), ...conjunctsIn(test.right)]
-    : [test];
-
 /** @param scope has the variables of the loop's `init`.  @returns `undefined` if the loop is to run step by step */
-export function counting({ init, test, update }: ForStatement, scope: Scope): Counting | undefined {
+export function counting({ init, test, update, body }: ForStatement, scope: Scope): Counting | undefined {
   const [first, ...conditions] = test ? conjunctsIn(test) : [];
   if (
     init?.type !== "VariableDeclaration" ||
@@ -43,6 +39,7 @@ export function counting({ init, test, update }: ForStatement, scope: Scope): Co
   const { id } = init.declarations[0]!;
   if (id.type !== "Identifier" || first.left.type !== "Identifier" || first.left.name !== id.name)
     return undefined;
+  if ([test!, body].flatMap(assignedIn).includes(id.name)) return undefined;
   const step = stepOf(update, id.name);
   if (step === undefined || !(step > 0 ? ["<", "<="] : [">", ">="]).includes(first.operator))
     return undefined;

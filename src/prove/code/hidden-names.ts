@@ -4,10 +4,10 @@
  */
 
 import type { Debugger } from "node:inspector";
-import { type AnyNode, parse } from "acorn";
+import { parse } from "acorn";
 import { inspecting, post } from "../../explore/calls/own-inspector.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { childrenOf } from "../../schema/plain/function-source.ts";
+import { nodesIn } from "../../schema/plain/function-source.ts";
 
 export interface NamedExpression {
   readonly name: string;
@@ -45,9 +45,7 @@ const OPTIONS = {
 } as const;
 
 function expressionsIn(script: string): NamedExpression[] {
-  const nodes: AnyNode[] = [parse(script, OPTIONS)];
-  for (const node of nodes) for (const child of childrenOf(node)) nodes.push(child);
-  return nodes.flatMap((node) =>
+  return nodesIn(parse(script, OPTIONS)).flatMap((node) =>
     node.type === "FunctionExpression" && node.id
       ? [{ name: node.id.name, text: script.slice(node.start, node.end) }]
       : [],

@@ -4,13 +4,12 @@
  */
 
 import type { AnyNode, Function as FunctionNode } from "acorn";
-import { childrenOf } from "../../schema/plain/function-source.ts";
+import { nodesIn } from "../../schema/plain/function-source.ts";
 import { namesIn } from "./scope.ts";
 
 /** The first assignment to a variable that the function declares nowhere, or to a part of one. */
 export function outerWriteIn(syntax: FunctionNode): AnyNode | undefined {
-  const nodes = [syntax as AnyNode];
-  for (const node of nodes) nodes.push(...childrenOf(node));
+  const nodes = nodesIn(syntax as AnyNode);
   const own = new Set(nodes.flatMap(declaredBy));
   return nodes.find((node) => writtenBy(node).some((name) => !own.has(name)));
 }

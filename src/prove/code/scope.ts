@@ -59,6 +59,14 @@ export class Scope {
     return copy;
   }
 
+  /** Gives its variables the values that they have in a copy. */
+  follow(copy: Scope): void {
+    for (const name of this.#cells.keys()) {
+      const [own, { value }] = [this.find(name), copy.find(name)];
+      if (own.value !== value) own.assign(value);
+    }
+  }
+
   /** Notes that `node` runs now, for messages. */
   visit(node: Node): void {
     tick();

@@ -3,7 +3,6 @@
 import type {
   AnyNode,
   BlockStatement,
-  DoWhileStatement,
   Expression,
   ForOfStatement,
   ForStatement,
@@ -11,22 +10,24 @@ import type {
   Pattern,
   Statement,
   SwitchStatement,
-  WhileStatement,
 } from "acorn";
 import { entry } from "../../schema/plain/entry.ts";
 import { childrenOf } from "../../schema/plain/function-source.ts";
-import { and, given, not, or } from "../logic/formulas.ts";
-import { FALSE, type Term, TRUE } from "../logic/term.ts";
+import { and, equals, given, not, or } from "../logic/formulas.ts";
+import { minus } from "../logic/sums.ts";
+import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { iterateAsWritten } from "../loops/iterate.ts";
 import type { Exit } from "../loops/pass.ts";
 import { identical } from "../values/equality.ts";
 import { execution, forked, hazard, probe, probeLoop, refuse, where } from "../values/execution.ts";
-import type { List } from "../values/list.ts";
+import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
+import { interval } from "../values/segment.ts";
 import { firstOf, truth, type Value } from "../values/value.ts";
 import { counting } from "./counting.ts";
 import { declare, evaluate, inWords } from "./expressions.ts";
 import { itemsOf } from "./lists.ts";
+import { isNoFall, type LoopStatement, type Measure, measureOf } from "./measure.ts";
 import { Scope } from "./scope.ts";
 
 /** The paths on which statements have jumped. */
@@ -181,8 +182,8 @@ function runSwitch({ discriminant, cases }: SwitchStatement, scope: Scope, jumps
   rejoin(path, [execution.path, ...breaks, entries.includes(undefined) ? FALSE : isUnmatched]);
 }
 
-/** Runs a loop over an array. `pass` runs one iteration. */
-function runOver(items: List, jumps: Jumps, pass: (item: Value, inner: Jumps) => void): void {
+/** Runs a loop over an array. `pass` runs one iteration.  @returns whether it jumps out */
+function runOver(items: List, jumps: Jumps, pass: (item: Value, inner: Jumps) => void): Term {
   const { when, value } = iterateAsWritten(items, (item) => {
     const [{ path }, inner] = [execution, noJumps()];
     pass(item, inner);
@@ -193,11 +194,12 @@ function runOver(items: List, jumps: Jumps, pass: (item: Value, inner: Jumps) =>
     const outcome = Fields.of({ isReturn: isBreak === FALSE ? TRUE : isReturn, result: firstOf(returns) });
     return { when: or(isReturn, isBreak), value: outcome };
   });
-  if (!(value instanceof Fields)) return;
+  if (!(value instanceof Fields)) return when;
   const returns = and(when, truth(value.get("isReturn")));
   if (returns !== FALSE)
     jumps.returns.push({ when: and(execution.path, returns), value: value.get("result") });
   execution.path = and(execution.path, not(returns));
+  return when;
 }
 
 function runForOf(node: ForOfStatement, scope: Scope, jumps: Jumps): void {
@@ -247,15 +249,23 @@ function leaveUnless(test: Expression, scope: Scope, breaks: Term[]): void {
 /** The most iterations that run one by one: in all, and of those that may or may not happen. */
 const MAX_ITERATIONS = { all: 10_000, uncertain: 24, uncertainIfFinite: 256 };
 
-/** Runs a loop one iteration after another, until no state is left on the path. */
-function unroll(node: ForStatement | WhileStatement | DoWhileStatement, first: Scope, jumps: Jumps): void {
+/** Runs a loop one iteration after another, until no state is left on the path or its measure is no longer a constant. */
+function unroll(node: LoopStatement, first: Scope, jumps: Jumps): void {
   const [{ path }, breaks, returned] = [execution, [] as Term[], jumps.returns.length];
   /** The path at the start of each iteration. */
   const starts: Term[] = [];
-  let [scope, uncertain] = [first, 0];
+  let [scope, uncertain, isMeasured] = [first, 0, false];
   for (let count = 0; execution.path !== FALSE; count++) {
     const before = execution.path;
-    if (node.test && (count > 0 || node.type !== "DoWhileStatement")) leaveUnless(node.test, scope, breaks);
+    if (node.test && (count > 0 || node.type !== "DoWhileStatement")) {
+      const measure = measureOf(node, scope);
+      isMeasured = measure !== undefined && measure(scope).literal === undefined;
+      if (isMeasured) {
+        runMeasured(node, measure!, scope.copy(), jumps);
+        break;
+      }
+      leaveUnless(node.test, scope, breaks);
+    }
     const [start, continues, jumped] = [execution.path, [] as Term[], breaks.length + jumps.returns.length];
     starts.push(start);
     run(node.body, scope, { returns: jumps.returns, breaks, continues });
@@ -269,11 +279,43 @@ function unroll(node: ForStatement | WhileStatement | DoWhileStatement, first: S
       uncertain > MAX_ITERATIONS[execution.isFinite ? "uncertainIfFinite" : "uncertain"]
     )
       refuse(
-        "a proof cannot tell how often this loop runs: write for (const … of …), or for (let i = …; i < …; i++)",
+        "a proof cannot tell how often this loop runs: let its test compare a number with a limit, as in i < n",
       );
   }
   execution.path = path;
   const [once = FALSE, twice = FALSE] = starts;
-  probeLoop({ none: () => not(once), one: () => and(once, not(twice)), several: () => twice });
+  if (!isMeasured)
+    probeLoop({ none: () => not(once), one: () => and(once, not(twice)), several: () => twice });
   execution.path = and(path, ...jumps.returns.slice(returned).map(({ when }) => not(given(when, path))));
+}
+
+const STALLS =
+  "a proof needs each iteration of this loop to bring the number in its test nearer to the limit";
+
+/** Goes through the values of the measure from the first down to 1. Where the measure has that value, an iteration runs. */
+function runMeasured(node: LoopStatement, measure: Measure, scope: Scope, jumps: Jumps): void {
+  const requireEnd = (own: Scope): void => {
+    const goesOn = truth(evaluate(node.test!, own));
+    own.visit(node);
+    hazard("limit", goesOn, STALLS, { mayBeEndless: true });
+  };
+  const most = measure(scope);
+  scope.visit(node);
+  const hasLeft = runOver(new List(interval({ low: ZERO, high: most })), jumps, (passed, inner) => {
+    const level = measure(scope);
+    execution.path = and(execution.path, equals(level, minus(most, passed as Term)));
+    const own = scope.copy();
+    leaveUnless(node.test!, own, inner.breaks);
+    const { path } = execution;
+    run(node.body, own, inner);
+    rejoin(path, [execution.path, ...inner.continues]);
+    if (execution.path === FALSE) return;
+    const next = own.copy();
+    if (node.type === "ForStatement" && node.update) evaluate(node.update, next);
+    scope.follow(next);
+    const stalls = given(isNoFall(minus(measure(next), level)), execution.path);
+    where(stalls, () => requireEnd(next), undefined);
+    inner.breaks.push(and(execution.path, stalls));
+  });
+  where(not(hasLeft), () => requireEnd(scope), undefined);
 }

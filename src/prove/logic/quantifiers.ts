@@ -138,10 +138,11 @@ function withBareArgument(body: Term, one: Term): Term {
   const operands = subterms([body]).flatMap((term) => (term.operator === "apply" ? term.operands : []));
   if (operands.includes(one)) return body;
   for (const operand of operands) {
-    if (operand.operator !== "sum" || linear(operand).parts.get(one) !== 1) continue;
-    const offset = minus(operand, one);
+    const factor = operand.operator === "sum" ? linear(operand).parts.get(one) : undefined;
+    if (factor !== 1 && factor !== -1) continue;
+    const offset = minus(operand, times(one, factor));
     if (offset.free.every((other) => other !== one && body.free.includes(other)))
-      return substitution([one], [minus(one, offset)])(body);
+      return substitution([one], [times(minus(one, offset), factor)])(body);
   }
   return body;
 }

@@ -20,7 +20,9 @@ export function sequencesOf(sorts: readonly Sort[]): Sequences {
 }
 
 /** The theory that a term of a sequence belongs to. */
-export const theoryOf = ({ sort }: Term): Sequences => theories.get(sort)!;
+export const theoryOf = (sequence: Term): Sequences => theoryIfAny(sequence)!;
+
+export const theoryIfAny = ({ sort }: Term): Sequences | undefined => theories.get(sort);
 
 const itemsIn = (sequence: Datum): Sequence["items"] => (sequence as Sequence).items;
 
@@ -87,6 +89,11 @@ export class Sequences {
 
   append(sequence: Term, item: readonly Term[]): Term {
     return this.#append.of(sequence, ...item);
+  }
+
+  /** Whether a term is a result of {@link append}. */
+  isAppended(sequence: Term): boolean {
+    return sequence.details.symbol === this.#append;
   }
 
   /** The first `count` items. */

@@ -51,8 +51,8 @@ export interface Fact {
 export interface Lemma {
   readonly goal: Term;
   readonly fact: Term;
-  /** Makes the error to throw if there is no proof. Without it, the fact is optional. */
-  readonly refusal?: () => Error;
+  /** A fact that is true anyway, but only worth telling if there is no proof. */
+  readonly otherwise?: Term;
 }
 
 let made = 0;

@@ -1,11 +1,12 @@
 /** One pass through the body of a loop, for an arbitrary item. The pass is undone, and what it did is returned. */
 
-import { and, given, not } from "../logic/formulas.ts";
+import { and, given, ite, not, or } from "../logic/formulas.ts";
+import type { Substitution } from "../logic/quantifiers.ts";
 import { FALSE, type Term, variable } from "../logic/term.ts";
 import { apart, execution, type Hazard, type Probe, refuse, where } from "../values/execution.ts";
-import { type Access, type Cell, Journal, type Write } from "../values/journal.ts";
-import type { List } from "../values/list.ts";
-import type { Segment } from "../values/segment.ts";
+import { type Access, type Cell, type Holdable, Journal, Shared, type Write } from "../values/journal.ts";
+import type { End } from "../values/list.ts";
+import { replacedIn, type Segment } from "../values/segment.ts";
 import { type Shape, shapeOf } from "../values/shapes.ts";
 import { NEVER, replaced, type Value } from "../values/value.ts";
 
@@ -31,23 +32,26 @@ export interface Carried {
 export interface Pass {
   readonly exit: Exit;
   readonly carried: readonly Carried[];
+  /** For each of those, its terms after the pass. */
+  readonly after: readonly (readonly Term[])[];
   /** The variables that were assigned, with their values after the pass. */
   readonly cells: ReadonlyMap<Cell, { readonly when: Term; readonly value: Value }>;
   readonly reads: readonly Access[];
   readonly writes: readonly Write[];
-  readonly pushes: ReadonlyMap<List, readonly Segment[]>;
+  readonly pushes: ReadonlyMap<End, readonly Segment[]>;
   readonly hazards: readonly Hazard[];
   readonly probes: readonly Probe[];
 }
 
 const MAX_PASSES = 8;
 
-/** Repeats the pass until it has a variable for everything that iterations hand on. */
-export function generalPass(segment: Segment, body: Body): Pass {
+/** Repeats the pass until it has a variable for everything that iterations hand on.  @returns the pass, or what must be held for it */
+export function generalPass(segment: Segment, body: Body): Pass | Holdable {
   const samples = new Map<Cell, Value[]>();
   let carried: Carried[] = [];
   for (let i = 0; i < MAX_PASSES; i++) {
     const pass = onePass(segment, body, carried);
+    if ("hold" in pass) return pass;
     for (const [cell, { when, value }] of pass.cells)
       if (and(when, not(pass.exit.when)) !== FALSE)
         samples.set(cell, [...(samples.get(cell) ?? [cell.value]), value]);
@@ -63,28 +67,66 @@ export function generalPass(segment: Segment, body: Body): Pass {
   return refuse("a variable of this loop takes ever new forms: collect its items with push, map or filter");
 }
 
-function onePass({ guard, item }: Segment, body: Body, carried: readonly Carried[]): Pass {
+function onePass({ guard, item }: Segment, body: Body, carried: readonly Carried[]): Pass | Holdable {
   const start = and(execution.path, guard);
   const before = carried.map(({ cell }) => cell.value);
   for (const { cell, shape, variables } of carried) cell.value = shape.inflate(variables);
   const journal = new Journal(start);
   const run = (): Exit => where(guard, () => body(item), NO_EXIT);
-  const { result: exit, hazards, probes } = apart(() => journal.record(run));
   const inLoop = <T extends { readonly when: Term }>(one: T): T => ({ ...one, when: given(one.when, start) });
-  const pass: Pass = {
-    exit: inLoop(exit),
-    carried,
-    cells: new Map([...journal.cells].map(([cell, { when }]) => [cell, inLoop({ when, value: cell.value })])),
-    reads: journal.reads,
-    writes: journal.writes.map(inLoop),
+  const termsAfter = ({ cell, shape, variables }: Carried): readonly Term[] =>
+    (journal.cells.get(cell)?.assignments ?? [])
+      .map(inLoop)
+      .reduce(
+        (old, { when, value }) => shape.flatten(value).map((term, i) => ite(when, term, old[i]!)),
+        variables,
+      );
+  const whenOf = (assignments: readonly Exit[]): Term => or(...assignments.map(({ when }) => when));
+  try {
+    const { result: exit, hazards, probes } = apart(() => journal.record(run));
+    return {
+      exit: inLoop(exit),
+      carried,
+      after: carried.map(termsAfter),
+      cells: new Map(
+        [...journal.cells].map(([cell, { assignments }]) => [
+          cell,
+          inLoop({ when: whenOf(assignments), value: cell.value }),
+        ]),
+      ),
+      reads: journal.reads,
+      writes: journal.writes.map(inLoop),
+      pushes: new Map(
+        [...journal.pushes].map(([end, segments]) => [end as End, (segments as Segment[]).map(inLoop)]),
+      ),
+      hazards,
+      probes,
+    };
+  } catch (error) {
+    if (error instanceof Shared && error.journal === journal) return error.thing;
+    throw error;
+  } finally {
+    for (const [cell, { old }] of journal.cells) cell.value = old;
+    for (const [i, { cell }] of carried.entries()) cell.value = before[i];
+    for (const write of journal.writes.toReversed()) write.undo();
+  }
+}
+
+/** The pass with other terms in the condition of its exit, and in its reads, writes and pushes. */
+export function replacedPass(pass: Pass, replace: Substitution): Pass {
+  const { exit, reads, writes, pushes } = pass;
+  return {
+    ...pass,
+    exit: { ...exit, when: replace(exit.when) },
+    reads: reads.map((read) => ({ ...read, at: replace(read.at) })),
+    writes: writes.map((write) => ({
+      ...write,
+      when: replace(write.when),
+      at: replace(write.at),
+      values: write.values.map((value) => replaced(value, replace)),
+    })),
     pushes: new Map(
-      [...journal.pushes].map(([list, segments]) => [list as List, (segments as Segment[]).map(inLoop)]),
+      [...pushes].map(([end, segments]) => [end, segments.map((one) => replacedIn(one, replace))]),
     ),
-    hazards,
-    probes,
   };
-  for (const [cell, { old }] of journal.cells) cell.value = old;
-  for (const [i, { cell }] of carried.entries()) cell.value = before[i];
-  for (const write of journal.writes.toReversed()) write.undo();
-  return pass;
 }

@@ -36,6 +36,7 @@ export function reduceSequence(
     return NO_EXIT;
   });
   execution.place = place;
+  if ("hold" in pass) return undefined;
   const [carried, ...others] = pass.carried;
   if (
     carried === undefined ||

@@ -76,7 +76,7 @@ export class Lemmas {
     this.#queries = queries;
   }
 
-  /** Each lemma that is proved becomes a fact.  @throws Unprovable if one that is required is not */
+  /** Each lemma that is proved becomes a fact. */
   async establish(terms: readonly Term[]): Promise<void> {
     for (;;) {
       const { symbols } = theoryFor(terms, Infinity);
@@ -93,7 +93,7 @@ export class Lemmas {
         if (replies[i]!.outcome === "unsat") {
           symbol.state(lemma.fact);
           this.replies.push(replies[i]!);
-        } else if (lemma.refusal !== undefined) throw lemma.refusal();
+        } else if (lemma.otherwise !== undefined) symbol.state(lemma.otherwise);
       }
     }
   }

@@ -49,7 +49,7 @@ export function layOut(type: Type, slots: number, path = "", indices: readonly I
     indices,
     keys,
     children,
-    generation: { keys, initial: () => [ZERO] },
+    generation: { keys, initial: () => [ZERO], isStamp: true },
     slots: undefined,
   };
   if (form.kind === "set") return { ...part, ...layOutSet(part, form, slots) };

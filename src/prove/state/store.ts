@@ -1,10 +1,10 @@
 /** A symbolic state. Each *leaf* of the state's type is a function from indices to terms, and a write changes it at some of them. */
 
-import { allEqual, and, ite, or } from "../logic/formulas.ts";
+import { allEqual, and, given, ite, or } from "../logic/formulas.ts";
 import { type Substitution, substitution } from "../logic/quantifiers.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";
-import { along, type CodeLocation, execution, refuse } from "../values/execution.ts";
-import { Journal } from "../values/journal.ts";
+import { along, type CodeLocation, execution, refuse, where } from "../values/execution.ts";
+import { Cell, type Holdable, Journal } from "../values/journal.ts";
 import type { Tuple } from "./scalars.ts";
 
 export interface Leaf {
@@ -12,6 +12,15 @@ export interface Leaf {
   readonly keys: Tuple;
   /** Its terms in a fresh state. */
   initial(): Tuple;
+  /** Whether each write to it must have a value of its own, so that no loop may repeat one and read it. */
+  readonly isStamp?: boolean;
+}
+
+/** The variables that have the terms of a leaf at some keys during a loop. */
+interface Held {
+  readonly leaf: Leaf;
+  readonly keys: Tuple;
+  readonly cells: readonly Cell[];
 }
 
 export class Store {
@@ -19,6 +28,7 @@ export class Store {
   readonly #start: (leaf: Leaf) => Tuple;
   readonly #changed: Map<Leaf, Tuple>;
   readonly #used = new Set<Leaf>();
+  #held: readonly Held[] = [];
   #generations = 0;
   /** What was added to each set, anywhere. */
   readonly added: Map<Leaf, readonly Tuple[]>;
@@ -67,16 +77,55 @@ export class Store {
   }
 
   read(leaf: Leaf, keys: Tuple): Tuple {
-    Journal.current?.reads.push({ target: leaf, keys: leaf.keys, at: allEqual(keys, leaf.keys) });
-    return this.terms(leaf).map(substitution(leaf.keys, keys));
+    const held = this.#held.filter((one) => one.leaf === leaf);
+    if (!held.some((one) => allEqual(one.keys, keys) === TRUE))
+      Journal.current?.reads.push({ target: leaf, keys: leaf.keys, at: allEqual(keys, leaf.keys) });
+    return held.reduce(
+      (terms, one) =>
+        terms.map((term, i) =>
+          ite(given(allEqual(one.keys, keys), execution.path), one.cells[i]!.value as Term, term),
+        ),
+      this.terms(leaf).map(substitution(leaf.keys, keys)),
+    );
   }
 
   /** Writes wherever the keys begin with `keys`. */
   write(leaf: Leaf, keys: Tuple, values: Tuple): void {
-    this.#writeAt(leaf, allEqual(keys, leaf.keys), values);
+    const held = this.#held.filter((one) => one.leaf === leaf);
+    for (const one of held)
+      where(
+        allEqual(keys, one.keys),
+        () => one.cells.forEach((cell, i) => void cell.assign(values[i])),
+        undefined,
+      );
+    const isOne = keys.length === leaf.keys.length;
+    // A loop over the leaf must notice the change.
+    if (isOne && held.some((one) => allEqual(one.keys, keys) === TRUE))
+      this.#changed.set(leaf, [...this.terms(leaf)]);
+    else {
+      const place: Holdable = { address: keys, hold: (code) => this.#hold(leaf, keys, code) };
+      this.#writeAt(leaf, allEqual(keys, leaf.keys), values, isOne && !leaf.isStamp ? place : undefined);
+    }
   }
 
-  #writeAt(leaf: Leaf, at: Term, values: Tuple): void {
+  #hold<T>(leaf: Leaf, keys: Tuple, code: () => T): T {
+    const [outer, cells] = [this.#held, this.read(leaf, keys).map((term) => new Cell(term))];
+    this.#held = [...outer, { leaf, keys, cells }];
+    let result: T;
+    try {
+      result = code();
+    } finally {
+      this.#held = outer;
+    }
+    this.write(
+      leaf,
+      keys,
+      cells.map(({ value }) => value as Term),
+    );
+    return result;
+  }
+
+  #writeAt(leaf: Leaf, at: Term, values: Tuple, holdable: Holdable | undefined): void {
     if (!this.isWritable) refuse("only the body of an action may change the state");
     const [old, earlier, { path: when, place }] = [this.terms(leaf), this.written.get(leaf), execution];
     this.written.set(leaf, { when: or(earlier?.when ?? FALSE, when), place });
@@ -90,11 +139,12 @@ export class Store {
       at,
       when,
       values,
+      place: holdable,
       undo: () => {
         this.#changed.set(leaf, old);
         this.written.set(leaf, earlier ?? { when: FALSE, place });
       },
-      redo: (elsewhere, others) => this.#writeAt(leaf, elsewhere, others),
+      redo: (elsewhere, others) => this.#writeAt(leaf, elsewhere, others as Tuple, holdable),
     });
   }
 }

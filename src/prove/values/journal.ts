@@ -1,6 +1,6 @@
 /** Records what one pass through the body of a loop does, so that the pass can be undone and the loop summarized. */
 
-import { and, or } from "../logic/formulas.ts";
+import { and } from "../logic/formulas.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";
 import { along, type Birth, birth, execution, pathSince, refuse } from "./execution.ts";
 import { merge, Thing, type Value } from "./value.ts";
@@ -14,29 +14,55 @@ export interface Access {
   readonly at: Term;
 }
 
+/** An array or a part of the state for which a variable can stand in, since loops know how to hand on variables. */
+export interface Holdable {
+  /** The terms that say which it is. */
+  readonly address: readonly Term[];
+  /** Runs `code`, in which it is read from and written to variables, and then gives it their values. */
+  hold<T>(code: () => T): T;
+}
+
+/** Abandons the pass of a journal, which cannot go on unless something is held. */
+export class Shared extends Error {
+  readonly journal: Journal;
+  readonly thing: Holdable;
+
+  constructor(journal: Journal, thing: Holdable) {
+    super();
+    this.journal = journal;
+    this.thing = thing;
+  }
+}
+
 /** A write to the state. */
 export interface Write extends Access {
   /** The path at the write. */
   readonly when: Term;
-  readonly values: readonly Term[];
+  readonly values: readonly Value[];
+  /** What it writes, if that can be held. */
+  readonly place: Holdable | undefined;
   undo(): void;
   /** Writes to the same target. */
-  redo(at: Term, values: readonly Term[]): void;
+  redo(at: Term, values: readonly Value[]): void;
 }
 
-export const READS_WHAT_IT_FILLS = "this loop reads the array that it fills: use filter or map";
+interface Assignment {
+  /** Its path. */
+  readonly when: Term;
+  readonly value: Value;
+}
 
 export class Journal {
   /** The journal of the innermost loop that is being summarized. */
   static current: Journal | undefined;
   /** Its path is that at the start of the pass. */
   readonly birth: Birth;
-  /** The variables from outside the loop that were assigned: their former values, and the paths of the assignments. */
-  readonly cells = new Map<Cell, { readonly old: Value; readonly when: Term }>();
+  /** The variables from outside the loop that were assigned: their former values, and the assignments. */
+  readonly cells = new Map<Cell, { readonly old: Value; readonly assignments: readonly Assignment[] }>();
   readonly reads: Access[] = [];
   readonly writes: Write[] = [];
-  /** What is to be appended to arrays from outside the loop. The arrays have not changed yet. */
-  readonly pushes = new Map<object, readonly { readonly when: Term }[]>();
+  /** What is to be added at the ends of arrays from outside the loop. The arrays have not changed yet. */
+  readonly pushes = new Map<{ readonly list: Holdable }, readonly { readonly when: Term }[]>();
   #outer: Journal | undefined;
 
   constructor(path: Term) {
@@ -48,12 +74,13 @@ export class Journal {
     return Journal.current !== undefined && time < Journal.current.birth.time ? Journal.current : undefined;
   }
 
-  /** Notes that an array from outside the loop is read.  @throws Unprovable if it still lacks what was appended */
-  noteRead(list: object): void {
+  /** Notes that an array from outside the loop is read.  @throws Shared if it still lacks what was added */
+  noteRead(list: Holdable): void {
     this.reads.push({ target: list, keys: [], at: TRUE });
     for (let journal: Journal | undefined = this; journal !== undefined; journal = journal.#outer)
-      if (journal.pushes.get(list)?.some(({ when }) => and(when, execution.path) !== FALSE))
-        refuse(READS_WHAT_IT_FILLS);
+      for (const [end, segments] of journal.pushes)
+        if (end.list === list && segments.some(({ when }) => and(when, execution.path) !== FALSE))
+          throw new Shared(journal, list);
   }
 
   /** Runs code that belongs to no iteration, even if one is the first to need it. */
@@ -90,10 +117,15 @@ export abstract class Unique extends Thing {
 /** Runs `code`.  @throws Unprovable with `refusal` if it changes anything that was there before */
 export function withoutEffects<T>(code: () => T, refusal: string): T {
   const journal = new Journal(execution.path);
-  const result = journal.record(code);
-  if (journal.cells.size + journal.writes.length + journal.pushes.size > 0) refuse(refusal);
-  Journal.current?.reads.push(...journal.reads);
-  return result;
+  try {
+    const result = journal.record(code);
+    if (journal.cells.size + journal.writes.length + journal.pushes.size > 0) refuse(refusal);
+    Journal.current?.reads.push(...journal.reads);
+    return result;
+  } catch (error) {
+    if (error instanceof Shared && error.journal === journal) refuse(refusal);
+    throw error;
+  }
 }
 
 /** A variable, or a field of an object of the model's own. */
@@ -112,8 +144,8 @@ export class Cell {
   assign(value: Value): void {
     this.#guard?.();
     const journal = Journal.around(this.#birth);
-    const { old, when } = journal?.cells.get(this) ?? { old: this.value, when: FALSE };
-    journal?.cells.set(this, { old, when: or(when, execution.path) });
+    const { old, assignments } = journal?.cells.get(this) ?? { old: this.value, assignments: [] };
+    journal?.cells.set(this, { old, assignments: [...assignments, { when: execution.path, value }] });
     // Within a pass, the value need only be right for that iteration.
     const since = journal === undefined ? this.#birth : { ...this.#birth, path: journal.birth.path };
     const isAssigned = pathSince(since);

@@ -4,10 +4,10 @@ import { and, atMost, below, equals, given, greatest, ite, least, not } from "..
 import { type Substitution, substitution } from "../logic/quantifiers.ts";
 import { theoryOf } from "../logic/sequences.ts";
 import { isIn, type Span } from "../logic/sizes.ts";
-import { minus, plus, times } from "../logic/sums.ts";
+import { minus, plus } from "../logic/sums.ts";
 import { FALSE, Term, TRUE, ZERO } from "../logic/term.ts";
 import { apart, changed, execution, pathSince, refuse, where } from "./execution.ts";
-import { Journal } from "./journal.ts";
+import { Cell, type Holdable, Journal, Shared } from "./journal.ts";
 import { Compound } from "./record.ts";
 import {
   countOf,
@@ -18,6 +18,7 @@ import {
   rankIn,
   renamed,
   replacedIn,
+  reversed,
   type Segment,
   single,
   variablesOf,
@@ -47,10 +48,21 @@ export const isListed = (value: Single): value is Thing & Listed =>
 const guarded = (segments: readonly Segment[], condition: Term): Segment[] =>
   segments.map((segment) => ({ ...segment, when: and(condition, segment.when) }));
 
-export class List extends Compound implements Listed {
+/** The start or the end of an array, where a loop can collect items without reading it. */
+export interface End {
+  readonly list: List;
+  /** Adds the items one after another, so at the start the last comes first. */
+  append(segments: readonly Segment[]): void;
+}
+
+export class List extends Compound implements Listed, Holdable {
   readonly noun = "an array";
   readonly isArray = true;
-  #segments: readonly Segment[];
+  readonly address = [];
+  #own: readonly Segment[];
+  /** The variable that has its items during a loop. */
+  #holder: Cell | undefined;
+  #ends: { readonly first: End; readonly last: End } | undefined;
   /** The items at the positions that {@link positioned} handed out. */
   readonly #known = new Map<Term, Value>();
 
@@ -61,7 +73,7 @@ export class List extends Compound implements Listed {
 
   constructor(segments: readonly Segment[], isStored = false) {
     super(isStored);
-    this.#segments = segments.filter(({ when }) => when !== FALSE);
+    this.#own = segments.filter(({ when }) => when !== FALSE);
   }
 
   static of(items: readonly Value[]): List {
@@ -80,9 +92,18 @@ export class List extends Compound implements Listed {
     return "array";
   }
 
+  get #segments(): readonly Segment[] {
+    return this.#holder === undefined ? this.#own : (this.#holder.value as List).#own;
+  }
+
+  /** That of the loop around the current line, if the array is older and no variable holds it. */
+  get #journal(): Journal | undefined {
+    return this.#holder === undefined ? Journal.around(this.birth) : undefined;
+  }
+
   /** Those that the current path allows. */
   get segments(): readonly Segment[] {
-    Journal.around(this.birth)?.noteRead(this);
+    this.#journal?.noteRead(this);
     return this.#segments
       .map((segment) => ({ ...segment, when: given(segment.when, execution.path) }))
       .filter(({ when }) => when !== FALSE);
@@ -90,7 +111,10 @@ export class List extends Compound implements Listed {
 
   /** One of these values changes whenever its items do. */
   get version(): readonly unknown[] {
-    return this.source?.() ?? [this.#segments, Journal.current?.pushes.get(this)];
+    const pushed = [this.#ends?.first, this.#ends?.last].map(
+      (end) => end && Journal.current?.pushes.get(end),
+    );
+    return this.source?.() ?? [this.#segments, ...pushed];
   }
 
   hasChangedSince(version: readonly unknown[]): boolean {
@@ -110,23 +134,55 @@ export class List extends Compound implements Listed {
   }
 
   append(segments: readonly Segment[]): void {
+    this.#add("last", segments);
+  }
+
+  prepend(segments: readonly Segment[]): void {
+    this.#add("first", segments.toReversed().map(reversed));
+  }
+
+  #add(side: "first" | "last", segments: readonly Segment[]): void {
     if (!this.mayChange()) return;
-    const journal = Journal.around(this.birth);
-    const path = pathSince(this.birth);
+    const [journal, path] = [this.#journal, pathSince(this.birth)];
+    const extended = (added: readonly Segment[]): Segment[] =>
+      side === "last"
+        ? [...this.#segments, ...added]
+        : [...added.toReversed().map(reversed), ...this.#segments];
     this.#known.clear();
-    if (journal === undefined) this.#segments = [...this.#segments, ...guarded(segments, path)];
-    else
-      journal.pushes.set(this, [...(journal.pushes.get(this) ?? []), ...guarded(segments, execution.path)]);
+    if (this.#holder !== undefined) this.#holder.assign(new List(extended(segments)));
+    else if (journal === undefined) this.#own = extended(guarded(segments, path));
+    else {
+      const endAt = (one: typeof side): End => ({ list: this, append: (added) => this.#add(one, added) });
+      this.#ends ??= { first: endAt("first"), last: endAt("last") };
+      const end = this.#ends[side];
+      journal.pushes.set(end, [...(journal.pushes.get(end) ?? []), ...guarded(segments, execution.path)]);
+    }
   }
 
   /** Replaces all items. */
   overwrite(other: List): void {
-    if (!this.mayChange()) return;
-    if (Journal.around(this.birth))
-      refuse("in a loop, a proof can only add to an array with push: use map or filter");
-    const path = pathSince(this.birth);
+    if (this.mayChange()) this.#become(other);
+  }
+
+  #become(other: List): void {
+    const [journal, path] = [this.#journal, pathSince(this.birth)];
+    if (journal !== undefined) throw new Shared(journal, this);
     this.#known.clear();
-    this.#segments = [...guarded(other.segments, path), ...guarded(this.#segments, not(path))];
+    if (this.#holder !== undefined) this.#holder.assign(new List(other.segments));
+    else this.#own = [...guarded(other.segments, path), ...guarded(this.#own, not(path))];
+  }
+
+  hold<T>(code: () => T): T {
+    const holder = new Cell(new List(this.segments));
+    this.#holder = holder;
+    let result: T;
+    try {
+      result = code();
+    } finally {
+      this.#holder = undefined;
+    }
+    this.#become(holder.value as List);
+    return result;
   }
 
   override merged(condition: Term, other: this): List {
@@ -140,7 +196,7 @@ export class List extends Compound implements Listed {
   }
 
   override replaced(replace: Substitution): List {
-    Journal.around(this.birth)?.noteRead(this);
+    this.#journal?.noteRead(this);
     // What a loop has collected binds the loop's own variables, which `replace` must not reach.
     const segments = this.#segments.map((segment) => replacedIn(renamed(segment), replace));
     return new List(segments, this.isStored).frozen(this);
@@ -283,13 +339,7 @@ export class List extends Compound implements Listed {
   }
 
   reversed(): List {
-    return new List(
-      this.segments.toReversed().map((segment) => ({
-        ...segment,
-        order: segment.order.map((term) => times(term, -1)),
-        whole: undefined,
-      })),
-    );
+    return new List(this.segments.toReversed().map(reversed));
   }
 }
 

@@ -2,7 +2,19 @@
 
 import { blankDatum, type Datum, keyOf } from "../logic/data.ts";
 import { define } from "../logic/definitions.ts";
-import { allEqual, and, atMost, below, equals, implies, ite, not, or, precedes } from "../logic/formulas.ts";
+import {
+  allEqual,
+  and,
+  atMost,
+  below,
+  conjunctsOf,
+  equals,
+  implies,
+  ite,
+  not,
+  or,
+  precedes,
+} from "../logic/formulas.ts";
 import { type Family, itemsIn } from "../logic/loop.ts";
 import { exists, forall, type Substitution, solve, substitution } from "../logic/quantifiers.ts";
 import { existsSubset, isIn, lengthOf, member, type Span, setOf, size } from "../logic/sizes.ts";
@@ -96,15 +108,31 @@ export function renamed(segment: Segment): Segment {
   return { ...copy, binders: copy.binders.map((binder, i) => ({ ...binder, variable: fresh[i]! })) };
 }
 
+/** The same items, from the last to the first. */
+export const reversed = (segment: Segment): Segment => ({
+  ...segment,
+  order: segment.order.map((term) => times(term, -1)),
+  whole: undefined,
+});
+
 /** The same items, without the binders that the guard determines. */
 export function narrowed(given: Segment): Segment {
-  const segment = aligned(given);
+  const segment = aligned(hoisted(given));
   const { left, replace } = solve(variablesOf(segment), segment.guard);
   if (left.length > 0 && left.length === segment.binders.length && segment.guard !== FALSE) return segment;
   const { when, binders, guard, item, order } = replacedIn(segment, replace);
   if (left.length === 0 || guard === FALSE) return single(item, and(when, guard));
   const kept = binders.filter(({ variable }) => left.includes(variable));
   return { when, binders: kept, guard, item, order: order.filter((term) => term.mentions(left)) };
+}
+
+/** The same items, with a guard that only says what depends on the binders. An interval under a condition stays an interval. */
+function hoisted(segment: Segment): Segment {
+  const [parts, own] = [conjunctsOf(segment.guard), variablesOf(segment)];
+  const outer = parts.filter((part) => !part.mentions(own));
+  if (outer.length === 0 || outer.length === parts.length) return segment;
+  const guard = and(...parts.filter((part) => !outer.includes(part)));
+  return { ...segment, when: and(segment.when, ...outer), guard };
 }
 
 /** The same items. If each is the binder plus a constant, the binder becomes the item: solvers cannot match sums. */

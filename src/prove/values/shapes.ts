@@ -290,9 +290,10 @@ export class SequenceShape extends ArrayShape {
           : sequence;
       const isWhole = (): boolean =>
         whole?.sort === theory.sort &&
-        this.item
-          .flatten(item)
-          .every((term, i) => term.details.symbol === theory.at(whole, ZERO)[i]!.details.symbol);
+        ((this.isCanonical && segment.shape?.key === this.key) ||
+          this.item
+            .flatten(item)
+            .every((term, i) => term.details.symbol === theory.at(whole, ZERO)[i]!.details.symbol));
       if (binders.length === 0) sequence = ite(when, theory.append(start, this.item.flatten(item)), sequence);
       else if (and(hasItems, when) === FALSE && isWhole()) sequence = ite(when, whole!, sequence);
       else {

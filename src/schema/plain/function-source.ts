@@ -105,3 +105,10 @@ export function childrenOf(node: AnyNode): AnyNode[] {
 
 const isNode = (value: unknown): value is AnyNode =>
   typeof value === "object" && value !== null && "type" in value && "start" in value;
+
+/** A node and all that it contains, level by level. */
+export function nodesIn(root: AnyNode): AnyNode[] {
+  const nodes = [root];
+  for (const node of nodes) for (const child of childrenOf(node)) nodes.push(child);
+  return nodes;
+}

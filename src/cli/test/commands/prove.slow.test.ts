@@ -160,8 +160,8 @@ describe("muchado prove", () => {
     ["try { s.leaders.has(to); } finally {}", /^election.js:16:11: a proof cannot follow this try statement/],
     ["new Map();", /^election.js:16:11: .* new Map: use an array/],
     [
-      "let sum = 0; for (const at of server.values()) sum += at; if (sum < 0) return false;",
-      /^election.js:16:\d+: a proof cannot summarize this loop/,
+      "let at = 0; while (s.leaders.has(at)) at = (at + 1) % nodes;",
+      /^election.js:16:\d+: a proof cannot tell how often this loop runs/,
     ],
   ] as const)("refuses %s with its line", async ([before, message]) => {
     const { exitCode, verdict, refusal } = await proof(project(election({ before })), "election.js");

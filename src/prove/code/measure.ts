@@ -1,0 +1,104 @@
+/**
+ * Guesses from the test of a loop a number that each iteration lowers, and that is positive as long as the loop goes on. A wrong
+ * guess is a hazard, so nothing rests on it.
+ */
+
+import type { AnyNode, DoWhileStatement, Expression, ForStatement, WhileStatement } from "acorn";
+import { entry } from "../../schema/plain/entry.ts";
+import { nodesIn } from "../../schema/plain/function-source.ts";
+import { atMost, greatest, ite } from "../logic/formulas.ts";
+import { linear, minus, plus, shifted, times } from "../logic/sums.ts";
+import { type Term, ZERO } from "../logic/term.ts";
+import { apart } from "../values/execution.ts";
+import { withoutEffects } from "../values/journal.ts";
+import { casesOf, isNullish, kindOf, type Value } from "../values/value.ts";
+import { evaluate } from "./expressions.ts";
+import { namesIn, type Scope } from "./scope.ts";
+
+export type LoopStatement = ForStatement | WhileStatement | DoWhileStatement;
+export type Measure = (scope: Scope) => Term;
+
+export const conjunctsIn = (test: Expression): Expression[] =>
+  test.type === "LogicalExpression" && test.operator === "&&"
+    ? [...conjunctsIn(test.left), ...conjunctsIn(test.right)]
+    : [test];
+
+/** The variables, and the names of the fields, that some code assigns. */
+export const assignedIn = (code: AnyNode): string[] =>
+  nodesIn(code).flatMap((node) => {
+    if (node.type !== "AssignmentExpression" && node.type !== "UpdateExpression") return [];
+    const target = node.type === "AssignmentExpression" ? node.left : node.argument;
+    return target.type === "ArrayPattern" || target.type === "ObjectPattern"
+      ? namesIn(target)
+      : summandsIn(target);
+  });
+
+function summandsIn(node: AnyNode): string[] {
+  if (node.type === "BinaryExpression") return [node.left, node.right].flatMap(summandsIn);
+  if (node.type === "MemberExpression" && !node.computed)
+    return summandsIn(node.property).map((name) => `.${name}`);
+  return node.type === "Identifier" ? [node.name] : [];
+}
+
+const candidates = new WeakMap<LoopStatement, readonly Expression[]>();
+
+/** @returns `undefined` if the test compares no whole numbers */
+export function measureOf(loop: LoopStatement, scope: Scope): Measure | undefined {
+  const found = entry(candidates, loop, () => candidatesIn(loop)).find(
+    (test) => gapIn(test, scope) !== undefined,
+  );
+  return found && ((own) => gapIn(found, own) ?? ZERO);
+}
+
+/** The conjuncts of its test. Those come first that compare what the loop assigns. */
+function candidatesIn(loop: LoopStatement): Expression[] {
+  const update = loop.type === "ForStatement" ? loop.update : undefined;
+  // A function from the update would share its variables with the next iteration.
+  if (!loop.test || (update && nodesIn(update).some((node) => "params" in node))) return [];
+  const assigned = [update, loop.body].flatMap((code) => (code ? assignedIn(code) : []));
+  const rankOf = (test: Expression): number => {
+    const at = assigned.findIndex((name) => summandsIn(test).includes(name));
+    return at < 0 ? assigned.length : at;
+  };
+  return conjunctsIn(loop.test)
+    .filter((test) => assignedIn(test).length === 0)
+    .toSorted((a, b) => rankOf(a) - rankOf(b));
+}
+
+const numberIn = (value: Value): Term | undefined =>
+  casesOf(value).find((one) => kindOf(one.value) === "Int")?.value as Term | undefined;
+
+/** How far a comparison is from failing. */
+function gapIn(test: Expression, scope: Scope): Term | undefined {
+  const peek = (node: AnyNode): Value =>
+    apart(() =>
+      withoutEffects(
+        () => evaluate(node as Expression, scope),
+        "a proof needs a test of this loop that changes nothing",
+      ),
+    ).result;
+  if (test.type === "Identifier" || test.type === "MemberExpression") return numberIn(peek(test));
+  if (test.type !== "BinaryExpression" || !/^([<>]=?|!==?)$/.test(test.operator)) return undefined;
+  const sides = [peek(test.left), peek(test.right)];
+  const [left, right] = sides.map(numberIn);
+  // A walk up a tree meets ever smaller numbers, and then none.
+  if (left && test.operator[0] === "!" && (sides[1] === null || sides[1] === undefined))
+    return ite(isNullish(sides[0]), ZERO, shifted(left, 1));
+  if (left === undefined || right === undefined) return undefined;
+  if (test.operator[0] === "!") return greatest(minus(left, right), minus(right, left));
+  return shifted(
+    test.operator[0] === "<" ? minus(right, left) : minus(left, right),
+    test.operator.length - 1,
+  );
+}
+
+/** Whether a change is no fall. Its cases are told apart, so that a loop can see under which of its own conditions it ends. */
+export function isNoFall(change: Term, depth = 4): Term {
+  const [choice, factor] = [...linear(change).parts].find(([part]) => part.operator === "ite") ?? [];
+  if (choice === undefined || depth === 0) return atMost(ZERO, change);
+  const [condition, ...sides] = choice.operands;
+  const [yes, no] = sides.map((side) =>
+    isNoFall(plus(change, times(minus(side, choice), factor!)), depth - 1),
+  );
+  return ite(condition!, yes!, no!);
+}

@@ -1,0 +1,265 @@
+/**
+ * Symbols for the variables of a loop that have no closed form. Their values are the initial ones or the result of some item.
+ *
+ * They may also *absorb*: once the loop has passed an item, that item would change nothing again, as with a maximum. If the solver
+ * proves that, it learns that no item changes the result. Otherwise it learns how the last item makes the result.
+ */
+
+import { blankDatum, type Datum, keyOf } from "../logic/data.ts";
+import { type Declare, type Defined, define } from "../logic/definitions.ts";
+import { allEqual, and, atMost, equals, implies, ite, not, or, precedes } from "../logic/formulas.ts";
+import { type Handed, Loop, type LoopRun } from "../logic/loop.ts";
+import { forall, solve, substitution } from "../logic/quantifiers.ts";
+import { theoryIfAny } from "../logic/sequences.ts";
+import { isIn } from "../logic/sizes.ts";
+import {
+  type Lemma,
+  type Sort,
+  subterms,
+  type Term,
+  TRUE,
+  variable,
+  type World,
+  ZERO,
+} from "../logic/term.ts";
+import { lastIn, upTo } from "../values/portions.ts";
+import { asFamily, firstIn, type Segment, variablesOf } from "../values/segment.ts";
+import type { Course } from "./closed-forms.ts";
+
+/** One term of a carried variable. */
+export interface Part extends Handed {
+  /** Equals `before` wherever that is a term of a value: the terms that a value does not use are blank. */
+  readonly normal: Term;
+  /** Parts of one variable have the same owner. */
+  readonly owner: object;
+}
+
+/** The course of each part. Neither they nor `exit` have other carried variables. */
+export function recurrence(segment: Segment, parts: readonly Part[], exit: Term): Course[] {
+  const subject = new Loop(asFamily(segment), exit, parts).subject("fold");
+  const symbols = define(subject, (declare, parameters) =>
+    new Recurrence({ segment, parts, exit }, declare, parameters).introduce(),
+  );
+  return parts.map((_, i) => ({
+    atEnd: symbols[i]!.of(),
+    during: symbols[parts.length + i]!.of(...variablesOf(segment)),
+  }));
+}
+
+interface Given {
+  readonly segment: Segment;
+  readonly parts: readonly Part[];
+  readonly exit: Term;
+}
+
+/** The loop over all items, or over those before some item. */
+interface Stage {
+  /** The variables that stand for that item. */
+  readonly place: readonly Term[];
+  readonly items: Segment;
+  readonly loop: Loop;
+  readonly symbols: readonly Defined[];
+  readonly values: readonly Term[];
+}
+
+/** What a variable may keep below or above its first value: a number, or the length of a sequence. */
+const gaugeOf = (term: Term): Term | undefined =>
+  term.sort === "Int" ? term : theoryIfAny(term)?.length(term);
+
+class Recurrence {
+  readonly #given: Given;
+  readonly #declare: Declare;
+  readonly #parameters: readonly Term[];
+  readonly #binders: readonly Term[];
+  readonly #before: readonly Term[];
+  readonly #after: readonly Term[];
+  readonly #initial: readonly Term[];
+  readonly #goesOn: Term;
+
+  constructor(given: Given, declare: Declare, parameters: readonly Term[]) {
+    const { segment, parts, exit } = given;
+    this.#given = given;
+    this.#declare = declare;
+    this.#parameters = parameters;
+    this.#binders = variablesOf(segment);
+    this.#before = parts.map((part) => part.before);
+    this.#after = parts.map((part) => part.after);
+    this.#initial = parts.map((part) => part.initial);
+    this.#goesOn = and(segment.guard, not(exit));
+  }
+
+  introduce(): Defined[] {
+    const place = this.#binders.map(({ sort }) => variable(sort));
+    const [whole, partial, inner] = [this.#stage([]), this.#stage(place), this.#stage(place)];
+    const { segment, exit } = this.#given;
+    const exits = and(segment.guard, this.#with(partial, exit));
+    const first = firstIn({ ...segment, guard: exits });
+    for (const stage of [whole, partial]) {
+      const hasExited = first(and(exits, stage.items.guard));
+      const facts = and(...this.#origins(stage));
+      // One symbol has the lemmas, and its facts are those of the others too.
+      for (const { symbol } of stage.symbols) symbol.state(facts);
+      stage.symbols[0]!.symbol.lemmas.push(
+        {
+          goal: this.#absorbs(),
+          fact: this.#always(stage, or(hasExited, this.#isSettled(stage))),
+          otherwise: and(
+            this.#always(stage, or(hasExited, this.#unfolded(stage, stage === whole ? partial : inner))),
+            stage === whole ? TRUE : this.#always(stage, allEqual(partial.values, inner.values)),
+          ),
+        },
+        ...this.#bounds(stage),
+      );
+    }
+    return [...whole.symbols, ...partial.symbols];
+  }
+
+  #stage(place: readonly Term[]): Stage {
+    const { segment, parts, exit } = this.#given;
+    const isEarlier = () => precedes(segment.order, segment.order.map(substitution(this.#binders, place)));
+    const items = place.length === 0 ? segment : { ...segment, guard: and(segment.guard, isEarlier()) };
+    const loop = new Loop(asFamily(items), exit, parts);
+    const symbols = this.#before.map(({ sort }, i) =>
+      this.#symbol({ place, loop }, sort, (run) => run.finals[i]!),
+    );
+    return { place, items, loop, symbols, values: symbols.map((one) => one.of(...place)) };
+  }
+
+  /** A function of the variables `place`, which `meaning` takes from the run of a loop. */
+  #symbol(
+    { place, loop }: Pick<Stage, "place" | "loop">,
+    sort: Sort,
+    meaning: (run: LoopRun, world: World) => Datum,
+  ): Defined {
+    return this.#declare(
+      sort,
+      (world, ...given) => world.with(place, given, () => meaning(loop.run(world), world)),
+      place.map((one) => one.sort),
+    );
+  }
+
+  /** A term with the values that the variables have before the item that the binders stand for. */
+  #with({ symbols }: Stage, term: Term): Term {
+    const values = symbols.map((one) => one.of(...this.#binders));
+    return substitution(this.#before, values)(term);
+  }
+
+  #always({ place, values }: Stage, fact: Term): Term {
+    const triggers = values.map((term) => [term]);
+    return forall([...this.#parameters, ...place], fact, triggers);
+  }
+
+  /** Where all variables together come from, each by itself, and each item of a sequence. */
+  #origins(stage: Stage): Term[] {
+    const { parts } = this.#given;
+    const variables = [...new Set(parts.map(({ owner }) => owner))].map((owner) =>
+      parts.filter((part) => part.owner === owner),
+    );
+    const ofVariables = [parts, ...(variables.length > 1 ? variables : [])].map((chosen) =>
+      this.#origin(stage, (terms) => terms.filter((_, i) => chosen.includes(parts[i]!))),
+    );
+    const ofItems = stage.values.flatMap((sequence, i) => {
+      const [theory, position] = [theoryIfAny(sequence), variable("Int")];
+      if (theory === undefined || theory.sorts.length === 0) return [];
+      const isThere = (whole: Term): Term => isIn(position, { low: ZERO, high: theory.length(whole) });
+      const place = [...stage.place, position];
+      const origin = this.#origin({ ...stage, place }, (terms) => [
+        isThere(terms[i]!),
+        ...theory.at(terms[i]!, position),
+      ]);
+      const triggers = theory.at(sequence, position).map((term) => [term]);
+      return [forall([...this.#parameters, ...place], origin, triggers)];
+    });
+    return [this.#always(stage, and(...ofVariables)), ...ofItems];
+  }
+
+  /** That what `pick` shows of the values is as at first, or what some iteration has made of something else. */
+  #origin(stage: Stage, pick: (terms: readonly Term[]) => Term[]): Term {
+    const [own, before, after] = [stage.loop.variables, pick(this.#before), pick(this.#after)];
+    const lastChange = ({ iterations, hasExited }: LoopRun, world: World) => {
+      const keyFor = (terms: readonly Term[]): string => keyOf(terms.map((term) => world.value(term)));
+      return (hasExited ? iterations.slice(0, -1) : iterations).findLast((data) =>
+        world.with(own, data, () => keyFor(before) !== keyFor(after)),
+      );
+    };
+    const witnesses = own.map(({ sort }, i) =>
+      this.#symbol(stage, sort, (run, world) => lastChange(run, world)?.[i] ?? blankDatum(sort)).of(
+        ...stage.place,
+      ),
+    );
+    const at = substitution(own, witnesses);
+    const isNormal = this.#given.parts.map((part) => equals(part.before, part.normal));
+    const values = pick(stage.values);
+    const isMade = and(
+      at(and(stage.items.guard, this.#goesOn, ...isNormal)),
+      allEqual(values, after.map(at)),
+      not(allEqual(values, before.map(at))),
+    );
+    return or(allEqual(values, pick(this.#initial)), isMade);
+  }
+
+  /** That an item neither exits nor changes anything. */
+  get #isStable(): Term {
+    const isSame = this.#after.map(
+      (term, i) => theoryIfAny(term)?.isSame(term, this.#before[i]!) ?? equals(term, this.#before[i]!),
+    );
+    return and(not(this.#given.exit), ...isSame);
+  }
+
+  /** That no item changes the values. The solver has nothing to match an item by that only an equation picks, so it gets that too. */
+  #isSettled({ items, values }: Stage): Term {
+    const isSettled = implies(items.guard, this.#isStable);
+    const known = [...this.#parameters, ...this.#binders, ...this.#before];
+    const picked = subterms([isSettled])
+      .filter(
+        (term) =>
+          term.operator === "=" &&
+          term.mentions(this.#before) &&
+          term.free.every((one) => known.includes(one)),
+      )
+      .map((equation) => solve(this.#binders, equation))
+      .flatMap(({ left, replace }) => (left.length === 0 ? [replace(isSettled)] : []));
+    return substitution(this.#before, values)(and(forall(this.#binders, isSettled), ...picked));
+  }
+
+  #absorbs(): Term {
+    const { guard, order } = this.#given.segment;
+    const others = this.#binders.map(({ sort }) => variable(sort));
+    const [other, next] = [substitution(this.#binders, others), substitution(this.#before, this.#after)];
+    const stays = other(this.#isStable);
+    const isPassed = and(other(guard), precedes(order.map(other), order), stays);
+    return forall(
+      [...this.#parameters, ...this.#binders, ...this.#before, ...others],
+      implies(this.#goesOn, and(next(this.#isStable), implies(isPassed, next(stays)))),
+    );
+  }
+
+  /** The values, by those of `earlier` before the last item. The solver does not unfold these, or it would go on for ever. */
+  #unfolded({ place, values }: Stage, earlier: Stage): Term {
+    const { segment } = this.#given;
+    const some = place.length === 0 ? segment : upTo(segment, place);
+    const last = lastIn(some);
+    const made = this.#after.map((term, i) =>
+      ite(last(some.guard), last(this.#with(earlier, term)), this.#initial[i]!),
+    );
+    const isItem = place.length === 0 ? TRUE : substitution(this.#binders, place)(segment.guard);
+    return implies(isItem, allEqual(values, made));
+  }
+
+  /** What no iteration lowers or raises stays on that side of its first value. */
+  #bounds(stage: Stage): Lemma[] {
+    return this.#given.parts.flatMap((part, i) => {
+      const [before, after, initial, value] = [part.before, part.after, part.initial, stage.values[i]!].map(
+        gaugeOf,
+      );
+      if (before === undefined) return [];
+      return [atMost, (a: Term, b: Term) => atMost(b, a)].map((ordered) => ({
+        goal: forall(
+          [...this.#parameters, ...this.#binders, ...this.#before],
+          implies(this.#goesOn, ordered(before, after!)),
+        ),
+        fact: this.#always(stage, ordered(initial!, value!)),
+      }));
+    });
+  }
+}
