@@ -75,7 +75,7 @@ async function codeRow(entry: CatalogEntry): Promise<string> {
   return `| ${cells.join(" | ")} |`;
 }
 
-/** The file with each invariant, and the lines of Coq that prove the same. */
+/** The file with each invariant, the lines of Coq that prove the same, and any further files. */
 const invariants = [
   ["two-phase-commit", "two-phase-commit", "–"],
   ["paxos", "paxos", "–"],
@@ -83,14 +83,16 @@ const invariants = [
   ["multi-paxos", "paxos-family", "5K, shared"],
   ["cas-paxos", "paxos-family", "5K, shared"],
   ["vertical-paxos", "vertical-paxos", "5K, shared"],
+  ["raft", "raft", "–", "raft-history"],
 ] as const;
 
-async function proofRow([name, file, coq]: (typeof invariants)[number]): Promise<string> {
+async function proofRow([name, file, coq, ...more]: (typeof invariants)[number]): Promise<string> {
   const secondsSoFar = startCpuClock();
   const result = await prove(withInvariant(name), { fresh: true });
   if (!result.isProved) throw new Error(`${result}`);
   const { free, conjuncts, obligations } = result;
-  const lines = `[${linesOf(`properties/invariants/${file}.ts`)}](../properties/invariants/${file}.ts)`;
+  const paths = [file, ...more].map((one) => `properties/invariants/${one}.ts`);
+  const lines = paths.map((path) => `[${linesOf(path)}](../${path})`).join(" + ");
   return `| ${[name, free.join(", "), lines, coq, conjuncts.length, obligations, `${secondsSoFar().toFixed(0)} s`].join(" | ")} |`;
 }
 
@@ -127,10 +129,9 @@ Times are CPU times of all threads, with the package \`z3-solver\` and \`--fresh
 |---|---|---|---|---|---|---|
 ${proofRows.join("\n")}
 | chain-replication | | not proved | 2K | | | |
-| raft | | not proved | – | | | |
 
-\`prove\` refuses the last two at a line: Chain Replication reads positions out of the names of updates, and Raft walks up its tree
-in a loop of unknown length. \`npm run bench -- proofs\` repeats each proof ten times; \`proofs drop\` leaves out each conjunct, and
+\`prove\` refuses Chain Replication at a line: it reads positions out of the names of updates. Raft's second file is its history.
+\`npm run bench -- proofs\` repeats each proof ten times; \`proofs drop\` leaves out each conjunct, and
 \`proofs mutants\` tries the mutants.
 `,
 );

@@ -117,6 +117,6 @@ test.for(sliceOf(Object.entries(LOOPS)))("%s", ([, [code, claim]]) =>
     for (const bounds of check.sizes.slice(0, 3)) check.sampleAt(bounds);
     await all.tryOpen(QUICK);
     expect(check.summary.steps).toBeGreaterThan(0);
-    expect(await Promise.all(all.open.map((one) => all.explain(one)))).toEqual([]);
+    expect(all.open.map(({ name }) => name)).toEqual([]);
   }),
 );
