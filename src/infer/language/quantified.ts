@@ -45,6 +45,10 @@ export interface Group {
 export interface Member {
   /** Twice the index of each test, and one more if it must fail. */
   readonly conjuncts: readonly number[];
+  readonly kind: Kind;
+}
+
+export interface Kind {
   /** The index of its threshold. */
   readonly threshold: number;
   readonly cost: number;
@@ -54,11 +58,12 @@ export interface Member {
   readonly mayNegate: boolean;
   /** Of two that both hold, the lower one says more. */
   readonly rank: number;
-  test(): Expression;
+  testOf(conjuncts: readonly number[]): Expression;
 }
 
 export const MAX_CONJUNCTS = 4;
 const MAX_PATTERNS = 6000;
+const MAX_VOTER_PATTERNS = 60;
 const MAX_PAIRS = 12_000;
 
 const [ONE, TWO] = [constant(1), constant(2)];
@@ -107,26 +112,37 @@ function patternsIn(
 function patternGroup(signature: Signature, collection: Collection, terms: readonly Term[]): Group {
   const binder = binderOver(collection, ELEMENT, true);
   const patterns = patternsIn(collection, terms, (field) => hasOrder(signature, field));
-  const conditions = new Map([...new Set(patterns.flat())].map((condition, i) => [condition, i]));
+  const conditions = [...new Set(patterns.flat())];
+  const places = new Map(conditions.map((condition, i) => [condition, 2 * i]));
+  const patternOf = (conjuncts: readonly number[]): Condition[] => conjuncts.map((place) => conditions[place / 2]!);
   const enough = Math.min(3, fieldsOf(collection).length);
-  const members = patterns.flatMap((pattern): Member[] => {
-    const equalities = pattern.filter(({ by }) => by === "===").length;
-    const isDeep = equalities < pattern.length;
-    const some = {
-      conjuncts: pattern.map((condition) => 2 * conditions.get(condition)!),
-      threshold: 0,
-      cost: isDeep ? 4 : pattern.length < enough ? 3 : 2,
-      isDeep,
-      mayNegate: false,
-      rank: -100 * equalities,
-      test: () => patternIn(collection, pattern),
-    };
-    if (!collection.form.isBag || isDeep) return [some];
-    // Variables cannot tell two copies of a message apart.
-    const test = () => compare({ kind: "count", binder, body: joined("and", pattern.map(testOf)) }, ">", ONE);
-    return [some, { ...some, threshold: 1, cost: 2, mayNegate: true, rank: 0, test }];
+  const some = (equalities: number, isDeep: boolean): Kind => ({
+    threshold: 0,
+    cost: isDeep ? 4 : equalities < enough ? 3 : 2,
+    isDeep,
+    mayNegate: false,
+    rank: -100 * equalities,
+    testOf: (conjuncts) => patternIn(collection, patternOf(conjuncts)),
   });
-  return { binder, tests: [...conditions.keys()].map(testOf), thresholds: [ONE, TWO], members };
+  // Variables cannot tell two copies of a message apart.
+  const several: Kind = {
+    threshold: 1,
+    cost: 2,
+    isDeep: false,
+    mayNegate: true,
+    rank: 0,
+    testOf: (conjuncts) => compare({ kind: "count", binder, body: joined("and", patternOf(conjuncts).map(testOf)) }, ">", ONE),
+  };
+  const kinds = Array.from({ length: MAX_CONJUNCTS + 1 }, (_, equalities) => ({
+    shallow: [some(equalities, false), ...(collection.form.isBag ? [several] : [])],
+    deep: [some(equalities, true)],
+  }));
+  const members = patterns.flatMap((pattern) => {
+    const equalities = pattern.filter(({ by }) => by === "===").length;
+    const conjuncts = pattern.map((condition) => places.get(condition)!);
+    return kinds[equalities]![equalities < pattern.length ? "deep" : "shallow"].map((kind) => ({ conjuncts, kind }));
+  });
+  return { binder, tests: conditions.map(testOf), thresholds: [ONE, TWO], members };
 }
 
 function nodeGroup(
@@ -164,39 +180,29 @@ function nodeGroup(
       "and",
       conjuncts.map((i) => (i % 2 === 0 ? tests[i / 2]! : negated(tests[(i - 1) / 2]!))),
     );
-  const membersFor = (conjuncts: readonly number[]): Member[] => {
-    const count = (): Expression => ({ kind: "count", binder, body: passes(conjuncts) });
-    const common = {
-      conjuncts,
-      cost: conjuncts.length + 1,
+  const count = (conjuncts: readonly number[]): Expression => ({ kind: "count", binder, body: passes(conjuncts) });
+  const thresholds = [...quorums.map(limitOf), ...counted];
+  const [singles, pairs] = [1, 2].map((length): Kind[] => [
+    { threshold: 0, cost: length + 2, isDeep: true, mayNegate: false, rank: 0, testOf: (own) => ({ kind: "some", binder, body: passes(own) }) },
+    ...thresholds.map((threshold, i) => ({
+      threshold: i + 1,
+      cost: length + 1,
       isDeep: true,
-      mayNegate: conjuncts.length === 1,
+      mayNegate: length === 1,
       rank: 0,
-    };
-    const some = (): Expression => ({ kind: "some", binder, body: passes(conjuncts) });
-    return [
-      { ...common, threshold: 0, cost: common.cost + 1, mayNegate: false, test: some },
-      ...quorums.map((quorum, i) => ({
-        ...common,
-        threshold: 1 + i,
-        test: () => reaches(count(), limitOf(quorum), named),
-      })),
-      ...counted.map((counter, i) => ({
-        ...common,
-        threshold: 1 + quorums.length + i,
-        test: () => compare(count(), ">=", counter),
-      })),
-    ];
-  };
+      testOf: (own: readonly number[]) => reaches(count(own), threshold, named),
+    })),
+  ]);
   const members: Member[] = [];
-  for (let first = 0; first < 2 * tests.length; first++) members.push(...membersFor([first]));
+  const add = (kinds: readonly Kind[], ...conjuncts: number[]): void => {
+    for (const kind of kinds) members.push({ conjuncts, kind });
+  };
+  for (let first = 0; first < 2 * tests.length; first++) add(singles!, first);
   for (let first = 0; first < 2 * plain.length && plain.length * tests.length < MAX_PAIRS; first++)
-    for (let second = (first | 1) + 1; second < 2 * tests.length; second++)
-      members.push(...membersFor([first, second]));
-  return { binder, tests, thresholds: [ONE, ...quorums.map(limitOf), ...counted], members };
+    for (let second = (first | 1) + 1; second < 2 * tests.length; second++) add(pairs!, first, second);
+  return { binder, tests, thresholds: [ONE, ...thresholds], members };
 }
 
-const MAX_VOTER_PATTERNS = 60;
 
 /** `count >= quorum`; a majority is written as people write it. */
 function reaches(count: Expression, quorum: Expression, { domain }: NamedDomain): Expression {

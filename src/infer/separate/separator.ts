@@ -170,8 +170,9 @@ function badRows({ table, tier }: Family, state: Sample): Iterable<Row> {
 /** The members of a tier that give a literal which is false in a row. */
 function falseMembers({ quantified }: Table, { bits }: Tier, row: Row): number[] {
   const members: number[] = [];
-  for (const [word, own] of quantified.bitsOf(row).entries()) {
-    const usable = (~own | quantified.negatable[word]!) & bits[word]!;
+  const own = quantified.bitsOf(row);
+  for (let word = 0; word < own.length; word++) {
+    const usable = (~own[word]! | quantified.negatable[word]!) & bits[word]!;
     if (usable !== 0) members.push(word, usable);
   }
   return members;
@@ -188,12 +189,13 @@ function literalsOf(table: Table, bad: Row, { atoms, members }: Choice): Express
     table.refuting.flatMap((row) => (row.quantified ? [row.quantified] : [])).slice(-STRONGEST.rows),
   ];
   const weaknessOf = (i: number): number =>
-    rows.filter((own) => hasBit(own, i) !== hasBit(bits, i)).length + quantified.members[i]!.rank;
+    rows.filter((own) => hasBit(own, i) !== hasBit(bits, i)).length + quantified.members[i]!.kind.rank;
   const scored = membersIn(members)
     .slice(0, STRONGEST.members)
     .map((member) => ({ member, weakness: weaknessOf(member) }));
   const { member } = scored.reduce((best, other) => (other.weakness < best.weakness ? other : best));
-  return [...plain, falseIn(bits, member, quantified.members[member]!.test())];
+  const { kind, conjuncts } = quantified.members[member]!;
+  return [...plain, falseIn(bits, member, kind.testOf(conjuncts))];
 }
 
 function clauseOf(

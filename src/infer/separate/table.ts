@@ -1,5 +1,6 @@
 /** The atoms of a template as a table. A *row* is one state with a value for each variable, and has a bit for each atom. */
 
+import { distinct } from "../../schema/plain/same.ts";
 import { spend } from "../../prove/logic/work.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type Atom, atomsOf } from "../language/atoms.ts";
@@ -28,7 +29,7 @@ export const hasBit = (bits: Int32Array, i: number): boolean => ((bits[i >> 5]! 
 
 function bitsWhere<T>(items: readonly T[], test: (item: T) => boolean): Int32Array {
   const bits = new Int32Array((items.length + 31) >> 5);
-  for (const [i, item] of items.entries()) if (test(item)) bits[i >> 5]! |= 1 << i;
+  for (let i = 0; i < items.length; i++) if (test(items[i]!)) bits[i >> 5]! |= 1 << i;
   return bits;
 }
 
@@ -100,19 +101,20 @@ export class QuantifiedAtoms {
 
   constructor(groups: readonly Group[], generator: Generator) {
     const members = groups.flatMap((group) => group.members);
-    const kinds = new Map(members.map(({ cost, isDeep }) => [2 * cost + Number(isDeep), { cost, isDeep }]));
+    const kinds = [...new Set(members.map(({ kind }) => kind))];
     this.members = members;
-    this.tiers = [...kinds.values()].map((kind) => ({
-      ...kind,
-      bits: bitsWhere(members, ({ cost, isDeep }) => cost === kind.cost && isDeep === kind.isDeep),
+    this.tiers = distinct(kinds.map(({ cost, isDeep }) => ({ cost, isDeep }))).map(({ cost, isDeep }) => ({
+      cost,
+      isDeep,
+      bits: bitsWhere(members, ({ kind }) => kind.cost === cost && kind.isDeep === isDeep),
     }));
-    this.negatable = bitsWhere(members, ({ mayNegate }) => mayNegate);
+    this.negatable = bitsWhere(members, ({ kind }) => kind.mayNegate);
     this.#groups = groups.map((group) => {
       // Each member has the places of its masks, and then its threshold. The last mask has all values.
       const program = new Int32Array((MAX_CONJUNCTS + 1) * group.members.length).fill(2 * group.tests.length);
-      for (const [i, { conjuncts, threshold }] of group.members.entries()) {
+      for (const [i, { conjuncts, kind }] of group.members.entries()) {
         program.set(conjuncts, (MAX_CONJUNCTS + 1) * i);
-        program[(MAX_CONJUNCTS + 1) * i + MAX_CONJUNCTS] = threshold;
+        program[(MAX_CONJUNCTS + 1) * i + MAX_CONJUNCTS] = kind.threshold;
       }
       return { fill: generator.masks(group), masks: new Int32Array(2 * group.tests.length + 1), program };
     });

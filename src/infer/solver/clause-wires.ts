@@ -29,11 +29,12 @@ const COMPARISONS: { readonly [By in Comparison]: (a: unknown, b: unknown) => bo
 };
 
 const NOTHING: Data = always(undefined);
+const noMemo = (): Memo => ({});
 
-/** The value of a variable, and which of its values that is. */
-interface Binding {
-  readonly data: Data;
-  readonly key: number;
+/** The values of an expression. Each level of branches is for one of its variables. */
+interface Memo {
+  data?: Data;
+  branches?: Map<unknown, Memo>;
 }
 
 export function wireOfClause(
@@ -49,13 +50,9 @@ class Evaluation {
   readonly #circuit: Circuit;
   readonly #state: WiredState;
   readonly #bounds: Assignments;
-  readonly #bindings = new Map<Expression, Binding>();
-  /** For each expression, the variables in it and its value for each of their values. */
-  readonly #known = new Map<
-    Expression,
-    { readonly variables: Expression[]; readonly values: Map<string, Data> }
-  >();
-  readonly #keys = new Map<unknown, number>();
+  /** For each variable, its value and what identifies that. */
+  readonly #bindings = new Map<Expression, { readonly data: Data; readonly key: unknown }>();
+  readonly #known = new Map<Expression, { readonly variables: Expression[]; readonly root: Memo }>();
 
   constructor(circuit: Circuit, state: WiredState, bounds: Assignments) {
     this.#circuit = circuit;
@@ -64,16 +61,28 @@ class Evaluation {
   }
 
   wireOf(test: Expression): Wire {
-    return this.#dataOf(test).get(true) ?? OFF;
+    if (test.kind === "not") return not(this.wireOf(test.of));
+    if (test.kind !== "and" && test.kind !== "or") return this.#dataOf(test).get(true) ?? OFF;
+    const [wires, decisive] = [[] as Wire[], test.kind === "and" ? OFF : ON];
+    for (const part of test.parts) {
+      wires.push(this.wireOf(part));
+      if (wires.at(-1) === decisive) return decisive;
+    }
+    return this.#circuit[test.kind](wires);
   }
 
   #dataOf(expression: Expression): Data {
-    const { variables, values } = entry(this.#known, expression, () => ({
+    const { variables, root } = entry(this.#known, expression, () => ({
       variables: [...new Set(partsOf(expression))].filter((part) => this.#bindings.has(part)),
-      values: new Map(),
+      root: {},
     }));
-    const key = variables.map((variable) => this.#bindings.get(variable)?.key).join();
-    return entry(values, key, () => this.#compute(expression));
+    let memo: Memo = root;
+    for (const variable of variables) {
+      memo.branches ??= new Map();
+      memo = entry(memo.branches, this.#bindings.get(variable)!.key, noMemo);
+    }
+    memo.data ??= this.#compute(expression);
+    return memo.data;
   }
 
   #compute(expression: Expression): Data {
@@ -113,10 +122,9 @@ class Evaluation {
           ),
         );
       case "not":
-        return truthCases(not(this.wireOf(expression.of)));
       case "and":
       case "or":
-        return truthCases(circuit[expression.kind](expression.parts.map((part) => this.wireOf(part))));
+        return truthCases(this.wireOf(expression));
       default:
         return this.#quantified(expression);
     }
@@ -152,8 +160,7 @@ class Evaluation {
   }
 
   #bind(variable: Expression, data: Data): void {
-    const identity = data.size === 1 ? data.keys().next().value : data;
-    this.#bindings.set(variable, { data, key: entry(this.#keys, identity, () => this.#keys.size) });
+    this.#bindings.set(variable, { data, key: data.size === 1 ? data.keys().next().value : data });
   }
 
   #itemsOf(expression: Expression): Items {

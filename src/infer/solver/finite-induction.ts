@@ -20,7 +20,7 @@ import { Question } from "./question.ts";
 import { type Data, type Items, TermWires } from "./term-wires.ts";
 
 /** The most elements of a set with a large domain. */
-const SLOTS = +(process.env.SL ?? 8);
+const SLOTS = +(process.env.SL ?? 6);
 
 interface KnownState extends WiredState {
   readonly clauses: Map<Expression, Wire>;
@@ -54,14 +54,15 @@ export class FiniteInduction {
   readonly #failures = new Map<string | undefined, Wire>();
 
   /** @throws Unprovable if the model cannot be written out at this size, as the methods do */
-  constructor(instance: Instance, { fixed, properties, unlimited }: Proof) {
+  constructor(instance: Instance, proof: Proof) {
+    const { fixed, properties, unlimited } = proof;
     this.#instance = instance;
     this.#isRoomChecked = unlimited.length === 0;
     this.#system = new SymbolicSystem(instance.model, {
       fixed: { ...fixed, ...instance.bounds },
-      slots: SLOTS,
+      slots: SLOTS, hasFlags: true,
     });
-    this.#obligations = new Obligations(this.#system, claimsOf(this.#system, properties));
+    this.#obligations = new Obligations(this.#system, claimsOf(this.#system, properties), proof);
     // The inputs of the state come first, so that they keep their defaults before those of the parameters do.
     this.#stateOf(this.#system.arbitrary);
   }

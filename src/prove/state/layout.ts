@@ -26,6 +26,8 @@ export interface StatePart {
   readonly generation: Leaf;
   /** For a set at a small size: terms for all elements that an arbitrary state has, in which `keys` are free. */
   readonly slots: readonly Tuple[] | undefined;
+  /** For a set that has a flag for each possible element: those elements. */
+  readonly listed?: readonly Tuple[] | undefined;
 }
 
 /** The terms of each leaf in an arbitrary state. */
@@ -33,26 +35,31 @@ const arbitrary = new WeakMap<Leaf, Tuple>();
 
 export const arbitraryTerms = (leaf: Leaf): Tuple => arbitrary.get(leaf) ?? leaf.initial();
 
-/** @param slots at a small size, the most elements of a set with a large domain */
-export function layOut(type: Type, slots: number, path = "", indices: readonly Index[] = []): StatePart {
+/** How sets are written out at a small size; see `Size`. */
+interface SetRoom {
+  readonly slots: number;
+  readonly hasFlags: boolean;
+}
+
+export function layOut(type: Type, room: SetRoom, path = "", indices: readonly Index[] = []): StatePart {
   const { form } = type;
   const keys = indices.map(() => variable("Int"));
   const children = new Map<string, StatePart>();
   if (form.kind === "record")
     for (const [name, field] of form.fields)
-      children.set(name, layOut(field, slots, path ? `${path}.${name}` : name, indices));
+      children.set(name, layOut(field, room, path ? `${path}.${name}` : name, indices));
   if (form.kind === "array")
-    children.set("*", layOut(form.element, slots, `${path}[*]`, [...indices, form.index]));
+    children.set("*", layOut(form.element, room, `${path}[*]`, [...indices, form.index]));
   const part = {
     type,
     path,
     indices,
     keys,
     children,
-    generation: { keys, initial: () => [ZERO] },
+    generation: { keys, initial: () => [ZERO], isStamp: true },
     slots: undefined,
   };
-  if (form.kind === "set") return { ...part, ...layOutSet(part, form, slots) };
+  if (form.kind === "set") return { ...part, ...layOutSet(part, form, room) };
   if (!("scalar" in form)) return { ...part, leaf: { keys, initial: () => [] } };
   const leaf = { keys, initial: form.scalar.initial };
   const terms = applied(symbolsFor(form.scalar, nameOf(path), keys.length), keys);
@@ -87,27 +94,23 @@ function stateEverywhere({ indices, keys }: Site, terms: Tuple, fact: Term, more
 const MAX_LISTED = { finite: 32, otherwise: 12 };
 
 /** The possible elements of a set, if they are few. */
-export function listedElements({
-  scalar,
-  isBag,
-  capacity,
-}: Form & { kind: "set" }): readonly Tuple[] | undefined {
+function listedElements({ scalar: { few }, isBag, capacity }: Form & { kind: "set" }, { hasFlags }: SetRoom): readonly Tuple[] | undefined {
   const most = MAX_LISTED[execution.isFinite ? "finite" : "otherwise"];
-  return !isBag && capacity === undefined && scalar.few !== undefined && scalar.few.length <= most
-    ? scalar.few
-    : undefined;
+  const areFew = capacity === undefined && few !== undefined && few.length <= most;
+  return !isBag && (areFew || hasFlags) ? few : undefined;
 }
 
 function layOutSet(
   site: Site,
   form: Form & { kind: "set" },
-  most: number,
-): Pick<StatePart, "leaf" | "slots"> {
+  room: SetRoom,
+): Pick<StatePart, "leaf" | "slots" | "listed"> {
   const { scalar, isBag, capacity } = form;
   const element = scalar.shape.sorts.map(variable);
   const leaf = { keys: [...site.keys, ...element], initial: () => [isBag ? ZERO : FALSE] };
-  if (execution.isFinite && listedElements(form) === undefined) {
-    const count = Math.min(most, capacity instanceof Term ? (capacity.literal as number) : Infinity);
+  const listed = listedElements(form, room);
+  if (execution.isFinite && listed === undefined) {
+    const count = Math.min(room.slots, capacity instanceof Term ? (capacity.literal as number) : Infinity);
     const slots = slotsFor(site, form, count);
     const matches = slots.map(([isUsed, ...terms]) => and(isUsed!, allEqual(terms, element)));
     arbitrary.set(leaf, [isBag ? plus(...matches.map((one) => ite(one, ONE, ZERO))) : or(...matches)]);
@@ -123,7 +126,7 @@ function layOutSet(
     : implies(has, scalar.allows(element));
   if (!execution.isFinite) stateEverywhere(site, [has], fact, element);
   arbitrary.set(leaf, [has]);
-  return { leaf, slots: undefined };
+  return { leaf, slots: undefined, listed };
 }
 
 /** For each slot, whether it is used, and the terms of its element. Used slots come first, in the order of their elements. */

@@ -19,7 +19,6 @@ import { Fields } from "../values/record.ts";
 import { narrowed, type Segment, single } from "../values/segment.ts";
 import { contentsOf, distribute, is, merge, type Value } from "../values/value.ts";
 import { Draft } from "./draft.ts";
-import { listedElements } from "./layout.ts";
 import { familyOf, type Tuple, taken } from "./scalars.ts";
 import type { Form } from "./types.ts";
 
@@ -46,7 +45,7 @@ export class SetDraft extends Draft {
     const { scalar, isBag } = this.#form;
     const { part, store, keys } = this.position;
     const slots = part.slots?.map((slot) => slot.map(substitution(part.keys, keys)));
-    const candidates = slots ? [...slots, ...(store.added.get(part.leaf) ?? [])] : listedElements(this.#form);
+    const candidates = slots ? [...slots, ...(store.added.get(part.leaf) ?? [])] : part.listed;
     if (candidates === undefined) {
       const all = familyOf(scalar, (element) => and(this.#has(element), test(element)));
       return new List([narrowed(isBag ? this.#withCopies(all) : all)]);

@@ -40,6 +40,8 @@ export interface Size {
   readonly fixed: Assignments;
   /** Set this if all bounds are fixed and small: the most elements of a set with a large domain. Formulas then have no quantifiers. */
   readonly slots?: number;
+  /** With `slots`: whether a set has a flag for each element wherever those can be listed. That suits a SAT solver. */
+  readonly hasFlags?: boolean;
 }
 
 /** A formula, and what its code may do while it runs. */
@@ -85,7 +87,7 @@ export class SymbolicSystem {
   readonly #rootOfModel: StatePart;
 
   /** @throws Unprovable, as all its methods do */
-  constructor(model: Model, { fixed, slots }: Size) {
+  constructor(model: Model, { fixed, slots, hasFlags = false }: Size) {
     if (model.composes === "program" || model.prepare !== undefined)
       refuse(
         "a proof needs a model in TypeScript: it cannot follow .ado programs, compiled code or libraries",
@@ -107,7 +109,7 @@ export class SymbolicSystem {
       for (const name of [...PARTS, "init"])
         if (!(parts.get(name) instanceof Fields) && parts.get(name) !== undefined)
           refuse(dependsOnBound(name));
-      return { parts, root: layOut(asType(parts.get("state")), slots ?? 0) };
+      return { parts, root: layOut(asType(parts.get("state")), { slots: slots ?? 0, hasFlags }) };
     });
     [this.#parts, this.root] = [result.parts, result.root];
     this.#rootOfModel = withoutHistory(this.root);

@@ -190,6 +190,7 @@ function optionWords(options: RunOptions): string[] {
     ...(options.proving?.solver === undefined ? [] : [`--solver ${shellWord(options.proving.solver)}`]),
     ...(options.proving?.infer ? ["--infer"] : []),
     ...(options.proving?.seed === undefined ? [] : [`--seed ${options.proving.seed}`]),
+    ...(options.proving?.assumeInRange ? ["--assume-in-range"] : []),
     ...(options.inconclusive === "warn" ? ["--inconclusive=warn"] : []),
   ];
 }

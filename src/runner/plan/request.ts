@@ -48,6 +48,8 @@ export interface ProveOptions<B extends string = string>
   readonly infer?: boolean;
   /** Chooses the states from which they are inferred. */
   readonly seed?: number;
+  /** Whether to assume, and not prove, that no step gives a part of the state a value outside its type. */
+  readonly assumeInRange?: boolean;
 }
 
 /** What to sweep. The defaults are those of `muchado sweep`. */

@@ -112,6 +112,7 @@ export function usableWorkers(asked: number | undefined): number {
 export interface ProofSettings {
   /** The solver's program, if the user names one. */
   readonly solver?: string | undefined;
+  readonly assumeInRange?: boolean | undefined;
   readonly infer?: boolean | undefined;
   readonly seed?: number | undefined;
 }

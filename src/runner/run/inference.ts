@@ -138,7 +138,8 @@ class Rounds {
       ...this.#failed.proof!,
       ...(counterexample && { verdict: "not inductive" as const, counterexample, open: [] }),
     };
-    return withInferred({ ...this.#failed, proof }, written, alone?.proof!.verdict === "proved");
+    const areProved = alone?.proof?.verdict === "proved" && !proof.assumeInRange;
+    return withInferred({ ...this.#failed, proof }, written, areProved);
   }
 }
 
