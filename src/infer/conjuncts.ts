@@ -38,7 +38,7 @@ const RESERVED =
 export function conjunctsOf(
   clauses: readonly Clause[],
   { signature, taken, isTyped }: Wording,
-): InferredConjunct[] {
+): (InferredConjunct & { readonly clauses: readonly Clause[] })[] {
   const groups = new Map<unknown, Clause[]>();
   for (const clause of clauses.toSorted((a, b) => a.cost - b.cost))
     entry(groups, clause.isDeep ? clause : clause.template, () => []).push(clause);
@@ -58,7 +58,7 @@ export function conjunctsOf(
     names.add(name);
     const codeWithout = (more: string[]): string => codeOf(test, new Readable(isTyped, [...reserved, ...more]));
     // A variable may be called `node`, unless that hides the function.
-    return { name, code: `(s) => ${codeWithout(codeWithout([]).includes("node(") ? ["node"] : [])}` };
+    return { name, clauses: group, code: `(s) => ${codeWithout(codeWithout([]).includes("node(") ? ["node"] : [])}` };
   });
 }
 

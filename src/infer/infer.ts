@@ -10,12 +10,12 @@ import type { Assignments } from "../model/assignments.ts";
 import type { Instance } from "../model/instance.ts";
 import { stepsTaken, withinSteps } from "../prove/logic/work.ts";
 import { isSame } from "../schema/plain/same.ts";
-import type { InductionCounterexample, InferredConjunct, Proof } from "../verdict/proof.ts";
+import type { InductionCounterexample, InferredConjunct, OpenObligation, Proof } from "../verdict/proof.ts";
 import { conjunctsOf } from "./conjuncts.ts";
 import { type Addition, functionCode, moduleCode } from "./invariant-code.ts";
 import { laidOut } from "./layout.ts";
 import { type Breach, Sampling } from "./samples.ts";
-import type { Clause } from "./separate/separator.ts";
+import { type Clause, hasInnerQuantifier } from "./separate/separator.ts";
 import { type Sample, type Size, sizeAt } from "./separate/sizes.ts";
 import { SmallProofs } from "./small-proofs.ts";
 import { Strengthening, Stuck } from "./strengthening.ts";
@@ -36,11 +36,12 @@ export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): In
   const { signature, separator } = sampling;
   const size = sizeAt(instance, signature, bounds)!;
   sampling.add(size, WIDTH.guess);
-  const sought = { maxCost: MAX_GUESS_COST, mayBeDeep: true, deadEnds: [], others: () => [] };
+  const sought = { maxCost: MAX_GUESS_COST, mayBeDeep: true, deadEnds: [], banned: [], others: () => [] };
   const clause = withinSteps(MAX_STEPS.guess, () =>
     separator.separate({ state: trace.first.state, size }, sought),
   );
-  return clause && conjunctsOf([clause], { signature, taken: namesOf(instance), isTyped })[0];
+  const [found] = conjunctsOf(clause ? [clause] : [], { signature, taken: namesOf(instance), isTyped });
+  return found && { name: found.name, code: found.code };
 }
 
 const namesOf = ({ properties }: Instance): string[] => properties.map(([name]) => name);
@@ -116,10 +117,24 @@ export class Inference {
     this.#news = () => this.#strengthening.removeRefuted(this.#sampling.add(this.#sizeAt(bounds), 1, state));
   }
 
-  /** Asks again, and for longer, where the solver has given up. */
-  insist(): void {
-    this.#proofs.patience *= MORE_PATIENCE;
-    this.#strengthening.graph.reopen(({ isGuess }) => isGuess);
+  /** Takes in that the prover can decide neither way about some obligations.  @returns whether there is another way to try */
+  avoid(open: readonly OpenObligation[]): boolean {
+    const { graph } = this.#strengthening;
+    const goals = ["model" as const, ...this.#clauses];
+    if (this.#proofs.patience === 1 && goals.some((goal) => graph.supportsOf(goal).some(({ isGuess }) => isGuess))) {
+      this.#proofs.patience = MORE_PATIENCE;
+      graph.reopen(({ isGuess }) => isGuess);
+      return true;
+    }
+    const hard = this.#conjuncts(false)
+      .filter(({ name }) => open.some((one) => one.name.split(" ").slice(1).includes(name)))
+      .flatMap(({ clauses }) => (clauses.some(hasInnerQuantifier) ? clauses.filter(hasInnerQuantifier) : clauses.slice(-1)));
+    this.#strengthening.ban(hard);
+    return hard.length > 0;
+  }
+
+  #conjuncts(isTyped: boolean) {
+    return conjunctsOf(this.#clauses, { signature: this.#sampling.signature, taken: namesOf(this.#instance), isTyped });
   }
 
   /** A size that the prover has come to is sampled and tried from then on. */
@@ -150,7 +165,7 @@ export class Inference {
   written(isTyped: boolean, isAlone = false): Written {
     const { signature } = this.#sampling;
     const conjunctsIn = (isTyped: boolean): InferredConjunct[] =>
-      conjunctsOf(this.#clauses, { signature, taken: namesOf(this.#instance), isTyped }).map(
+      this.#conjuncts(isTyped).map(
         ({ name, code }) => ({
           name,
           code: laidOut(`${name}: ${code}`).join("\n").slice(`${name}: `.length),

@@ -56,7 +56,7 @@ export class ProofGraph {
     return !this.supportsOf(goal).some((one) => one.size === size && one.action === action);
   }
 
-  close(support: Support): void {
+  close(support: Support): undefined {
     const { goal, size, action } = support;
     const others = this.supportsOf(goal).filter((one) => one.size !== size || one.action !== action);
     this.#supports.set(goal, [...others, support]);

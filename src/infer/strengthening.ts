@@ -7,11 +7,13 @@
  * else is left is a clause *trusted*, and supported at any cost.
  */
 
+import { entry } from "../schema/plain/entry.ts";
+import { NO_STEP } from "./solver/finite-induction.ts";
 import { withinSteps } from "../prove/logic/work.ts";
 import { type Duty, type Goal, ProofGraph, type Support } from "./proof-graph.ts";
 import type { Sampling } from "./samples.ts";
 import type { DeadEnd } from "./separate/hitting-set.ts";
-import { type Clause, excludes, type Sought } from "./separate/separator.ts";
+import { type Clause, excludes, hasInnerQuantifier } from "./separate/separator.ts";
 import type { Sample, Size } from "./separate/sizes.ts";
 import type { Counterexample, SmallProofs } from "./small-proofs.ts";
 
@@ -25,7 +27,7 @@ export class Stuck extends Error {
   }
 }
 
-const MAX_COST = { trusted: 8, onTrial: 6 };
+const MAX_COST = { trusted: 8, onTrial: 6, implying: 3 };
 /** The work for one clause. Beyond it, there is taken to be none. */
 const MAX_STEPS = 3e8;
 /** A deep clause is examined as soon as it is learnt, at so many sizes. So many also decide whether a clause can be spared. */
@@ -40,8 +42,9 @@ export class Strengthening {
   readonly #proofs: SmallProofs;
   readonly #trusted = new Set<Goal>(["model"]);
   readonly #deadEnds: DeadEnd[] = [];
-  /** The clauses that could not be spared, or have been. */
-  readonly #examined = new Set<Clause>();
+  readonly #banned: Clause[] = [];
+  /** By the number of sizes: the clauses that it has tried to do without. */
+  readonly #examined = new Map<number, Set<Clause>>();
   #latest: Sample | undefined;
 
   constructor(sampling: Sampling, proofs: SmallProofs) {
@@ -53,17 +56,39 @@ export class Strengthening {
   advance(): boolean {
     const { graph } = this;
     const { sizes } = this.#sampling;
-    const goals = [...graph.needed.reverse(), "model" as const];
-    const first = sizes.slice(0, FIRST_SIZES);
     const deep = graph.clauses.filter((clause) => clause.isDeep && !this.#trusted.has(clause));
-    const urgent = this.#firstOpen(deep, first) ?? this.#firstOpen(goals, first);
-    const spare = urgent
-      ? undefined
-      : dearestFirst(graph.needed).find((clause) => !this.#examined.has(clause));
-    const duty = urgent ?? this.#firstOpen(goals, sizes);
-    if (spare !== undefined) this.#tryWithout(spare);
-    else if (duty !== undefined) this.#discharge(duty);
-    return (spare ?? duty) !== undefined;
+    const first = sizes.slice(0, FIRST_SIZES);
+    const duty = this.#firstOpen(deep, first);
+    if (duty !== undefined) this.#discharge(duty);
+    return duty !== undefined || this.#advanceAt(first) || this.#advanceAt(sizes);
+  }
+
+  /** Discharges a duty at some sizes; if there is none, tries to do without a clause. */
+  #advanceAt(sizes: readonly Size[]): boolean {
+    const { needed } = this.graph;
+    const duty = this.#firstOpen([...needed.toReversed(), "model"], sizes) ?? this.#implication(needed, sizes);
+    const examined = entry(this.#examined, sizes.length, () => new Set());
+    const spare = needed.toSorted((a, b) => burdenOf(b) - burdenOf(a)).find((clause) => !examined.has(clause));
+    if (duty !== undefined) this.#discharge(duty);
+    else if (spare !== undefined) {
+      examined.add(spare);
+      this.#tryWithout(spare);
+    }
+    return (duty ?? spare) !== undefined;
+  }
+
+  /** The prover shows a property of quorums far sooner from the conjuncts than by induction. */
+  #implication(needed: readonly Clause[], sizes: readonly Size[]): Duty | undefined {
+    const duties = sizes.map((size): Duty => ({ goal: "model", size, action: NO_STEP }));
+    return needed.some(({ isDeep }) => isDeep) ? duties.find((duty) => this.graph.isOpen(duty)) : undefined;
+  }
+
+  /** Does without some clauses from now on. */
+  ban(clauses: readonly Clause[]): void {
+    for (const clause of clauses) {
+      this.#banned.push(clause);
+      this.graph.remove(clause);
+    }
   }
 
   /** Ends with the latest counterexample to the model's claims.  @throws Stuck */
@@ -95,50 +120,66 @@ export class Strengthening {
   }
 
   /** Closes a duty, unless its goal goes or a deep clause has to stand its trial first. */
-  #discharge(duty: Duty): void {
+  #discharge(duty: Duty): undefined {
     const { graph } = this;
+    if (duty.action === NO_STEP) return this.#imply(duty);
     const { needed, clauses } = graph;
-    const others = dearestFirst(clauses.filter((clause) => !needed.includes(clause))).reverse();
+    const others = clauses.filter((clause) => !needed.includes(clause)).sort((a, b) => burdenOf(a) - burdenOf(b));
     const proof = this.#proofs.begin(duty, this.#earlierCore(duty));
     for (const usable = [...needed, ...others]; ; ) {
       const outcome = proof.using(usable);
       if ("core" in outcome) return graph.close(proof.withFewBesides(needed, outcome));
-      const clause =
-        duty.action === undefined
-          ? this.#admit(outcome.after!, false)
-          : this.#learn(duty.goal, outcome);
+      const clause = duty.action === undefined ? this.#admit(outcome.after!, false) : this.#learn(duty.goal, outcome);
       if (clause === undefined || clause.isDeep) return;
       usable.push(clause);
     }
   }
 
-  /** Adds a clause against a counterexample, or else removes the goal. */
-  #learn(goal: Goal, { before, after, others }: Counterexample): Clause | undefined {
+  /** Looks for clauses that imply the properties, with few inner quantifiers. If there are none, the duty closes without. */
+  #imply(duty: Duty): undefined {
     const { graph } = this;
-    const isTrusted = this.#trusted.has(goal);
-    const standing = graph.clauses.filter((clause) => !clause.isDeep || clause !== goal || isTrusted);
-    const deadEnds = this.#deadEnds.filter(
-      (step) => !standing.some((clause) => excludes(clause, step.before)),
-    );
-    const separate = (sought: Sought) =>
-      withinSteps(MAX_STEPS, () => this.#sampling.separator.separate(before, sought));
-    const sought = { maxCost: MAX_COST[isTrusted ? "trusted" : "onTrial"], mayBeDeep: isTrusted, deadEnds, others };
+    const proof = this.#proofs.begin(duty, this.#earlierCore(duty));
+    for (const usable = graph.clauses.filter((clause) => !hasInnerQuantifier(clause)); ; ) {
+      const outcome = proof.using(usable);
+      if ("core" in outcome) return graph.close(proof.withFewBesides([], outcome));
+      const clause =
+        this.#separate(outcome, MAX_COST.implying, this.#openDeadEnds("model")) ??
+        graph.needed.find((one) => excludes(one, outcome.before));
+      if (clause === undefined) return graph.close({ ...duty, core: [], isGuess: false });
+      usable.push(clause);
+    }
+  }
+
+  /** Adds a clause against a counterexample, or else removes the goal. */
+  #learn(goal: Goal, counterexample: Counterexample): Clause | undefined {
+    const [{ graph }, { before, after }] = [this, counterexample];
+    const [isTrusted, deadEnds] = [this.#trusted.has(goal), this.#openDeadEnds(goal)];
     this.counterexamples++;
     if (goal === "model") this.#latest = before;
-    const onTrial = separate(sought);
-    const clause =
-      onTrial ?? (isTrusted && deadEnds.length > 0 ? separate({ ...sought, deadEnds: [] }) : undefined);
-    globalThis.inferLog?.(goal, before, clause, onTrial === undefined);
-    if (clause !== undefined) {
-      graph.add(clause);
-      if (onTrial === undefined) this.#trusted.add(clause);
-      return clause;
-    }
+    const onTrial = this.#separate(counterexample, MAX_COST[isTrusted ? "trusted" : "onTrial"], deadEnds);
+    const trusted = onTrial || !isTrusted || deadEnds.length === 0 ? undefined : this.#separate(counterexample, MAX_COST.trusted, []);
+    globalThis.inferLog?.(goal, before, onTrial ?? trusted, onTrial === undefined);
+    if (trusted !== undefined) this.#trusted.add(trusted);
+    if (onTrial ?? trusted) return onTrial ?? trusted;
     if (goal === "model") throw new Stuck(before);
     graph.remove(goal);
     if (isTrusted) return this.#admit(after ?? before, true);
     if (after !== undefined) this.#deadEnds.unshift({ before, after });
     return undefined;
+  }
+
+  /** Those that begin where all clauses hold, apart from a deep goal that is on trial. */
+  #openDeadEnds(goal: Goal): DeadEnd[] {
+    const standing = this.graph.clauses.filter((clause) => clause !== goal || !clause.isDeep || this.#trusted.has(goal));
+    return this.#deadEnds.filter(({ before }) => !standing.some((clause) => excludes(clause, before)));
+  }
+
+  /** Adds the cheapest clause against a counterexample to the graph. Only the dearest search is for deep ones too. */
+  #separate({ before, others }: Counterexample, maxCost: number, deadEnds: readonly DeadEnd[]): Clause | undefined {
+    const sought = { maxCost, mayBeDeep: maxCost === MAX_COST.trusted, deadEnds, others, banned: this.#banned };
+    const clause = withinSteps(MAX_STEPS, () => this.#sampling.separator.separate(before, sought));
+    if (clause !== undefined) this.graph.add(clause);
+    return clause;
   }
 
   /** Every invariant of our clauses holds in this state, and so in all that follow it. */
@@ -154,7 +195,7 @@ export class Strengthening {
       if (samples.some((sample) => excludes(clause, sample))) this.graph.remove(clause);
   }
 
-  /** Lets the goals that rest on a clause rest on the other needed ones, if they all can. */
+  /** Lets the goals that rest on a clause rest on other needed ones that are no harder, if they all can. */
   #tryWithout(spare: Clause): void {
     const { graph } = this;
     const rest = graph.needed.filter((clause) => clause !== spare);
@@ -162,10 +203,9 @@ export class Strengthening {
       graph.supportsOf(goal).filter(({ core }) => core.includes(spare)),
     );
     const supports: Support[] = [];
-    this.#examined.add(spare);
     for (const old of users) {
       const kept = old.core.filter((clause) => clause !== spare);
-      const outcome = this.#proofs.begin(old, kept).using(rest);
+      const outcome = this.#proofs.begin(old, kept).using(rest.filter((clause) => hasInnerQuantifier(spare) || !hasInnerQuantifier(clause)));
       if (!("core" in outcome) || (outcome.isGuess && !old.isGuess)) return;
       supports.push(outcome);
     }
@@ -173,4 +213,5 @@ export class Strengthening {
   }
 }
 
-const dearestFirst = (clauses: readonly Clause[]): Clause[] => clauses.toSorted((a, b) => b.cost - a.cost);
+/** What a clause costs the prover. */
+const burdenOf = (clause: Clause): number => clause.cost + (hasInnerQuantifier(clause) ? MAX_COST.trusted : 0);

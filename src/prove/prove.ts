@@ -37,6 +37,8 @@ export interface ProofTask extends Setting {
   readonly pristineDigest: string | undefined;
   /** Aborted by a limit or an interrupt. */
   readonly signal: AbortSignal;
+  /** Whether to end as `unknown` if the quick strategies leave an obligation open. */
+  readonly isHasty?: boolean;
   /** Hears of each obligation that the quick strategies leave open. */
   readonly onOpen?: (name: string) => void;
 }
@@ -76,6 +78,10 @@ export class Prover {
     return this.#all === undefined ? 0 : this.#all.attempts.size - this.#all.open.length;
   }
 
+  get #open(): OpenObligation[] {
+    return this.#all?.open.map(({ name }) => ({ name, errors: [], advice: [] })) ?? [];
+  }
+
   /** What a proof with these options does not show, to follow "assuming that". */
   get assumptions(): string[] {
     const parts = this.#task.scope.assumeInRange ? (this.#all?.overflowing ?? []) : [];
@@ -98,7 +104,7 @@ export class Prover {
     const ending = await this.#stages().catch((error): Partial<Proof> => {
       if (error instanceof Unprovable) return { verdict: "refused", refusal: error.message };
       if (error instanceof Difference || !signal.aborted) throw error;
-      return { open: this.#all?.open.map(({ name }) => ({ name, errors: [], advice: [] })) ?? [] };
+      return { open: this.#open };
     });
     const attempts = [...(this.#all?.attempts.values() ?? [])];
     const recalled = attempts.filter(
@@ -119,6 +125,7 @@ export class Prover {
 
     await all.state();
     await all.tryOpen(QUICK, this.#task.onOpen);
+    if (this.#task.isHasty && all.open.length > 0) return { open: this.#open };
     const near = await this.#refuteOpen(all, "near");
     if (near !== undefined) return refutedBy(near);
 

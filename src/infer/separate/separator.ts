@@ -5,7 +5,7 @@
 
 import { spend, stepsTaken } from "../../prove/logic/work.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { type Expression, forAll, joined, negated } from "../language/expression.ts";
+import { type Expression, forAll, joined, negated, partsOf } from "../language/expression.ts";
 import type { Signature } from "../language/signature.ts";
 import { hasRoomForMore, type Template, templatesOf } from "../language/templates.ts";
 import type { Tuple } from "./generated.ts";
@@ -28,6 +28,7 @@ export interface Sought {
   readonly maxCost: number;
   readonly mayBeDeep: boolean;
   readonly deadEnds: readonly DeadEnd[];
+  readonly banned: readonly Clause[];
   /** Further counterexamples of the same step. */
   others(): readonly Sample[];
 }
@@ -67,11 +68,12 @@ export class Separator {
   }
 
   /** Once it has a clause, it looks a little further for one that excludes more of the `others`. */
-  separate(state: Sample, { maxCost, mayBeDeep, deadEnds, others }: Sought): Clause | undefined {
+  separate(state: Sample, { maxCost, mayBeDeep, deadEnds, banned, others }: Sought): Clause | undefined {
     const start = stepsTaken();
     let best: { clause: Clause; score: number; maxCost: number; maxSteps: number } | undefined;
     const scoreOf = (clause: Clause): number => others().filter((other) => excludes(clause, other)).length;
-    const isBetter = (clause: Clause): boolean => best === undefined || scoreOf(clause) > best.score;
+    const isBetter = (clause: Clause): boolean => 
+      (best === undefined || scoreOf(clause) > best.score) && !banned.some((other) => isAlike(clause, other));
     for (let cost = 1; cost <= Math.min(maxCost, best?.maxCost ?? maxCost); cost++)
       for (const isDeep of [false, true]) {
         if (isDeep && !(best?.clause.isDeep ?? mayBeDeep)) continue;
@@ -161,6 +163,12 @@ export const excludes = (clause: Clause, sample: Sample): boolean =>
 
 const leadsOut = (clause: Clause, { before, after }: DeadEnd): boolean =>
   excludes(clause, after) && !excludes(clause, before);
+
+/** Whether it asserts that something exists, which the solver has to find. An element with given fields is no such thing. */
+export const hasInnerQuantifier = ({ literals }: Clause): boolean =>
+  literals.flatMap(partsOf).some((part) => part.kind === "count" || (part.kind === "some" && !part.isLookup));
+
+const isAlike = (a: Clause, b: Clause): boolean => a.template === b.template && JSON.stringify(a.literals) === JSON.stringify(b.literals);
 
 function badRows({ table, tier }: Family, state: Sample): Iterable<Row> {
   const rows = table.rowsOf(state);

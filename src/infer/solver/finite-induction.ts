@@ -22,6 +22,9 @@ import { type Data, type Items, TermWires } from "./term-wires.ts";
 /** The most elements of a set with a large domain. */
 const SLOTS = +(process.env.SL ?? 6);
 
+/** In place of an action: the question is whether the conjuncts imply the properties, in any one state. */
+export const NO_STEP = "";
+
 interface KnownState extends WiredState {
   readonly clauses: Map<Expression, Wire>;
 }
@@ -79,10 +82,12 @@ export class FiniteInduction {
         : this.#breach(goal, action);
     if (failure === OFF) return { assuming: () => ({ core: [] }) };
     const question = new Question(this.#circuit);
-    const hypotheses = assumesModel && action !== undefined ? this.#obligations.hypotheses([]) : [];
+    const implied = action === NO_STEP ? this.#obligations.properties : [];
+    const hypotheses = assumesModel && action !== undefined ? this.#obligations.hypotheses(implied) : [];
     for (const { term } of [this.#system.setup, ...hypotheses]) question.require(this.#wires.wireOf(term));
     question.require(failure);
-    const [before, after] = [this.#system.arbitrary, this.#obligations.step(action).after];
+    const before = this.#system.arbitrary;
+    const after = action === NO_STEP ? before : this.#obligations.step(action).after;
     const read = (store: Store) => asState(this.#instance.root, plainOf(this.#stateOf(store).data, question));
     return {
       assuming: (clauses, conflicts) => {
@@ -103,8 +108,10 @@ export class FiniteInduction {
   }
 
   #failure(action: string | undefined): Wire {
-    const open = this.#obligations.ofStep(action, []).filter(({ isEvident }) => !isEvident);
-    const limits = [this.#obligations.step(action), ...open]
+    const obligations = this.#obligations;
+    const all = action === NO_STEP ? obligations.properties.flatMap((claim) => obligations.ofImplication(claim)) : obligations.ofStep(action, []);
+    const open = all.filter(({ isEvident }) => !isEvident);
+    const limits = all
       .flatMap(({ hazards }) => hazards)
       .filter(({ kind }) => kind === "limit" || (kind === "room" && !this.#isRoomChecked));
     return this.#wires.wireOf(

@@ -1,5 +1,6 @@
 /** Writes queries in SMT-LIB 2.6, and reads the values in an answer. Equal queries give equal texts in every run. */
 
+import { substitution } from "./quantifiers.ts";
 import type { Literal } from "./data.ts";
 import { not } from "./formulas.ts";
 import { markedTrigger, marksFor } from "./marks.ts";
@@ -48,6 +49,8 @@ export interface QueryOptions {
   readonly weight?: number;
   /** Whether quantifiers without a trigger get one; see `marks.ts`. */
   readonly hasMarks?: boolean;
+  /** Whether the sets in the definitions of the query's own terms are anchors too, such as the quorum that a loop has met earlier. */
+  readonly unfolds?: boolean;
   /** Whether each quantifier is named `q` and its hash. */
   readonly hasNames?: boolean;
   /**
@@ -65,7 +68,7 @@ export function writeQuery(
 ): Query {
   const { level = 0, mayUseBits, hasMarks } = options;
   const stated = [...theoryFor([...assertions, ...watched], level).facts, ...assertions];
-  const anchors = subterms(stated).filter(({ sort, free }) => sort === "Set" && free.length === 0);
+  const anchors = subterms(options.unfolds ? [...stated, ...unfolded(assertions)] : stated).filter(({ sort, free }) => sort === "Set" && free.length === 0);
   const all = [...stated, ...anchors.map(anchor), ...(hasMarks ? marksFor(stated) : [])];
   if (all.some(({ free }) => free.length > 0)) throw new Error("a formula has a free variable");
   const writer = new Writer(
@@ -81,6 +84,17 @@ export function writeQuery(
     request,
     read: (answer) => valuesIn(answer).map((value, i) => writer.literalOf(value, watched[i]!.sort)),
   };
+}
+
+/** The facts of each symbol in some assertions, at the arguments that it has there outside of quantifiers. */
+function unfolded(assertions: readonly Term[]): Term[] {
+  return subterms(assertions).flatMap(({ details: { symbol }, operands, free }) =>
+    (free.length === 0 ? (symbol?.facts ?? []) : []).flatMap(({ term: fact }) => {
+      const trigger = fact.operands.slice(1).find(({ details }) => details.symbol === symbol);
+      const isDefinition = fact.operator === "forall" && trigger?.operands.every((one) => one.operator === "variable");
+      return isDefinition ? substitution(trigger!.operands, operands)(fact.operands[0]!) : [];
+    }),
+  );
 }
 
 /** The second element of each pair in `((term value) …)`. */

@@ -46,6 +46,8 @@ export const PLAIN: Strategy = { name: "plain", steps: FEW };
 export const FIRST: readonly Strategy[] = [
   { name: "alone", steps: 30_000, uses: ({ name }, claim) => name === claim || name === "" },
   PLAIN,
+  // Mostly this is the same query, which is not asked twice.
+  { ...PLAIN, name: "unfolded", unfolds: true },
   { name: "no quorums", steps: 3 * FEW, level: LEVELS.counts, options: depth(5), uses: withoutQuorums },
   { name: "other arithmetic", steps: FEW, options: OTHER_ARITHMETIC },
   { name: "next state alone", steps: FEW / 3, adds: "isAhead", uses: isAboutNextState },

@@ -59,6 +59,7 @@ export interface ProofPlan extends ProofRequest {
   readonly inference?: { readonly seed: number };
   /** Whether inference has asked for it, and so needs no guess. */
   readonly isInner?: boolean;
+  readonly isHasty?: boolean;
 }
 
 type Subject = Pick<Target, "name" | "model" | "pinned">;

@@ -21,7 +21,7 @@ const KEEPS_NOTHING = "the model keeps nothing from one size to the next, as `op
 /** Turns the result of a search into that of a proof.  @throws Error if the solver breaks */
 export async function induce(
   search: Run,
-  { scope, overridden, solver: start }: ProofPlan,
+  { scope, overridden, solver: start, isHasty = false }: ProofPlan,
   context: RunContext,
 ): Promise<Run> {
   const { plan, settings, resources, ending } = context;
@@ -59,7 +59,8 @@ export async function induce(
     queries,
     signal,
     pace,
-    onOpen: (name) => resources.line.tell(`still open, trying harder: ${name}`),
+    isHasty,
+    onOpen: (name) => isHasty || resources.line.tell(`still open, trying harder: ${name}`),
   });
   const progress = setInterval(
     () => resources.line.showCount(prover.proved, "proved obligation", context.seconds),

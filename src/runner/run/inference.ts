@@ -1,5 +1,6 @@
 /** What follows a proof that has failed: a guess at the missing conjunct or, with `--infer`, a search for all of them. */
 
+import type { Trace } from "../../trace/trace.ts";
 import { type Ending, guessFor, Inference, type Written } from "../../infer/infer.ts";
 import { modelWith, referenceWith } from "../../infer/invariant-code.ts";
 import { pathTo } from "../../infer/samples.ts";
@@ -11,14 +12,16 @@ import { PlainInduction } from "../../prove/stages/plain-induction.ts";
 import { asState } from "../../prove/stages/plain-state.ts";
 import { describePath } from "../../trace/describe-path.ts";
 import { blankProof, type InductionCounterexample, type Proof } from "../../verdict/proof.ts";
-import { type Limit, type Run, tracesOf } from "../../verdict/run.ts";
+import { type Limit, type Run, findingsOf } from "../../verdict/run.ts";
 import { extensionOf } from "../files/extension.ts";
 import type { Plan } from "../plan/plan-model.ts";
 import { concluded, paceOf } from "./induction.ts";
 import type { RunContext } from "./run-context.ts";
 
 /** How often the prover is asked. */
-const MAX_PROOFS = 8;
+const MAX_ROUNDS = 10;
+/** How often other conjuncts are sought, before the prover tries hard with the best. */
+const MAX_UNDECIDED = 3;
 
 /** The inferred conjuncts behind each proof, for `--out`. */
 export const modules = new WeakMap<Proof, Written["module"]>();
@@ -70,32 +73,43 @@ class Rounds {
     const inference = await this.#pace.run(
       () => new Inference(plan.instance, this.#failed.proof!, plan.proof!.inference!.seed),
     );
-    let [run, written] = [this.#failed, inference.written(isTyped(plan))];
-    for (let [proofs, hasInsisted] = [0, false]; proofs < MAX_PROOFS; proofs++) {
+    /** The conjuncts with which the prover has left the fewest obligations open. */
+    let best: { readonly written: Written; readonly open: number } | undefined;
+    let last = { run: this.#failed, code: inference.written(false).addition.code };
+    for (let [rounds, undecided] = [0, 0]; rounds < MAX_ROUNDS; rounds++) {
       const ending = await this.#search(inference);
       if (ending.kind === "violated") return this.#violated(ending);
-      if (ending.kind === "stuck") return this.#stuck(inference, ending.sample);
-      const earlier = written;
-      written = inference.written(isTyped(plan));
-      if (written.addition.code !== earlier.addition.code) run = await this.#prove(planWith(plan, written));
-
-      const { verdict, counterexample } = run.proof!;
-      const { findings, bounds } = tracesOf(run);
-      const isOurs =
-        verdict === "violated" &&
-        findings.every(
-          ({ name }) => !run.proof!.properties.includes(name) && !plan.instance.conjuncts.includes(name),
-        );
-      if (run.failure !== null || run.limit !== null) break;
-      if (counterexample !== null) inference.refute(counterexample);
-      else if (isOurs)
-        inference.admit((findings[0]!.trace.steps.at(-1) ?? findings[0]!.trace.first).state, bounds);
-      else if (verdict === "unknown" && !hasInsisted) inference.insist();
-      else return withInferred(run, written, verdict === "proved");
-      hasInsisted ||= verdict === "unknown";
+      if (ending.kind === "stuck" && best === undefined) return this.#stuck(inference, ending.sample);
+      if (ending.kind === "stuck") break;
+      const written = inference.written(isTyped(plan));
+      const { code } = written.addition;
+      if (code !== last.code) last = { code, run: await this.#prove(planWith(plan, written, { isHasty: true })) };
+      const { run } = last;
+      if (process.env.V) console.log(this.#context.seconds, code, run.proof!.verdict, run.proof!.open);
+      if (this.#tellRefutation(inference, run)) continue;
+      const { verdict, open } = run.proof!;
+      if (verdict !== "unknown" || run.failure !== null || run.limit !== null) return withInferred(run, written);
+      if (open.length < (best?.open ?? Infinity)) best = { written, open: open.length };
+      if (++undecided > MAX_UNDECIDED || !inference.avoid(open)) break;
     }
-    const isOver = run.failure !== null || run.limit !== null;
-    return isOver ? withInferred(run, written, false) : this.#failed;
+    if (best === undefined || best.written.conjuncts.length === 0) return this.#failed;
+    const run = await this.#prove(planWith(plan, best.written));
+    return run.proof!.counterexample === null && this.#ownViolation(run) === undefined ? withInferred(run, best.written) : this.#failed;
+  }
+
+  /** @returns whether the prover has refuted the inferred conjuncts */
+  #tellRefutation(inference: Inference, run: Run): boolean {
+    const [{ counterexample }, trace] = [run.proof!, this.#ownViolation(run)];
+    if (counterexample !== null) inference.refute(counterexample);
+    else if (trace !== undefined) inference.admit((trace.steps.at(-1) ?? trace.first).state, run.bounds);
+    return counterexample !== null || trace !== undefined;
+  }
+
+  /** The trace of a run that breaks only inferred conjuncts. */
+  #ownViolation({ properties }: Run): Trace | undefined {
+    const findings = findingsOf(properties);
+    const own = this.#context.plan.instance.properties.map(([name]) => name);
+    return findings.some(({ name }) => own.includes(name)) ? undefined : findings[0]?.trace;
   }
 
   async #search(inference: Inference): Promise<Ending> {
@@ -143,7 +157,7 @@ class Rounds {
   }
 }
 
-function withInferred(run: Run, { conjuncts, module }: Written, areProved: boolean): Run {
+function withInferred(run: Run, { conjuncts, module }: Written, areProved = run.proof!.verdict === "proved"): Run {
   if (run.proof!.verdict === "violated") return run;
   // The proof keeps its identity, by which its queries are found.
   const proof = Object.assign(run.proof!, { inferred: { conjuncts, areProved } });
@@ -152,7 +166,7 @@ function withInferred(run: Run, { conjuncts, module }: Written, areProved: boole
 }
 
 /** The plan of a proof with inferred conjuncts. Alone, they are all that is proved. */
-function planWith(plan: Plan, { addition }: Written): Plan {
+function planWith(plan: Plan, { addition }: Written, { isHasty = false } = {}): Plan {
   const { model, bounds, budgets } = plan.instance;
   const instance = instantiate(modelWith(model, addition), bounds, budgets);
   const { inference: _, ...proof } = plan.proof!;
@@ -162,7 +176,7 @@ function planWith(plan: Plan, { addition }: Written): Plan {
     instance,
     ...(plan.reference && { reference: referenceWith(plan.reference, addition) }),
     properties: chosenProperties(instance, [...properties, ...instance.conjuncts]),
-    proof: { ...proof, scope: { ...proof.scope, properties, conjuncts: instance.conjuncts }, isInner: true },
+    proof: { ...proof, scope: { ...proof.scope, properties, conjuncts: instance.conjuncts }, isInner: true, isHasty },
   };
 }
 
