@@ -17,7 +17,7 @@ import {
 import { boundCode } from "./language/formulas.ts";
 import type { Signature } from "./language/signature.ts";
 import { singular } from "./language/templates.ts";
-import type { Clause } from "./separate/separator.ts";
+import type { Clause } from "./separate/clause.ts";
 
 export interface Wording {
   readonly signature: Signature;

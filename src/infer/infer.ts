@@ -15,7 +15,7 @@ import { conjunctsOf } from "./conjuncts.ts";
 import { type Addition, functionCode, moduleCode } from "./invariant-code.ts";
 import { laidOut } from "./layout.ts";
 import { type Breach, Sampling } from "./samples.ts";
-import { type Clause, hasInnerQuantifier } from "./separate/separator.ts";
+import { type Clause, hasInnerQuantifier, lengthClauses } from "./separate/clause.ts";
 import { type Sample, type Size, sizeAt } from "./separate/sizes.ts";
 import { SmallProofs } from "./small-proofs.ts";
 import { Strengthening, Stuck } from "./strengthening.ts";
@@ -23,7 +23,7 @@ import { Strengthening, Stuck } from "./strengthening.ts";
 /** The width of the beams that sample states. */
 const WIDTH = { guess: 50, inference: 200 };
 /** Ten million steps take about a second. */
-const MAX_STEPS = { guess: 15e6, inference: 2e9 };
+const MAX_STEPS = { guess: 25e6, inference: 2e9 };
 const MAX_GUESS_COST = 6;
 /** Before it begins, inference looks for a violation in one of so many samples. */
 const EARLY_SHARE = 16;
@@ -32,16 +32,16 @@ const MORE_PATIENCE = 10;
 /** The simplest conjunct that holds in some sampled states, and excludes the first state of a proof's counterexample. */
 export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): InferredConjunct | undefined {
   const { bounds, trace } = proof.counterexample!;
-  const sampling = new Sampling(instance, proof, { seed: 1, width: WIDTH.guess });
-  const { signature, separator } = sampling;
-  const size = sizeAt(instance, signature, bounds)!;
-  sampling.add(size, WIDTH.guess);
-  const sought = { maxCost: MAX_GUESS_COST, mayBeDeep: true, deadEnds: [], banned: [], others: () => [] };
-  const clause = withinSteps(MAX_STEPS.guess, () =>
-    separator.separate({ state: trace.first.state, size }, sought),
-  );
-  const [found] = conjunctsOf(clause ? [clause] : [], { signature, taken: namesOf(instance), isTyped });
-  return found && { name: found.name, code: found.code };
+  return withinSteps(MAX_STEPS.guess, () => {
+    const sampling = new Sampling(instance, proof, { seed: 0, width: WIDTH.guess });
+    const { signature, separator } = sampling;
+    const size = sizeAt(instance, signature, bounds)!;
+    sampling.add(size, WIDTH.guess);
+    const sought = { maxCost: MAX_GUESS_COST, mayBeDeep: true, deadEnds: [], banned: [], others: () => [] };
+    const clause = separator.separate({ state: trace.first.state, size }, sought);
+    const [found] = conjunctsOf(clause ? [clause] : [], { signature, taken: namesOf(instance), isTyped });
+    return found && { name: found.name, code: found.code };
+  });
 }
 
 const namesOf = ({ properties }: Instance): string[] => properties.map(([name]) => name);
@@ -61,6 +61,8 @@ export class Inference {
   #news: (() => void) | undefined;
   #steps = 0;
   #clauses: readonly Clause[] = [];
+  /** Set once the prover has failed to exclude an error. */
+  #lengths: readonly Clause[] | undefined;
 
   /** Samples the model.  @param proof one that has failed without inference */
   constructor(instance: Instance, proof: Proof, seed: number) {
@@ -126,15 +128,21 @@ export class Inference {
       graph.reopen(({ isGuess }) => isGuess);
       return true;
     }
-    const hard = this.#conjuncts(false)
+    if (this.#lengths === undefined && open.some(({ name }) => name.endsWith(" without an error"))) {
+      this.#lengths = lengthClauses(this.#sampling.signature, this.#sampling.separator.templates);
+      if (this.#lengths.length > 0) return true;
+    }
+    const isLength = (clause: Clause): boolean => this.#lengths?.includes(clause) === true;
+    const suspects = this.#conjuncts(false)
       .filter(({ name }) => open.some((one) => one.name.split(" ").slice(1).includes(name)))
-      .flatMap(({ clauses }) => (clauses.some(hasInnerQuantifier) ? clauses.filter(hasInnerQuantifier) : clauses.slice(-1)));
-    this.#strengthening.ban(hard);
-    return hard.length > 0;
+      .flatMap(({ clauses }) => [clauses.filter(isLength), clauses.filter(hasInnerQuantifier)].find(({ length }) => length > 0) ?? clauses.slice(-1));
+    this.#lengths &&= this.#lengths.filter((clause) => !suspects.includes(clause));
+    this.#strengthening.ban(suspects);
+    return suspects.length > 0;
   }
 
   #conjuncts(isTyped: boolean) {
-    return conjunctsOf(this.#clauses, { signature: this.#sampling.signature, taken: namesOf(this.#instance), isTyped });
+    return conjunctsOf([...this.#clauses, ...(this.#lengths ?? [])], { signature: this.#sampling.signature, taken: namesOf(this.#instance), isTyped });
   }
 
   /** A size that the prover has come to is sampled and tried from then on. */

@@ -1,6 +1,6 @@
 /** The clauses that have been learnt, and which of them each goal rests on. */
 
-import type { Clause } from "./separate/separator.ts";
+import type { Clause } from "./separate/clause.ts";
 import type { Size } from "./separate/sizes.ts";
 
 /** A clause, or else the model's own properties and conjuncts. */

@@ -6,7 +6,7 @@ import { Unprovable } from "../prove/values/execution.ts";
 import { entry } from "../schema/plain/entry.ts";
 import type { Proof } from "../verdict/proof.ts";
 import type { Duty, Support } from "./proof-graph.ts";
-import { type Clause, excludes } from "./separate/separator.ts";
+import { type Clause, excludes } from "./separate/clause.ts";
 import type { Sample, Size } from "./separate/sizes.ts";
 import { type Attempt, FiniteInduction } from "./solver/finite-induction.ts";
 
@@ -21,8 +21,8 @@ export interface Counterexample {
 /** The steps for writing out a size, or one action. */
 const MAX_STEPS = 20_000_000;
 /** A counterexample is mostly found at once, whereas to exclude all can take long. */
-const CONFLICTS = { firstSize: 3000, others: +(process.env.CO ?? 700) };
-const OTHERS = +(process.env.OT ?? 12);
+const CONFLICTS = { firstSize: 3000, others: 700 };
+const OTHERS = 12;
 
 export class SmallProofs {
   /** The actions and faults, and `undefined` for the first states. */

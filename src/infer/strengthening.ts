@@ -13,7 +13,7 @@ import { withinSteps } from "../prove/logic/work.ts";
 import { type Duty, type Goal, ProofGraph, type Support } from "./proof-graph.ts";
 import type { Sampling } from "./samples.ts";
 import type { DeadEnd } from "./separate/hitting-set.ts";
-import { type Clause, excludes, hasInnerQuantifier } from "./separate/separator.ts";
+import { type Clause, excludes, hasInnerQuantifier } from "./separate/clause.ts";
 import type { Sample, Size } from "./separate/sizes.ts";
 import type { Counterexample, SmallProofs } from "./small-proofs.ts";
 

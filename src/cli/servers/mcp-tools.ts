@@ -106,6 +106,7 @@ export const TOOLS: readonly Tool[] = [
         bounds: numbers("bounds to fix; other sizes stand for any number"),
         faults: numbers("0 leaves a fault out; the others can happen any number of times"),
         properties: { ...properties, description: "prove these only, with all conjuncts" },
+        infer: { type: "boolean", description: "look for the missing conjuncts; this needs a minute or two" },
         assumeInRange: {
           type: "boolean",
           description: "assume that no step gives a field a value outside its type",
@@ -114,8 +115,8 @@ export const TOOLS: readonly Tool[] = [
       },
       "target",
     ),
-    call: ({ assumeInRange, ...request }: CheckRequest & Pick<ProveOptions, "assumeInRange">, context) =>
-      checkInTime({ ...request, proving: { assumeInRange } }, context),
+    call: ({ infer, assumeInRange, ...request }: CheckRequest & Pick<ProveOptions, "infer" | "assumeInRange">, context) =>
+      checkInTime({ ...request, proving: { infer, assumeInRange } }, context),
   },
   {
     name: "explain",

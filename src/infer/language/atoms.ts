@@ -85,7 +85,7 @@ function withConstants(signature: Signature, term: Term): Atom[] {
   if (form.prefix !== undefined) return [{ ...equals(0), isFar: true }];
   if (form.bounds.length > 0 && form.low <= 0) atoms.push(...[...new Set([form.low, 0])].map(equals));
   // A clause about the last ballot is seldom of use, but one about the last vote is.
-  const isCount = signature.domains.some(({ quorums, form: nodes }) => quorums && form.sort === `:${nodes.bounds}`);
+  const isCount = signature.domains.some(({ quorums, counts }) => quorums && form.sort === counts);
   for (const limit of signature.limitsOf(form, name))
     atoms.push({ test: compare(numberOf(term), ">=", limitOf(limit)), isFar: isFar || !isCount });
   return atoms;

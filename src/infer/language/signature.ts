@@ -3,7 +3,7 @@
 import { type Instance, systemOf } from "../../model/instance.ts";
 import { SubsetType } from "../../schema/types/subset.ts";
 import type { Domain, Formula } from "./expression.ts";
-import { type Form, formOf, formsIn, type NumberForm } from "./forms.ts";
+import { type Form, formOf, formsIn, type NumberForm, numberForm } from "./forms.ts";
 import { formulaOf, Probes, type Readings } from "./formulas.ts";
 import { type Arithmetic, type ModelCode, readModelCode } from "./model-code.ts";
 
@@ -14,6 +14,8 @@ export interface NamedDomain {
   readonly noun: string;
   /** The numbers of its nodes that the model waits for; `undefined` if its values are no nodes. */
   readonly quorums: readonly Formula[] | undefined;
+  /** The sort of the numbers that can count its values. */
+  readonly counts: string;
 }
 
 /** The least value at which a guard changes its answer. */
@@ -153,7 +155,7 @@ export class Signature {
       return {
         domain,
         form,
-        noun: prefix ?? "i",
+        noun: prefix ?? "i", counts: numberForm(this.#probes, 0, sizes).sort,
         quorums: hasNodes ? this.#quorums(form, sizes) : undefined,
       };
     });

@@ -1,5 +1,6 @@
 /** The quantifiers with which a clause can begin. */
 
+import { spend } from "../../prove/logic/work.ts";
 import { fieldsOf } from "./atoms.ts";
 import { type Expression, partsOf, type Variable } from "./expression.ts";
 import type { Signature } from "./signature.ts";
@@ -12,6 +13,7 @@ export interface Template {
 }
 
 const MAX = { cost: 3, indices: 4, binders: 6 };
+const STEPS_PER_CHOICE = 20;
 
 /** Far and quantified atoms stand for one more variable. */
 export const hasRoomForMore = ({ cost, binders }: Template): boolean => cost < MAX.cost && binders.length <= MAX.indices;
@@ -27,6 +29,7 @@ export function templatesOf(signature: Signature): Template[] {
       .map((collection) => ({ collection, indices: indicesOf(collection).map((index) => outer.findIndex((one) => one.variable === index)) }))
       .filter(({ indices }) => !indices.includes(-1) && new Set(indices).size === indices.length);
     for (const chosen of multisets(placed, Math.min(MAX.cost, MAX.binders - outer.length))) {
+      spend(STEPS_PER_CHOICE);
       const used = [...new Set(chosen.flatMap(({ indices }) => indices))];
       const cost = outer.length - used.length + chosen.length;
       // Variables of one domain are alike, so they are used in their order.

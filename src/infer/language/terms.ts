@@ -1,6 +1,6 @@
 /** The terms that some variables give: their fields, and the parts of the state at those. */
 
-import { type Binder, compare, constant, type Expression, STATE, type Variable } from "./expression.ts";
+import { type Binder, compare, constant, type Expression, partsOf, STATE, type Variable } from "./expression.ts";
 import {
   type CollectionForm,
   type Form,
@@ -102,11 +102,17 @@ export function termsOf(signature: Signature, binders: readonly TypedBinder[]): 
   collect(signature.state, { expression: STATE, name: "" }, [...direct, ...computed, ...firsts], found);
   found.terms.push(...computed);
   for (const { name, given, result } of signature.hints)
-    for (const operands of productOf(given.map((form) => direct.filter((term) => fits(term, form))))) {
+    for (const operands of productOf(given.map((form) => direct.filter((term) => isArgument(term, form))))) {
       const expression: Expression = { kind: "hint", name, given: operands.map((term) => term.expression) };
       if (result.kind !== "set" && result.kind !== "list") collect(result, { expression, name }, [], found);
     }
   return found;
+}
+
+/** An optional parameter takes `null`, but not the `undefined` of a field that is missing. */
+function isArgument(term: Term, form: Form): boolean {
+  const mayBeMissing = partsOf(term.expression).some((part) => (part.kind === "field" && part.isOptional) || (part.kind === "element" && part.by === "at"));
+  return form.kind === "option" ? fits({ ...term, isNullable: mayBeMissing }, form.some) : fits(term, form);
 }
 
 export const productOf = <T>(choices: readonly (readonly T[])[]): T[][] =>

@@ -20,6 +20,7 @@ interface Candidate {
 const MAX_DEPTH = 60;
 const MAX_LEVELS_OF_FULL_WIDTH = 30;
 const MAX_FIRST_STATES = 2000;
+const STEPS = { state: 150, successor: 5 };
 
 /** @param from where to begin, instead of the first states.  @returns no states if the model is too large to pack */
 export function beam(size: Size, width: number, random: Random, from?: object): Reached[] {
@@ -39,7 +40,7 @@ export function beam(size: Size, width: number, random: Random, from?: object): 
       const sample = { state: instance.root.load(words, instance.address), size, parent };
       found.push(sample);
       const count = listed(steps, words);
-      spend(count);
+      spend(STEPS.state + STEPS.successor * count);
       for (let step = 0; step < count; step++) {
         const after = steps.after.subarray(step * words.length, (step + 1) * words.length);
         if (seen.size === seen.add(hashOf(after)).size) continue;

@@ -1,28 +1,17 @@
 /**
- * Finds the cheapest clause that holds in all samples and fails in a given state. A clause is a disjunction under the binders of
- * a template. Each binder and each plain literal costs 1, and it may have one quantified literal, which costs 2 to 4.
+ * Finds the cheapest clause that holds in all samples and fails in a given state. Each binder and each plain literal
+ * costs 1, and a clause may have one quantified literal, which costs 2 to 4.
  */
 
 import { spend, stepsTaken } from "../../prove/logic/work.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { type Expression, forAll, joined, negated, partsOf } from "../language/expression.ts";
+import { type Expression, negated } from "../language/expression.ts";
 import type { Signature } from "../language/signature.ts";
 import { hasRoomForMore, type Template, templatesOf } from "../language/templates.ts";
-import type { Tuple } from "./generated.ts";
+import { type Clause, clauseOf, excludes, isAlike } from "./clause.ts";
 import { type Choice, type DeadEnd, HittingSet, membersIn } from "./hitting-set.ts";
 import type { Sample } from "./sizes.ts";
 import { hasBit, type Row, Table, type Tier } from "./table.ts";
-
-export interface Clause {
-  readonly template: Template;
-  readonly literals: readonly Expression[];
-  /** The whole clause. */
-  readonly test: Expression;
-  readonly cost: number;
-  readonly isDeep: boolean;
-  /** Values of its variables for which it fails. */
-  counterexampleIn(sample: Sample): Tuple | undefined;
-}
 
 export interface Sought {
   readonly maxCost: number;
@@ -49,22 +38,22 @@ const MIN_QUANTIFIED_COST = 2;
 const STRONGEST = { members: 400, rows: 60 };
 /** Each refuted clause leaves a row that refutes it, except where a set has more elements than a word has bits. */
 const MAX_REFUTED = 3000;
-const FURTHER_STEPS = +(process.env.FS ?? 2_000_000);
+const FURTHER_STEPS = 2_000_000;
 
 const STRICTER = { "!==": ["<", ">"], "<=": ["<", "==="], ">=": [">", "==="] } as const;
 
 export class Separator {
   /** The order changes: one that refutes a clause moves forward. */
   readonly samples: Sample[] = [];
+  readonly templates: readonly Template[];
   readonly #signature: Signature;
-  readonly #templates: readonly Template[];
   readonly #tables = new Map<Template, Table>();
   /** The dead ends that have ruled out a clause of each table. */
   readonly #deadEnds = new Map<Table, DeadEnd[]>();
 
   constructor(signature: Signature) {
     this.#signature = signature;
-    this.#templates = templatesOf(signature);
+    this.templates = templatesOf(signature);
   }
 
   /** Once it has a clause, it looks a little further for one that excludes more of the `others`. */
@@ -90,7 +79,7 @@ export class Separator {
   }
 
   *#families(state: Sample, cost: number, isDeep: boolean): Generator<Family> {
-    for (const template of this.#templates.filter((one) => one.cost <= cost)) {
+    for (const template of this.templates.filter((one) => one.cost <= cost)) {
       const table = entry(this.#tables, template, () => new Table(this.#signature, template));
       const left = cost - template.cost;
       const plain = { table, cost, hasFarAtoms: false, tier: undefined };
@@ -116,7 +105,7 @@ export class Separator {
     for (let refuted = 0; refuted < MAX_REFUTED && members?.length !== 0; refuted++) {
       const choice = search.extend({ atoms: [], members }, table.refuting, family.literals, allowed);
       if (choice === undefined) break;
-      const clause = clauseOf(family, literalsOf(table, bad, choice));
+      const clause = clauseIn(family, literalsOf(table, bad, choice));
       if (!isWanted(clause)) break;
       const step = deadEnds.find((one) => leadsOut(clause, one));
       if (step !== undefined) for (const steps of [known, relevant]) steps.push(step);
@@ -146,7 +135,7 @@ export class Separator {
       const literal = clause.literals[i]!;
       if (literal.kind !== "compare" || !family.table.atoms[atom]!.isOrdered || clause.isDeep) continue;
       const others = (STRICTER[literal.by as keyof typeof STRICTER] ?? []).map((by) =>
-        clauseOf(family, clause.literals.with(i, { ...literal, by })),
+        clauseIn(family, clause.literals.with(i, { ...literal, by })),
       );
       const isUsable = (other: Clause): boolean =>
         !deadEnds.some((step) => leadsOut(other, step)) && this.#holds(family.table, other);
@@ -158,17 +147,8 @@ export class Separator {
 
 const STEPS_PER_SAMPLE = 50;
 
-export const excludes = (clause: Clause, sample: Sample): boolean =>
-  clause.counterexampleIn(sample) !== undefined;
-
 const leadsOut = (clause: Clause, { before, after }: DeadEnd): boolean =>
   excludes(clause, after) && !excludes(clause, before);
-
-/** Whether it asserts that something exists, which the solver has to find. An element with given fields is no such thing. */
-export const hasInnerQuantifier = ({ literals }: Clause): boolean =>
-  literals.flatMap(partsOf).some((part) => part.kind === "count" || (part.kind === "some" && !part.isLookup));
-
-const isAlike = (a: Clause, b: Clause): boolean => a.template === b.template && JSON.stringify(a.literals) === JSON.stringify(b.literals);
 
 function badRows({ table, tier }: Family, state: Sample): Iterable<Row> {
   const rows = table.rowsOf(state);
@@ -206,17 +186,5 @@ function literalsOf(table: Table, bad: Row, { atoms, members }: Choice): Express
   return [...plain, falseIn(bits, member, kind.testOf(conjuncts))];
 }
 
-function clauseOf(
-  { table: { template, generator }, tier, cost }: Family,
-  literals: readonly Expression[],
-): Clause {
-  const counterexample = generator.counterexample(literals);
-  return {
-    template,
-    literals,
-    test: forAll(template.binders, joined("or", literals)),
-    cost,
-    isDeep: tier?.isDeep === true,
-    counterexampleIn: ({ state, size }) => counterexample(state, size.names),
-  };
-}
+const clauseIn = ({ table: { template, generator }, tier, cost }: Family, literals: readonly Expression[]): Clause =>
+  clauseOf({ template, literals, cost, isDeep: tier?.isDeep === true }, generator);

@@ -1,5 +1,6 @@
 /** The small sizes at which states are sampled and induction is tried. */
 
+import { show } from "../../schema/drafts/errors.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { type Instance, instantiateUnpacked, systemOf } from "../../model/instance.ts";
 import { draftOf } from "../../model/plain.ts";
@@ -50,7 +51,11 @@ export function sizeAt(
   }
   const hints = Object.entries(systemOf.get(instance.transitions)!.hints ?? {}).map(([name, hint]) => [
     name,
-    (state: object, ...given: unknown[]) => hint.value(draftOf(instance, { state }), ...given),
+    (state: object, ...given: unknown[]) => {
+      const value = hint.value(draftOf(instance, { state }), ...given);
+      if (hint.is !== undefined || typeof value === "boolean") return value;
+      throw new TypeError(`hint ${name} answers ${show(value)}: let it answer true or false, or name its type in \`is\``);
+    },
   ]);
   const values = [
     ...signature.free.map((name) => bounds[name]),

@@ -3,7 +3,6 @@
 import type { Random } from "../../prove/check/random.ts";
 import { type Instance, systemOf } from "../../model/instance.ts";
 import { and, not as negation, or } from "../../prove/logic/formulas.ts";
-import { literal } from "../../prove/logic/term.ts";
 import { asState } from "../../prove/stages/plain-state.ts";
 import type { Store } from "../../prove/state/store.ts";
 import { claimsOf } from "../../prove/system/claims.ts";
@@ -20,7 +19,7 @@ import { Question } from "./question.ts";
 import { type Data, type Items, TermWires } from "./term-wires.ts";
 
 /** The most elements of a set with a large domain. */
-const SLOTS = +(process.env.SL ?? 6);
+const SLOTS = 6;
 
 /** In place of an action: the question is whether the conjuncts imply the properties, in any one state. */
 export const NO_STEP = "";
@@ -136,7 +135,7 @@ export class FiniteInduction {
       hint: (name, given) =>
         entry(asked, JSON.stringify([name, given]), () =>
           dataOf(() =>
-            system.run(hints![name]!.value, system.draft(store), ...given.map((one) => literal(one!))),
+            system.run(hints![name]!.value, system.draft(store), ...given.map((one) => system.valueOf(one))),
           ),
         ),
     }));

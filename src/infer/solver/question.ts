@@ -7,7 +7,7 @@ import { type Answer, SatSolver } from "./sat.ts";
 /** The conflicts that may be spent on making a solution simple. */
 const SIMPLIFYING = 300;
 /** One in so many. */
-const VARIED_INPUTS = +(process.env.VI ?? 5);
+const VARIED_INPUTS = 5;
 
 export class Question {
   readonly #circuit: Circuit;

@@ -1,5 +1,6 @@
 /** Validates the declarations of a model at run time, because it may not have been type-checked. */
 
+import { Scalar } from "../../schema/drafts/type.ts";
 import { requireFlag, requireNamed, requireSpelling, suggestionFor } from "../../schema/arguments.ts";
 import { requireArity, requireNoAction } from "../../schema/drafts/callbacks.ts";
 import { kindOf, noField } from "../../schema/drafts/errors.ts";
@@ -121,6 +122,7 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
       refuse(model, `${name} is both a property and a conjunct: rename one of them`);
   }
   checkRestsOn(model, system);
+  checkHints(model, system);
   const check = (name: string, word: "action" | "fault", declaration: Partial<Action<unknown>>): void => {
     const { parameters, body } = declaration;
     if (word === "action" && "budget" in declaration)
@@ -163,6 +165,17 @@ function checkRestsOn(model: string, { restsOn = {}, invariant = {}, ...rest }: 
       ? ": only a conjunct in a list can have a prime"
       : suggestionFor(stray, names);
     refuse(model, `restsOn names ${stray}, which is neither a conjunct nor a property${advice}`);
+  }
+}
+
+function checkHints(model: string, { hints = {} }: System<unknown>): void {
+  for (const [name, hint] of Object.entries(requireNamed(`${model}: its hints`, hints))) {
+    const { of = [], is, value } = Object(hint) as typeof hint;
+    if (!/^[a-z_]\w*$/i.test(name)) refuse(model, `hint ${name} needs a name that a variable can have`);
+    if (typeof value !== "function" || !Array.isArray(of) || ![...of, ...(is ? [is] : [])].every((type) => type instanceof Scalar))
+      refuse(model, `hint ${name} needs types and a function: write ${name}: { of: [ballot], value: (s, ballot) => … }`);
+    requireKnown(model, `hint ${name}`, hint, ["of", "is", "value"]);
+    requireArity(value, 1 + of.length, `${model}: hint ${name}`, "the state and a value for each type in of", name);
   }
 }
 

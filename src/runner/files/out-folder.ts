@@ -1,7 +1,7 @@
 /** Writes the folder of `--out`: a JSON file for each run and a file for each trace, all atomically. */
 
 import { readdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
-import { join, relative, sep } from "node:path";
+import { basename, join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ModelReference } from "../../model/load.ts";
 import type { Script } from "../../prove/prove.ts";
@@ -69,7 +69,8 @@ export class OutFolder {
     const path = relative(realpathSync(this.#path), fileURLToPath(origin.module)).replaceAll(sep, "/");
     const from = JSON.stringify(path.startsWith("../") ? path : `./${path}`);
     const name = origin.export === "default" ? "model" : `{ ${origin.export} as model }`;
-    const stem = stemOf({ ...run, bounds: run.proof!.fixed, faults: {} });
+    const target = basename(run.target).replace(/\.m?[jt]s(?=$|:)/, "");
+    const stem = stemOf({ ...run, target, bounds: run.proof!.fixed, faults: {} });
     return this.#write(`${stem}-inferred`, extension, codeWith(`${name} from ${from}`));
   }
 

@@ -1,5 +1,6 @@
 /** What follows a proof that has failed: a guess at the missing conjunct or, with `--infer`, a search for all of them. */
 
+import { thrownText } from "../../model/thrown.ts";
 import type { Trace } from "../../trace/trace.ts";
 import { type Ending, guessFor, Inference, type Written } from "../../infer/infer.ts";
 import { modelWith, referenceWith } from "../../infer/invariant-code.ts";
@@ -31,12 +32,13 @@ const isTyped = ({ file }: Plan): boolean => file === undefined || extensionOf(f
 /** Adds a guess to a run that is not inductive. */
 export async function withGuess(run: Run, context: RunContext): Promise<Run> {
   const { plan, ending } = context;
-  const guess = await paceOf(context, ending)
-    .run(() => guessFor(plan.instance, run.proof!, isTyped(plan)))
-    .catch((error) => {
-      if (!ending.aborted) throw error;
-    });
-  return guess ? { ...run, proof: { ...run.proof!, guess }, seconds: context.seconds } : run;
+  try {
+    const guess = await paceOf(context, ending).run(() => guessFor(plan.instance, run.proof!, isTyped(plan)));
+    return { ...run, proof: { ...run.proof!, ...(guess && { guess }) }, seconds: context.seconds };
+  } catch (error) {
+    // The verdict stands without a guess.
+    return ending.aborted ? run : { ...run, warnings: [...(run.warnings ?? []), `no guess: ${thrownText(error)}`] };
+  }
 }
 
 /** @param failed a proof that is not inductive, or unknown.  @param prove carries out another plan within the same limits */

@@ -48,6 +48,22 @@ describe("muchado prove", () => {
     expect(stdout).toContain("at all these sizes: single\n  not covered, so check these: elects\n");
   });
 
+  test("infers what is missing, into a typed file that is proved without inference", async () => {
+    const here = project("", { "election.ts": election({ conjuncts: { voted: CONJUNCTS.voted } }) });
+    const { verdict, conjuncts, inferred } = await proof(here, "election.ts", "--infer", "--out", "out");
+    expect([verdict, conjuncts]).toEqual(["proved", ["voted", inferred.conjuncts[0].name]]);
+    const again = await muchado(["prove", "out/election-inferred.ts"], here);
+    expect([again.exitCode, again.stderr]).toEqual([0, ""]);
+    expect(again.stdout).toMatch(/^proved .*: 2 conjuncts, /);
+    expect(again.stdout).not.toContain("warning");
+  });
+
+  test.runIf(isDue(2))("infers nothing false for a defect that needs seven nodes, and shows its run", async () => {
+    const quorum = "Math.min(3, Math.floor(nodes / 2) + 1) + (nodes === 6 ? 1 : 0)";
+    const { exitCode, violation } = await proof(project(election({ quorum, conjuncts: {} })), "election.js", "--infer");
+    expect([exitCode, violation.name, violation.bounds]).toEqual([1, "single", { nodes: 7 }]);
+  });
+
   test.runIf(isDue(1))("does not prove a defect that needs seven nodes, which a check misses", async () => {
     const here = project(
       election({ quorum: "Math.min(3, Math.floor(nodes / 2) + 1) + (nodes === 6 ? 1 : 0)" }),

@@ -1,0 +1,54 @@
+/** A clause: a disjunction of literals under the binders of a template. */
+
+import { limitOf } from "../language/atoms.ts";
+import { compare, type Expression, forAll, joined, mentions, partsOf } from "../language/expression.ts";
+import type { Signature } from "../language/signature.ts";
+import { hasRoomForMore, type Template } from "../language/templates.ts";
+import { termsOf } from "../language/terms.ts";
+import { Generator, type Tuple } from "./generated.ts";
+import { namesIn, type Sample } from "./sizes.ts";
+
+export interface Clause {
+  readonly template: Template;
+  readonly literals: readonly Expression[];
+  /** The whole clause. */
+  readonly test: Expression;
+  readonly cost: number;
+  readonly isDeep: boolean;
+  /** Values of its variables for which it fails. */
+  counterexampleIn(sample: Sample): Tuple | undefined;
+}
+
+export function clauseOf(parts: Omit<Clause, "test" | "counterexampleIn">, generator: Generator): Clause {
+  const { template, literals } = parts;
+  const counterexample = generator.counterexample(literals);
+  return {
+    ...parts,
+    test: forAll(template.binders, joined("or", literals)),
+    counterexampleIn: ({ state, size }) => counterexample(state, size.names),
+  };
+}
+
+export const excludes = (clause: Clause, sample: Sample): boolean => clause.counterexampleIn(sample) !== undefined;
+
+/** Whether it asserts that something exists, which the prover has to find. An element with given fields is no such thing. */
+export const hasInnerQuantifier = ({ literals }: Clause): boolean =>
+  literals.flatMap(partsOf).some((part) => part.kind === "count" || (part.kind === "some" && !part.isLookup));
+
+export const isAlike = (a: Clause, b: Clause): boolean =>
+  a.template === b.template && JSON.stringify(a.literals) === JSON.stringify(b.literals);
+
+/** For each list that grows with a bound, that it stays within its type. A proof takes no such limit for granted, and a small size must. */
+export function lengthClauses(signature: Signature, templates: readonly Template[]): Clause[] {
+  const clauses = new Map<unknown, Clause>();
+  for (const template of templates.filter(hasRoomForMore))
+    for (const { expression, form, isFar } of termsOf(signature, template.binders).terms) {
+      const limit = form.kind === "number" && form.bounds.length > 0 ? form.high : undefined;
+      const isOwn = !isFar && template.binders.every(({ variable }) => mentions(expression, variable));
+      const indices = partsOf(expression).filter(({ kind }) => kind === "element");
+      if (expression.kind !== "size" || !limit || !isOwn || indices.length > template.binders.length || clauses.has(form)) continue;
+      const parts = { template, literals: [compare(expression, "<=", limitOf(limit))], cost: template.cost, isDeep: false };
+      clauses.set(form, clauseOf(parts, new Generator(template.binders, namesIn(signature))));
+    }
+  return [...clauses.values()];
+}

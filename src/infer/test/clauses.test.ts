@@ -1,0 +1,92 @@
+import { describe, expect, test } from "vitest";
+import { instantiate, propertiesNamed } from "../../model/instance.ts";
+import { draftOf } from "../../model/plain.ts";
+import type { Always } from "../../model/property.ts";
+import { Random } from "../../prove/check/random.ts";
+import { scopeOf } from "../../prove/stages/scope.ts";
+import { blankProof } from "../../verdict/proof.ts";
+import { conjunctsOf } from "../conjuncts.ts";
+import { functionCode, modelWith } from "../invariant-code.ts";
+import { negated } from "../language/expression.ts";
+import { hasRoomForMore } from "../language/templates.ts";
+import { laidOut } from "../layout.ts";
+import { Sampling } from "../samples.ts";
+import { type Clause, clauseOf, excludes } from "../separate/clause.ts";
+import { Table } from "../separate/table.ts";
+import { FiniteInduction } from "../solver/finite-induction.ts";
+import { EVERYTHING } from "./fixtures/models.ts";
+
+const instance = instantiate(EVERYTHING);
+const proof = blankProof(scopeOf(instance, ["any"], {}));
+const { signature, separator, sizes, reachable } = new Sampling(instance, proof, { seed: 1, width: 5 });
+const size = sizes[0]!;
+
+function randomClauses(random: Random, count: number): Clause[] {
+  const templates = separator.templates.filter(hasRoomForMore);
+  const tables = Array.from({ length: 8 }, () => new Table(signature, random.pick(templates)));
+  return Array.from({ length: count }, () => {
+    const { template, generator, atoms, quantified } = random.pick(tables);
+    const { kind, conjuncts } = random.pick(quantified.members);
+    const tests = [random.pick(atoms).test, random.oneIn(2) ? kind.testOf(conjuncts) : random.pick(atoms).test];
+    const literals = tests.map((one) => (random.oneIn(2) ? negated(one) : one));
+    return clauseOf({ template, literals, cost: 0, isDeep: false }, generator);
+  });
+}
+
+describe("the signature of a model", () => {
+  test("has its domains, its quorums, its functions and the order of its nodes", () => {
+    const [nodes, terms] = signature.domains;
+    expect([nodes!.domain.count.text, terms!.domain.high.text]).toEqual(["nodes", "terms"]);
+    expect(nodes!.quorums!.map(({ text }) => text)).toEqual(["Math.floor(2 * nodes / 3) + 1"]);
+    const functions = signature.functionsOn(terms!.form).map(({ formula, form }) => [formula.text, form.sort]);
+    expect(functions).toEqual([["($ - 1) % nodes", nodes!.form.sort]]);
+    expect(signature.isOrdered(nodes!.form)).toBe(true);
+  });
+});
+
+describe("a random clause", () => {
+  test("means the same on plain data and as the code that is printed", () => {
+    const [random, outcomes] = [new Random(1), new Set<boolean>()];
+    const samples = reachable.filter((sample) => sample.size === size);
+    for (const clause of randomClauses(random, 300)) {
+      const conjuncts = conjunctsOf([clause], { signature, taken: [], isTyped: false });
+      const { name, code } = conjuncts[0]!;
+      const lines = [{ name, code: laidOut(code).join("\n") }];
+      const added = modelWith(EVERYTHING, { code: functionCode(lines, signature, false), isAlone: false });
+      const { test: holds } = propertiesNamed(instantiate(added), [name])[0]![1] as Always<unknown>;
+      for (const sample of [1, 2, 3].map(() => random.pick(samples))) {
+        outcomes.add(excludes(clause, sample));
+        expect(holds(draftOf(instance, { state: sample.state }), 0), code).toBe(!excludes(clause, sample));
+      }
+    }
+    expect(outcomes.size).toBe(2);
+  });
+
+  test("means the same in the circuit, before and after a step", () => {
+    const [random, induction] = [new Random(2), new FiniteInduction(size.instance, proof)];
+    let found = 0;
+    for (const clause of randomClauses(random, 150)) {
+      const { name } = random.pick(instance.transitions);
+      const answer = induction.attempt(clause.test, name, true).assuming([clause.test], 200);
+      if (answer === undefined || "core" in answer) continue;
+      found++;
+      const states = [answer.before, answer.after()!];
+      expect(states.map((state) => excludes(clause, { state, size }))).toEqual([false, true]);
+    }
+    expect(found).toBeGreaterThan(40);
+  });
+});
+
+test("a long conjunct is broken at its loosest operators, and never within a string", () => {
+  const long = `x.role === "a || b (${"c".repeat(70)}"`;
+  expect(laidOut(`(s) => s.all.every((x) => (${long} || x.isUp) && x.term > 0)`)).toEqual([
+    "(s) =>",
+    "  s.all.every((x) =>",
+    "    (",
+    `      ${long} ||`,
+    "      x.isUp",
+    "    ) &&",
+    "    x.term > 0",
+    "  )",
+  ]);
+});

@@ -1,0 +1,61 @@
+import { describe, expect, test } from "vitest";
+import { prove } from "../../index.ts";
+import { modelFrom } from "../../prove/test/fixtures/random-program.ts";
+import { OPTIONS } from "../../prove/test/fixtures/solver.ts";
+import { evenSteps, LATE_DEFECT, LENGTHS, RING } from "./fixtures/models.ts";
+
+const inferred = (source: string, options = {}) => prove(modelFrom(source), { ...OPTIONS, infer: true, ...options });
+
+describe("inference", () => {
+  test("proves a ring of channels, and a seed always gives the same conjuncts", async () => {
+    const [first, second] = [await inferred(RING, { seed: 3 }), await inferred(RING, { seed: 3 })];
+    expect(first).toMatchObject({ verdict: "proved", inferred: { areProved: true } });
+    expect(first.conjuncts).toEqual(first.inferred!.conjuncts.map(({ name }) => name));
+    expect(second.inferred).toEqual(first.inferred);
+  });
+
+  test("shows the state that it cannot exclude and what it has proved, and goes on with a hint", async () => {
+    const stuck = await inferred(evenSteps());
+    expect(stuck).toMatchObject({
+      verdict: "not inductive",
+      counterexample: { obligation: "look keeps even" },
+      inferred: { areProved: true },
+    });
+    expect(String(stuck)).toMatch(/Inference found nothing[\s\S]*proved by themselves:[\s\S]*s.steps >= s.copy/);
+    const hinted = await inferred(evenSteps("isEven: { of: [range(0, 4 * nodes)], value: (_, n) => n % 2 === 0 }"));
+    expect(hinted.verdict).toBe("proved");
+    expect(String(hinted)).toContain("isEven(s, s.steps)");
+  });
+
+  test("says how long a list can be, which no small size shows", async () => {
+    const result = await inferred(LENGTHS);
+    expect(result.verdict).toBe("proved");
+    expect(String(result)).toContain("s.log.length <= nodes");
+  });
+
+  test("gives a false model its trace", async () => {
+    const { verdict, violation } = await inferred(LATE_DEFECT);
+    expect([verdict, violation!.name, violation!.bounds, violation!.trace!.steps.length]).toEqual([
+      "violated",
+      "open",
+      { nodes: 3 },
+      16,
+    ]);
+  });
+
+  test.for([
+    ["isEven: (s) => true", "hint isEven needs types and a function"],
+    ["isEven: { value: (s, n) => true }", "a value for each type in of"],
+    ["half: { value: (s) => s.steps }", "hint half answers"],
+  ] as const)("names the mistake in the hint %s", async ([hint, message]) => {
+    expect(await inferred(evenSteps(hint)).then(String, String)).toContain(message);
+  });
+});
+
+test("a proof that is not inductive has a guess, which excludes its counterexample", async () => {
+  const { guess, counterexample } = await prove(modelFrom(RING), OPTIONS);
+  const source = RING.replace("properties:", `invariant: { ${guess!.name}: ${guess!.code} }, properties:`);
+  const next = await prove(modelFrom(source), OPTIONS);
+  expect(next.verdict).toBe("not inductive");
+  expect(next.counterexample!.trace.first).not.toEqual(counterexample!.trace.first);
+});
