@@ -11,6 +11,7 @@ import { lookUp, methods } from "../values/built-in.ts";
 import { Callable, call, maySourceBe } from "../values/callable.ts";
 import { identical } from "../values/equality.ts";
 import { forked, hazard, refuse } from "../values/execution.ts";
+import { JoinedText } from "../values/joined-text.ts";
 import { Cell } from "../values/journal.ts";
 import { isListed, List, type Listed } from "../values/list.ts";
 import { single } from "../values/segment.ts";
@@ -158,7 +159,15 @@ function join(list: List, separator: Value = literal(",")): Value {
   const isFixed = list.segments.every(
     ({ when, binders, item }) => when === TRUE && binders.length === 0 && item instanceof Term,
   );
-  if (!isFixed || !(separator instanceof Term)) return SOME_TEXT;
+  if (!(separator instanceof Term)) return SOME_TEXT;
+  if (!isFixed) {
+    const hasThings = list.segments.some(({ item }) =>
+      casesOf(item).some(({ value }) => value instanceof Thing),
+    );
+    return hasThings || typeof separator.literal !== "string"
+      ? SOME_TEXT
+      : new JoinedText(joined(list), separator.literal);
+  }
   return concatenated(list.fixedItems().flatMap((item, i) => (i === 0 ? [item] : [separator, item])));
 }
 
@@ -303,14 +312,4 @@ export const arrayMethod = (name: unknown): Value => lookUp(METHODS, name);
 export function readArray(list: List, key: Term): Value {
   if (key.sort === "Int") return list.at(key);
   return key.literal === "length" ? list.length : arrayMethod(key.literal);
-}
-
-export function writeArray(list: List, key: Term, value: Value): void {
-  const position = integer(key);
-  hazard(
-    "limit",
-    not(isIn(position, { low: ZERO, high: list.length })),
-    "a proof cannot assign past the end of an array: use push",
-  );
-  list.overwrite(withItem(list, position, value));
 }

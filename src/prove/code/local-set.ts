@@ -6,6 +6,7 @@ import { plus } from "../logic/sums.ts";
 import { ONE, Term, variable, ZERO } from "../logic/term.ts";
 import { instanceOf, lookUp, methods } from "../values/built-in.ts";
 import { Collection } from "../values/collection.ts";
+import { distinctIn } from "../values/distinct.ts";
 import { identical } from "../values/equality.ts";
 import { refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
@@ -64,9 +65,11 @@ export class LocalSet extends Thing {
     const samples = new Map(
       segments.flatMap(({ item }) => casesOf(item).map(({ value }) => [kindOf(value), value])),
     );
-    const counts = [...samples.values()].map((sample) => {
-      if (sample instanceof Thing || kindOf(sample) === "Bool")
-        refuse("a proof can only count the numbers and strings of a Set");
+    const kinds = [...samples.values()];
+    if (kinds.some((sample) => sample instanceof Thing || kindOf(sample) === "Bool"))
+      return this.items().length;
+    if (kinds.length === 1 && segments.every(({ item }) => item instanceof Term)) return distinctIn(segments);
+    const counts = kinds.map((sample) => {
       if (!(sample instanceof Term)) return ite(includes(this.#added, sample), ONE, ZERO);
       // To the solver, a string is a number.
       const element = variable(sample.sort);

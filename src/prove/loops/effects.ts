@@ -29,7 +29,7 @@ export function sharedIn(segment: Segment, { reads, writes, pushes, exit }: Pass
   const isRepeated = ({ when }: { readonly when: Term }): boolean => and(when, not(exit.when)) !== FALSE;
   for (const [end, segments] of pushes) {
     const isUsed = ({ target }: Access): boolean => target === end.list;
-    if (segments.some(isRepeated) && (reads.some(isUsed) || writes.some(isUsed))) return end.list;
+    if (segments.some(isRepeated) && reads.some(isUsed)) return end.list;
   }
   const clashing = writes.filter(isRepeated).filter((write) => {
     const isClash = (other: Access): boolean =>

@@ -105,7 +105,10 @@ function summarize(segment: Segment, body: Body, held = 0): Summary {
   repeatEffects(segment, pass, ending);
   const final = (one: Term): Term => ite(ending.when, ending.at(folded.during(one)), folded.atEnd(one));
   for (const { cell, shape, variables } of pass.carried) cell.assign(shape.inflate(variables.map(final)));
-  const value = where(ending.when, () => leave(pass, ending.at, folded.during), NEVER);
+  const atExit: Substitution = (term) => ending.at(folded.during(term));
+  where(ending.when, () => leave(pass, atExit), undefined);
+  for (const write of pass.writes) write.finish?.();
+  const value = where(ending.when, () => replaced(pass.exit.value, atExit), NEVER);
   return { exit: { when: ending.when, value }, loop: folded.loop };
 }
 
@@ -140,11 +143,10 @@ function search(segment: Segment, pass: Pass): Ending {
   return { when: first(condition), at: (term) => first(replace(term)) };
 }
 
-/** Does what the iteration does that exits.  @returns the value of the exit */
-function leave({ exit, cells, writes, pushes }: Pass, at: Substitution, during: Substitution): Exit["value"] {
+/** Does what the iteration does that exits. */
+function leave({ exit, cells, writes, pushes }: Pass, at: Substitution): void {
   const onExit = (when: Term): Term => at(given(when, exit.when));
-  const replace: Substitution = (term) => at(during(term));
-  for (const [cell, { value }] of cells) cell.assign(replaced(value, replace));
+  for (const [cell, { value }] of cells) cell.assign(replaced(value, at));
   for (const write of writes) {
     const redo = (): void =>
       write.redo(
@@ -157,5 +159,4 @@ function leave({ exit, cells, writes, pushes }: Pass, at: Substitution, during: 
     const kept = segments.filter(({ when }) => onExit(when) !== FALSE);
     if (kept.length > 0) end.append(kept.map((one) => ({ ...replacedIn(one, at), when: onExit(one.when) })));
   }
-  return replaced(exit.value, replace);
 }

@@ -3,9 +3,9 @@
 import { and, given, ite, not, or } from "../logic/formulas.ts";
 import type { Substitution } from "../logic/quantifiers.ts";
 import { FALSE, type Term, variable } from "../logic/term.ts";
+import type { End } from "../values/changing-items.ts";
 import { apart, execution, type Hazard, type Probe, refuse, where } from "../values/execution.ts";
 import { type Access, type Cell, type Holdable, Journal, Shared, type Write } from "../values/journal.ts";
-import type { End } from "../values/list.ts";
 import { replacedIn, type Segment } from "../values/segment.ts";
 import { type Shape, shapeOf } from "../values/shapes.ts";
 import { NEVER, replaced, type Value } from "../values/value.ts";

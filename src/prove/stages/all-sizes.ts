@@ -16,6 +16,7 @@ import { type Obligation, Obligations } from "../system/obligations.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
 import { type Hazard, isDefined, NOWHERE, placed, Unprovable } from "../values/execution.ts";
 import type { Pace } from "./pace.ts";
+import { requireReadable } from "./refusals.ts";
 
 /** The steps that the solver gets to find the hypotheses contradictory. */
 const PROBE_STEPS = 50_000;
@@ -33,7 +34,7 @@ export interface Setting extends ProofRequest {
   readonly pace: Pace;
 }
 
-/** Translates the system, its steps and its claims about states, so that a refusal comes before any counterexample.  @throws Unprovable */
+/** Translates the system, its steps and its claims, so that a refusal comes before any counterexample.  @throws Unprovable */
 export function translate(
   model: Model,
   { scope, overridden }: ProofRequest,
@@ -45,10 +46,10 @@ export function translate(
         NOWHERE,
         `the budget of ${fault} depends on a bound, and a proof has no budgets: allow it at all sizes with --faults ${fault}=1, leave it out with --faults ${fault}=0, or fix the bound with --bound`,
       );
-  const obligations = new Obligations(system, claimsOf(system, scope.properties));
+  const claims = claimsOf(system, scope.properties);
+  const obligations = new Obligations(system, claims);
   const actions = [...system.names("actions"), ...scope.faults];
-  obligations.hypotheses([]);
-  for (const action of [undefined, ...actions]) obligations.step(action);
+  requireReadable({ system, claims, obligations, actions });
   return { system, obligations, actions };
 }
 

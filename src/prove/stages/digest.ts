@@ -27,7 +27,7 @@ export function digestOfFormulas(model: Model, request: ProofRequest): string {
   ];
   // A lemma is among the facts only if some proof on this thread has established it.
   const { symbols, facts } = theoryFor(terms, Infinity, ({ facts, lemmas }) =>
-    facts.filter(({ term }) => !lemmas.some(({ fact }) => fact === term)),
+    facts.filter(({ term }) => !lemmas.some(({ fact, otherwise }) => fact === term || otherwise === term)),
   );
   const parts = subterms([...terms, ...facts]);
   // A hash does not tell apart the symbols of one name, such as those for the fields of a record.

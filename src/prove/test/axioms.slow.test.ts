@@ -37,6 +37,8 @@ const model = modelFrom(`model({
         first: (s) => server.values().every((at) => s.sent.vote.find(({ from }) => from > at)?.to !== s.readers.at(-1)),
         best: (s) => client.values().every((least) => s.terms.values().reduce((best, one) => (best === null || one > best ? one : best), least) !== 1),
         stopped(s) { let [best, at] = [0, 0]; for (const { from, to } of s.sent.vote) { if (from > s.leader) break; if (to > best) [best, at] = [to, from]; } return at > 0; },
+        walked(s) { const seen = []; for (let at = s.leader; at > 0; at = s.rounds[at].parent) seen.unshift(at > 1); return seen[0] !== true; },
+        summed(s) { let sum = 0; return s.terms.values().every((one) => (sum += one) < 3) && s.sent.vote.values().reduce((all, { to }) => all + to, 0) > 0; },
         replayed: (s) => s.log.reduce((sum, one) => (one ? sum + 2 : 1 - sum), s.leader) >= 0,
         same: (s) => equal(s.log.slice(0, s.leader), s.other) || equal([...s.other, ...s.log], s.log),
         computed: (s) => s.leader * clients > (s.leader + 1) % nodes + (s.leader - 1) % 3 || \`node \${s.leader}\` === "",
@@ -46,7 +48,7 @@ const model = modelFrom(`model({
   },
 })`);
 
-const KINDS = `append branch count empty first fold length product reduce remainder same sequence set size take text within`;
+const KINDS = `append branch count empty first fold length product reduce remainder repeats same sequence set size take text within`;
 
 const NUMBERS = [-1, 0, 1, 2, 3];
 

@@ -111,3 +111,16 @@ test("a function that calls its own name, which has got another value, is refuse
   const outside = "function last(n) { return n > 0 ? last(0) : 0; } const first = last; last = () => 1;";
   await expect(stepsCompared("bit", "s.bit = first(1);", outside)).rejects.toThrow("another value outside");
 });
+
+test("the refusals of all actions, conjuncts and properties are listed, each once", async () => {
+  const parts = `actions: { one: action({}, shared), two: action({}, shared), three: action({}, () => void new Map()) },
+    invariant: { first: (s) => s.owner ** 2 > 0, second: (s) => 1 / s.owner > 0 }, properties: { late: step(() => Date.now() > 0) }`;
+  const source = sourceOf({
+    before: "const shared = () => void [].copyWithin(0);",
+    state: "owner: id",
+    parts,
+  });
+  await expect(checked(instantiate(modelFrom(source)))).rejects.toThrow(
+    /^.*\*\* only.*\n.*divide.*\n.*copyWithin.*\n.*Date.*\n.*new Map.*$/,
+  );
+});

@@ -101,6 +101,46 @@ const LOOPS: { readonly [name: string]: readonly [string, string] } = {
     let root = at; for (let i = at; i !== null; i = s.parents.get(i)) root = i;`,
     "root <= at",
   ],
+  "an array that is changed item by item": [
+    "const all = [...a]; for (let i = 0; i < all.length; i++) all[i] = Math.max(all[i], at);",
+    "all.length === a.length && a.every((e, i) => all[i] === Math.max(e, at))",
+  ],
+  "an array that grows by assignment": [
+    "const all = [...b]; for (const [i, e] of a.entries()) all[i] ??= e;",
+    "all.length === Math.max(a.length, b.length) && all.every((e, i) => e === (b[i] ?? a[i]))",
+  ],
+  "a table of the last matches": [
+    "const last = Array(nodes).fill(null); for (const { from, n } of s.votes.vote) last[from] = n;",
+    "last.every((n, from) => n === null || s.votes.vote.has({ from, n }))",
+  ],
+  "a table of maxima": [
+    "const best = Array(nodes).fill(0); for (const { from, n } of s.votes.vote) best[from] = Math.max(best[from], n);",
+    "s.votes.vote.every(({ from, n }) => n <= best[from])",
+  ],
+  "logs that are merged": [
+    "const all = []; for (const log of s.logs) for (const [i, e] of log.values().entries()) all[i] ??= e;",
+    "all.length >= 0",
+  ],
+  "logs that are compared as texts": [
+    "if (a.join() !== b.slice(0, a.length).join()) return;",
+    "a.every((e, i) => e === b[i])",
+  ],
+  "names that are compared as texts": [
+    "if (!equal(a, b)) return; const names = (log) => log.map((e) => 'n' + e).join(' ');",
+    "names(a) === names(b)",
+  ],
+  "a Set that is as large as its array": [
+    "if (new Set(a).size !== a.length) return;",
+    "a.every((e, i) => a.indexOf(e) === i)",
+  ],
+  "a Set that is smaller than its array": [
+    "if (new Set(a).size === a.length) return;",
+    "a.some((e, i) => a.some((other, j) => i !== j && e === other))",
+  ],
+  "two Sets that are majorities": [
+    "const from = (n) => s.votes.vote.values().filter((m) => m.n === n).map((m) => m.from); if ([0, 1].some((n) => 2 * new Set(from(n)).size <= nodes)) return;",
+    "from(0).some((one) => from(1).includes(one))",
+  ],
   "a sum": ["let sum = 0; for (const e of a) sum += e;", "sum >= 0 && (a.length !== 1 || sum === a[0])"],
 };
 
@@ -117,6 +157,6 @@ test.for(sliceOf(Object.entries(LOOPS)))("%s", ([, [code, claim]]) =>
     for (const bounds of check.sizes.slice(0, 3)) check.sampleAt(bounds);
     await all.tryOpen(QUICK);
     expect(check.summary.steps).toBeGreaterThan(0);
-    expect(await Promise.all(all.open.map((one) => all.explain(one)))).toEqual([]);
+    expect(all.open.map(({ name }) => name)).toEqual([]);
   }),
 );

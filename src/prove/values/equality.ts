@@ -1,6 +1,6 @@
 /** Equality of symbolic values: by identity, as `===` has it, and by contents. */
 
-import { allEqual, and, equals, implies, not } from "../logic/formulas.ts";
+import { allEqual, and, equals, implies, not, or } from "../logic/formulas.ts";
 import { forall } from "../logic/quantifiers.ts";
 import { isIn, member } from "../logic/sizes.ts";
 import { FALSE, literal, Term, TRUE, variable, ZERO } from "../logic/term.ts";
@@ -9,6 +9,7 @@ import { Collection } from "./collection.ts";
 import { probeOperands } from "./concrete.ts";
 import { dataOf } from "./data.ts";
 import { execution, refuse } from "./execution.ts";
+import { JoinedText } from "./joined-text.ts";
 import { List } from "./list.ts";
 import { Compound, Fields } from "./record.ts";
 import { allItems, type SequenceShape, shapeOf } from "./shapes.ts";
@@ -78,6 +79,13 @@ const isVague = (one: Single): boolean =>
   (one instanceof Opaque || one instanceof BuiltIn || ["string", "number"].includes(one.type));
 
 function sameSimple(a: Single, b: Single): Term {
+  if (a instanceof JoinedText && b instanceof JoinedText && a.separator === b.separator) {
+    const areSame = sameItems(a.list, b.list, STRICTLY);
+    // A small size only suggests states, so it may miss those with ambiguous texts.
+    return (a.isFaithful && b.isFaithful) || execution.isFinite
+      ? areSame
+      : or(areSame, equals(a.term, b.term));
+  }
   const isAlike = a !== null && b !== null && typeOf(a) === typeOf(b);
   if (isAlike && (isVague(a) || isVague(b)))
     refuse(`a proof cannot compare ${nounOf(isVague(a) ? a : b)} for equality`);

@@ -34,7 +34,7 @@ export class Shared extends Error {
   }
 }
 
-/** A write to the state. */
+/** A write to the state, or to an item of an array. */
 export interface Write extends Access {
   /** The path at the write. */
   readonly when: Term;
@@ -44,6 +44,8 @@ export interface Write extends Access {
   undo(): void;
   /** Writes to the same target. */
   redo(at: Term, values: readonly Value[]): void;
+  /** Runs when all writes of the loop are redone. */
+  finish?(): void;
 }
 
 interface Assignment {
@@ -74,13 +76,15 @@ export class Journal {
     return Journal.current !== undefined && time < Journal.current.birth.time ? Journal.current : undefined;
   }
 
-  /** Notes that an array from outside the loop is read.  @throws Shared if it still lacks what was added */
-  noteRead(list: Holdable): void {
-    this.reads.push({ target: list, keys: [], at: TRUE });
-    for (let journal: Journal | undefined = this; journal !== undefined; journal = journal.#outer)
-      for (const [end, segments] of journal.pushes)
-        if (end.list === list && segments.some(({ when }) => and(when, execution.path) !== FALSE))
-          throw new Shared(journal, list);
+  /** Notes that an array from outside the loop is read at some positions.  @throws Shared if it is not ready for that */
+  noteRead(list: Holdable, at: Term): void {
+    this.reads.push({ target: list, keys: [], at });
+    for (let journal: Journal | undefined = this; journal !== undefined; journal = journal.#outer) {
+      const pushed = [...journal.pushes].flatMap(([end, segments]) => (end.list === list ? segments : []));
+      const written = at === TRUE ? journal.writes.filter(({ target }) => target === list) : [];
+      if ([...pushed, ...written].some(({ when }) => and(when, execution.path) !== FALSE))
+        throw new Shared(journal, list);
+    }
   }
 
   /** Runs code that belongs to no iteration, even if one is the first to need it. */

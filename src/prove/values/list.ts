@@ -5,10 +5,9 @@ import { type Substitution, substitution } from "../logic/quantifiers.ts";
 import { theoryOf } from "../logic/sequences.ts";
 import { isIn, type Span } from "../logic/sizes.ts";
 import { minus, plus } from "../logic/sums.ts";
-import { FALSE, Term, TRUE, ZERO } from "../logic/term.ts";
-import { apart, changed, execution, pathSince, refuse, where } from "./execution.ts";
-import { Cell, type Holdable, Journal, Shared } from "./journal.ts";
-import { Compound } from "./record.ts";
+import { FALSE, literal, Term, TRUE, ZERO } from "../logic/term.ts";
+import { ChangingItems, guarded, POSITION } from "./changing-items.ts";
+import { apart, changed, execution, refuse, where } from "./execution.ts";
 import {
   countOf,
   denseSpan,
@@ -26,13 +25,16 @@ import {
 import {
   contentsOf,
   firstOf,
+  holdsOf,
   merge,
   NEVER,
+  Opaque,
   replaced,
   type Single,
   Thing,
   termsOf,
   type Value,
+  without,
 } from "./value.ts";
 
 /** A thing that `for … of` and spreading can go through. */
@@ -45,36 +47,14 @@ export interface Listed {
 export const isListed = (value: Single): value is Thing & Listed =>
   value instanceof Thing && "items" in value;
 
-const guarded = (segments: readonly Segment[], condition: Term): Segment[] =>
-  segments.map((segment) => ({ ...segment, when: and(condition, segment.when) }));
+/** An item that a loop has not assigned yet. */
+export const HOLE = new Opaque("a hole in an array");
 
-/** The start or the end of an array, where a loop can collect items without reading it. */
-export interface End {
-  readonly list: List;
-  /** Adds the items one after another, so at the start the last comes first. */
-  append(segments: readonly Segment[]): void;
-}
-
-export class List extends Compound implements Listed, Holdable {
+export class List extends ChangingItems implements Listed {
   readonly noun = "an array";
   readonly isArray = true;
-  readonly address = [];
-  #own: readonly Segment[];
-  /** The variable that has its items during a loop. */
-  #holder: Cell | undefined;
-  #ends: { readonly first: End; readonly last: End } | undefined;
-  /** The items at the positions that {@link positioned} handed out. */
-  readonly #known = new Map<Term, Value>();
-
-  /** If it shows something else that can change: values of which one changes when that does. */
-  source: (() => readonly unknown[]) | undefined;
   /** If it shows an array of the state: the draft of that. */
   draft: (Thing & Listed) | undefined;
-
-  constructor(segments: readonly Segment[], isStored = false) {
-    super(isStored);
-    this.#own = segments.filter(({ when }) => when !== FALSE);
-  }
 
   static of(items: readonly Value[]): List {
     return new List(items.map((item) => single(item)));
@@ -82,7 +62,7 @@ export class List extends Compound implements Listed, Holdable {
 
   /** Tells the check of the translation of an array of constants, since the state may have to equal it.  @returns the array */
   noted(): this {
-    const numbers = this.#segments.map(({ item }) => (item instanceof Term ? item.literal : undefined));
+    const numbers = this.all.map(({ item }) => (item instanceof Term ? item.literal : undefined));
     if (numbers.length > 1 && numbers.every((one) => typeof one === "number"))
       execution.constants.add(numbers);
     return this;
@@ -92,33 +72,13 @@ export class List extends Compound implements Listed, Holdable {
     return "array";
   }
 
-  get #segments(): readonly Segment[] {
-    return this.#holder === undefined ? this.#own : (this.#holder.value as List).#own;
+  protected copyWith(segments: readonly Segment[]): List {
+    return new List(segments);
   }
 
-  /** That of the loop around the current line, if the array is older and no variable holds it. */
-  get #journal(): Journal | undefined {
-    return this.#holder === undefined ? Journal.around(this.birth) : undefined;
-  }
-
-  /** Those that the current path allows. */
-  get segments(): readonly Segment[] {
-    this.#journal?.noteRead(this);
-    return this.#segments
-      .map((segment) => ({ ...segment, when: given(segment.when, execution.path) }))
-      .filter(({ when }) => when !== FALSE);
-  }
-
-  /** One of these values changes whenever its items do. */
-  get version(): readonly unknown[] {
-    const pushed = [this.#ends?.first, this.#ends?.last].map(
-      (end) => end && Journal.current?.pushes.get(end),
-    );
-    return this.source?.() ?? [this.#segments, ...pushed];
-  }
-
-  hasChangedSince(version: readonly unknown[]): boolean {
-    return this.version.some((one, i) => one !== version[i]);
+  /** A copy, for code whose result does not depend on what other iterations of a loop assign to this array. */
+  peek(): List {
+    return new List(this.readAt(FALSE));
   }
 
   items(): List {
@@ -133,58 +93,6 @@ export class List extends Compound implements Listed, Holdable {
     return segments.map(({ item }) => item);
   }
 
-  append(segments: readonly Segment[]): void {
-    this.#add("last", segments);
-  }
-
-  prepend(segments: readonly Segment[]): void {
-    this.#add("first", segments.toReversed().map(reversed));
-  }
-
-  #add(side: "first" | "last", segments: readonly Segment[]): void {
-    if (!this.mayChange()) return;
-    const [journal, path] = [this.#journal, pathSince(this.birth)];
-    const extended = (added: readonly Segment[]): Segment[] =>
-      side === "last"
-        ? [...this.#segments, ...added]
-        : [...added.toReversed().map(reversed), ...this.#segments];
-    this.#known.clear();
-    if (this.#holder !== undefined) this.#holder.assign(new List(extended(segments)));
-    else if (journal === undefined) this.#own = extended(guarded(segments, path));
-    else {
-      const endAt = (one: typeof side): End => ({ list: this, append: (added) => this.#add(one, added) });
-      this.#ends ??= { first: endAt("first"), last: endAt("last") };
-      const end = this.#ends[side];
-      journal.pushes.set(end, [...(journal.pushes.get(end) ?? []), ...guarded(segments, execution.path)]);
-    }
-  }
-
-  /** Replaces all items. */
-  overwrite(other: List): void {
-    if (this.mayChange()) this.#become(other);
-  }
-
-  #become(other: List): void {
-    const [journal, path] = [this.#journal, pathSince(this.birth)];
-    if (journal !== undefined) throw new Shared(journal, this);
-    this.#known.clear();
-    if (this.#holder !== undefined) this.#holder.assign(new List(other.segments));
-    else this.#own = [...guarded(other.segments, path), ...guarded(this.#own, not(path))];
-  }
-
-  hold<T>(code: () => T): T {
-    const holder = new Cell(new List(this.segments));
-    this.#holder = holder;
-    let result: T;
-    try {
-      result = code();
-    } finally {
-      this.#holder = undefined;
-    }
-    this.#become(holder.value as List);
-    return result;
-  }
-
   override merged(condition: Term, other: this): List {
     const isStored = this.isStored && other.isStored;
     const [ours, theirs] = [this.segments, other.segments];
@@ -196,14 +104,14 @@ export class List extends Compound implements Listed, Holdable {
   }
 
   override replaced(replace: Substitution): List {
-    this.#journal?.noteRead(this);
+    this.journal?.noteRead(this, TRUE);
     // What a loop has collected binds the loop's own variables, which `replace` must not reach.
-    const segments = this.#segments.map((segment) => replacedIn(renamed(segment), replace));
+    const segments = this.all.map((segment) => replacedIn(renamed(segment), replace));
     return new List(segments, this.isStored).frozen(this);
   }
 
   override terms(): Term[] {
-    return this.#segments.flatMap(({ when, binders, guard, item, order }) => [
+    return this.all.flatMap(({ when, binders, guard, item, order }) => [
       when,
       ...binders.flatMap(({ span }) => (span ? [span.low, span.high] : [])),
       guard,
@@ -249,13 +157,16 @@ export class List extends Compound implements Listed, Holdable {
   }
 
   get length(): Term {
-    return plus(...this.segments.map(countOf));
+    this.journal?.reads.push({ target: this.extent, keys: [], at: TRUE });
+    return plus(...this.readAt(FALSE).map(countOf));
   }
 
   /** Each segment with fresh binders, and the position of its item. */
-  #placed(): { readonly segment: Segment; readonly start: Term; readonly end: Term }[] {
+  #placed(
+    segments = this.segments,
+  ): { readonly segment: Segment; readonly start: Term; readonly end: Term }[] {
     let end = ZERO;
-    return this.segments.map((segment) => {
+    return segments.map((segment) => {
       const start = end;
       end = plus(start, countOf(segment));
       return {
@@ -279,18 +190,18 @@ export class List extends Compound implements Listed, Holdable {
 
   /** Runs `code`, in which `this[position]` is known to be `item`. */
   knowing<T>(position: Term, item: Value, code: () => T): T {
-    this.#known.set(position, item);
+    this.known.set(position, item);
     try {
       return code();
     } finally {
-      this.#known.delete(position);
+      this.known.delete(position);
     }
   }
 
   /** `undefined` outside the array. */
   at(position: Term): Value {
-    if (this.#known.has(position)) return this.#known.get(position);
-    const choices = this.#placed().map(({ segment, start, end }) => {
+    if (this.known.has(position)) return this.known.get(position);
+    const choices = this.#placed(this.readAt(equals(POSITION, position))).map(({ segment, start, end }) => {
       const { when, item, guard, binders } = segment;
       const offset = minus(position, start);
       const span = denseSpan(segment);
@@ -310,7 +221,9 @@ export class List extends Compound implements Listed, Holdable {
         value: replaced(item, first),
       };
     });
-    return firstOf([...choices, { when: TRUE, value: undefined }]);
+    const found = firstOf([...choices, { when: TRUE, value: undefined }]);
+    const isHole = holdsOf(found, (one) => literal(one === HOLE));
+    return isHole === FALSE ? found : merge(isHole, undefined, without(found, HOLE));
   }
 
   /** The items at the positions of a span, which begins at 0 or later. */

@@ -357,7 +357,7 @@ export function shapeOf(values: readonly Value[]): Shape {
         shapeOf((alike as List[]).flatMap(({ segments }) => segments.map(({ item }) => item))),
         { isStored },
       );
-    if (!(first instanceof Fields)) return new KindShape(first);
+    if (!(first instanceof Fields)) return new KindShape(first?.sample ?? first);
     const fields = first.names.map(
       (name) => [name, shapeOf((alike as Fields[]).map((one) => one.get(name)))] as const,
     );

@@ -12,7 +12,7 @@ import { Fields } from "./record.ts";
 import { casesOf, Opaque, Thing, type Value } from "./value.ts";
 
 /** A string of which nothing is known, except perhaps that it is not empty. That suffices for a message. */
-class Message extends Thing {
+export class Message extends Thing {
   readonly noun = "a string that is made of objects or arrays";
   override readonly type = "string";
 

@@ -25,6 +25,11 @@ export abstract class Thing {
     return this;
   }
 
+  /** What stands for all things of its kind in a variable of a loop. Those differ from it only in their terms. */
+  get sample(): Thing {
+    return this;
+  }
+
   /** This thing where `condition` holds, and elsewhere `other`, which is of the same kind. */
   merged(_condition: Term, _other: this): Thing {
     return this;
@@ -205,6 +210,10 @@ export const is = (value: Value, term: Term): Term =>
 /** The value without what is `null` or `undefined`. */
 export const present = (value: Value): Value =>
   union(casesOf(value).filter((one) => one.value !== null && one.value !== undefined));
+
+/** The value without one of its cases. */
+export const without = (value: Value, single: Single): Value =>
+  union(casesOf(value).filter((one) => one.value !== single));
 
 /** The cases of a value that pass `test`; any other is a hazard.  @throws Unprovable if there are only others */
 export function expecting(value: Value, noun: string, test: (single: Single) => boolean): Value {

@@ -1,0 +1,124 @@
+/** `array[position] = value`. Within a loop such writes happen in parallel, so they may leave holes that others fill. */
+
+import { and, atMost, below, conjunctsOf, equals, greatest, least, not } from "../logic/formulas.ts";
+import { exists, solve, substitution } from "../logic/quantifiers.ts";
+import { linear, minus, plus, shifted } from "../logic/sums.ts";
+import { FALSE, literal, type Term, TRUE, ZERO } from "../logic/term.ts";
+import { POSITION } from "./changing-items.ts";
+import { execution, hazard } from "./execution.ts";
+import type { Write } from "./journal.ts";
+import { HOLE, List } from "./list.ts";
+import { lastIn } from "./portions.ts";
+import { family, type Segment, single } from "./segment.ts";
+import { allItems } from "./shapes.ts";
+import { holdsOf, merge, replaced, termsOf, type Value, without } from "./value.ts";
+
+const LEAVES_HOLE =
+  "a proof cannot assign before the start of an array, or leave a hole in it: fill it first";
+
+export function assignItem(list: List, position: Term, value: Value): void {
+  const { length } = list.peek();
+  const mayGrow = and(execution.path, atMost(length, position)) !== FALSE;
+  hazard("limit", below(position, ZERO), LEAVES_HOLE);
+  if (list.journal === undefined) {
+    hazard("limit", below(length, position), LEAVES_HOLE);
+    list.patch((segments, when) => [
+      ...assigned(segments, and(when, equals(POSITION, position)), value),
+      ...(mayGrow ? [single(value, and(when, equals(position, length)))] : []),
+    ]);
+  } else writeAll(list, { at: equals(POSITION, position), value, mayGrow });
+}
+
+interface Writing {
+  /** Which {@link POSITION} gets the value, which may depend on it. */
+  readonly at: Term;
+  readonly value: Value;
+  readonly mayGrow: boolean;
+}
+
+const forPosition = (position: Term, at: Term, value: Value, otherwise: Value): Value => {
+  const here = substitution([POSITION], [position]);
+  const isOwn = termsOf(value).some((term) => term.mentions([POSITION]));
+  return merge(here(at), isOwn ? replaced(value, here) : value, otherwise);
+};
+
+const assigned = (segments: readonly Segment[], at: Term, value: Value): readonly Segment[] =>
+  new List(segments).positioned((item, position) => forPosition(position, at, value, item)).segments;
+
+function writeAll(list: List, { at, value, mayGrow }: Writing): void {
+  const undo = list.patch((segments, when) => [
+    ...assigned(segments, and(when, at), value),
+    ...(mayGrow ? [beyond(new List(segments).length, and(when, at), value)] : []),
+  ]);
+  const write: Write = {
+    target: list,
+    keys: [POSITION],
+    at,
+    when: execution.path,
+    values: [value],
+    place: list,
+    undo,
+    redo: (elsewhere, [other]) => writeAll(list, { at: elsewhere, value: other, mayGrow }),
+  };
+  list.journal?.writes.push(write);
+  if (!mayGrow) return;
+  const [nothing, finish] = [() => {}, () => closeHoles(list)];
+  const growth = {
+    target: list.extent,
+    keys: [],
+    at: TRUE,
+    values: [],
+    undo: nothing,
+    redo: nothing,
+    finish,
+  };
+  list.journal?.writes.push({ ...write, ...growth });
+}
+
+/** The items that a write adds after the first `length`. */
+function beyond(length: Term, at: Term, value: Value): Segment {
+  const { when, high } = endOf(at);
+  return { ...family({ low: length, high }, (position) => forPosition(position, at, value, HOLE)), when };
+}
+
+/** Whether any {@link POSITION} passes a test, and the one after the last that does. */
+function endOf(test: Term): { readonly when: Term; readonly high: Term } {
+  const { left, condition, replace } = solve([POSITION], test);
+  if (left.length === 0) return { when: condition, high: shifted(replace(POSITION), 1) };
+  const limits = conjunctsOf(test).filter((part) => part.mentions([POSITION]));
+  const [lows, highs] = [-1, 1].map((side) => limits.flatMap((limit) => limitIn(limit, side) ?? [])) as [
+    Term[],
+    Term[],
+  ];
+  if (lows.length > 0 && highs.length > 0 && lows.length + highs.length === limits.length) {
+    const [low, last] = [lows.reduce(greatest), highs.reduce(least)];
+    const others = conjunctsOf(test).filter((part) => !limits.includes(part));
+    return { when: and(...others, atMost(low, last)), high: shifted(last, 1) };
+  }
+  const last = lastIn({
+    when: TRUE,
+    binders: [{ variable: POSITION }],
+    guard: test,
+    item: undefined,
+    order: [POSITION],
+  });
+  return { when: exists([POSITION], test), high: shifted(last(POSITION), 1) };
+}
+
+/** The greatest {@link POSITION} that a comparison allows if `side` is 1, and the least if it is -1. */
+function limitIn(test: Term, side: number): Term | undefined {
+  const comparison = test.operator === "not" ? not(test) : test;
+  if (comparison.operator !== "<=") return undefined;
+  const [left, right] = comparison.operands as [Term, Term];
+  const excess = comparison === test ? minus(left, right) : shifted(minus(right, left), 1);
+  const limit = (side > 0 ? minus : plus)(POSITION, excess);
+  return linear(excess).parts.get(POSITION) === side && !limit.mentions([POSITION]) ? limit : undefined;
+}
+
+/** After the outermost loop, it is a hazard if a hole is left. */
+function closeHoles(list: List): void {
+  if (list.journal !== undefined) return;
+  const isFilled = (item: Value): Term => holdsOf(item, (one) => literal(one !== HOLE));
+  hazard("limit", not(allItems(list, isFilled)), LEAVES_HOLE);
+  list.patch((segments) => segments.map((segment) => ({ ...segment, item: without(segment.item, HOLE) })));
+}
