@@ -40,7 +40,7 @@ export interface Proof extends ProofScope {
   /** Those that are not proved. */
   readonly open: readonly OpenObligation[];
   readonly counterexample: InductionCounterexample | null;
-  /** The place of the code that was refused, and what to write instead; a line for each refusal. */
+  /** The place of the code that was refused, and what to write instead. */
   readonly refusal: string | null;
   /** Its name and version; `null` if none was asked. */
   readonly solver: string | null;

@@ -3,7 +3,7 @@
 import { greatest, not } from "../logic/formulas.ts";
 import { isIn } from "../logic/sizes.ts";
 import { plus } from "../logic/sums.ts";
-import { FALSE, literal, ONE, Term, TRUE, ZERO } from "../logic/term.ts";
+import { FALSE, literal, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { iterateAsWritten } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
 import { reduceSequence } from "../loops/recursion.ts";
@@ -11,12 +11,10 @@ import { lookUp, methods } from "../values/built-in.ts";
 import { Callable, call, maySourceBe } from "../values/callable.ts";
 import { identical } from "../values/equality.ts";
 import { forked, hazard, refuse } from "../values/execution.ts";
-import { JoinedText } from "../values/joined-text.ts";
 import { Cell } from "../values/journal.ts";
-import { isListed, List, type Listed } from "../values/list.ts";
+import { isListed, List } from "../values/list.ts";
+import { join } from "../values/printed.ts";
 import { single } from "../values/segment.ts";
-import { SingleUse } from "../values/single-use.ts";
-import { concatenated, requirePrintable, SOME_TEXT } from "../values/texts.ts";
 import {
   casesOf,
   distribute,
@@ -31,6 +29,8 @@ import {
   typeOf,
   type Value,
 } from "../values/value.ts";
+import { ItemIterator } from "./collections/iterator.ts";
+import { sorted } from "./collections/sorting.ts";
 import { includes, itemsOf, joined, slice, withItem } from "./lists.ts";
 
 /** Whether `Array.isArray` is true of it.  @throws Unprovable if a proof cannot tell */
@@ -154,23 +154,6 @@ export function reduce(list: List, next: (total: Value, item: Value) => Value, .
   });
 }
 
-function join(list: List, separator: Value = literal(",")): Value {
-  requirePrintable(List.of([list, separator]));
-  const isFixed = list.segments.every(
-    ({ when, binders, item }) => when === TRUE && binders.length === 0 && item instanceof Term,
-  );
-  if (!(separator instanceof Term)) return SOME_TEXT;
-  if (!isFixed) {
-    const hasThings = list.segments.some(({ item }) =>
-      casesOf(item).some(({ value }) => value instanceof Thing),
-    );
-    return hasThings || typeof separator.literal !== "string"
-      ? SOME_TEXT
-      : new JoinedText(joined(list), separator.literal);
-  }
-  return concatenated(list.fixedItems().flatMap((item, i) => (i === 0 ? [item] : [separator, item])));
-}
-
 /** Removes the first or the last item. */
 function remove(list: List, position: 0 | -1): Value {
   const item = at(list, literal(position));
@@ -189,35 +172,13 @@ function spliced(list: List, given: readonly Value[]): { readonly removed: List;
   };
 }
 
-/** What `keys`, `values` and `entries` return. It reads the array only when it is used, and is empty after that. */
-class ArrayIterator extends Thing implements Listed {
-  readonly noun = "an iterator";
-  readonly #array: Thing & Listed;
-  readonly #make: (list: List) => List;
-  readonly #use = new SingleUse(
-    "a proof can go through an iterator only once, and at once: write [...it] to keep its items",
-  );
+const iteratorOver = (list: List, make: (list: List) => List): Value =>
+  new ItemIterator(list.draft ?? list, make);
 
-  constructor(list: List, make: (list: List) => List) {
-    super();
-    this.#array = list.draft ?? list;
-    this.#make = make;
-  }
-
-  items(): List {
-    this.#use.take();
-    const list = this.#array.items();
-    return this.#make(list).showing(list);
-  }
-
-  override replaced(): never {
-    return this.#use.refuse();
-  }
-
-  /** Its items may be parts of the state, so an assignment must read them all before it writes. */
-  override contents(): ArrayIterator {
-    return new ArrayIterator(joined(this.items()).contents(), joined);
-  }
+/** Gives an array new items.  @returns the array */
+function refilled(list: List, items: List): List {
+  list.overwrite(items);
+  return list;
 }
 
 /** What `push` and `unshift` return. Reading the length would keep a loop from collecting. */
@@ -229,14 +190,15 @@ const receive = (self: Single): List | undefined =>
 const METHODS = methods("an array", receive, {
   at: ["number", (list, position) => at(list, integer(position))],
   concat: ["...items", (list, others: List) => joined(list, ...others.fixedItems().map(spread))],
-  entries: ["", (list) => new ArrayIterator(list, (all) => all.positioned((item, i) => List.of([i, item])))],
+  entries: ["", (list) => iteratorOver(list, (all) => all.positioned((item, i) => List.of([i, item])))],
   every: ["callback", every],
   fill: [
     "value",
-    (list, value) => {
-      list.overwrite(list.positioned(() => value));
-      return list;
-    },
+    (list, value) =>
+      refilled(
+        list,
+        list.positioned(() => value),
+      ),
   ],
   filter: ["callback", filter],
   find: ["callback", (list, test) => find(list, test)],
@@ -252,7 +214,7 @@ const METHODS = methods("an array", receive, {
   includes: ["value", includes],
   indexOf: ["value", (list, sought) => findIndex(list, (item) => identical(item, sought))],
   join: ["text?", join],
-  keys: ["", (list) => new ArrayIterator(list, (all) => all.positioned((_, i) => i))],
+  keys: ["", (list) => iteratorOver(list, (all) => all.positioned((_, i) => i))],
   lastIndexOf: ["value", (list, sought) => findIndex(list, (item) => identical(item, sought), true)],
   map: ["callback", (list, make) => collect(list, make, (item, i) => List.of([asking(list, make)(item, i)]))],
   pop: ["", (list) => remove(list, -1)],
@@ -271,9 +233,11 @@ const METHODS = methods("an array", receive, {
       return reduce(list, (total, item) => call(step, total, item), ...initial);
     },
   ],
+  reverse: ["", (list) => refilled(list, list.reversed())],
   shift: ["", (list) => remove(list, 0)],
   slice: ["number? number?", slice],
   some: ["callback", some],
+  sort: ["callback", (list, compare) => refilled(list, sorted(list, compare))],
   splice: [
     "number number? ...value",
     (list, ...given) => {
@@ -282,6 +246,8 @@ const METHODS = methods("an array", receive, {
       return removed;
     },
   ],
+  toReversed: ["", (list) => list.reversed()],
+  toSorted: ["callback", sorted],
   toSpliced: ["number number? ...value", (list, ...given) => spliced(list, given).result],
   unshift: [
     "...value",
@@ -290,8 +256,7 @@ const METHODS = methods("an array", receive, {
       return NEW_LENGTH;
     },
   ],
-  toReversed: ["", (list) => list.reversed()],
-  values: ["", (list) => new ArrayIterator(list, joined)],
+  values: ["", (list) => iteratorOver(list, joined)],
   with: [
     "number value",
     (list, given, value) => {

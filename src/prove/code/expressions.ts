@@ -17,9 +17,9 @@ import { probeOperands } from "../values/concrete.ts";
 import { type CodeLocation, forked, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
+import { template } from "../values/printed.ts";
 import { Fields } from "../values/record.ts";
 import { single } from "../values/segment.ts";
-import { concatenated } from "../values/texts.ts";
 import {
   branch,
   casesOf,
@@ -62,7 +62,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
         scope.find("this").value ?? refuse("a proof can follow `this` only in a method that the model calls")
       );
     case "TemplateLiteral":
-      return concatenated(
+      return template(
         node.quasis.flatMap(({ value }, i) => [
           literal(value.cooked!),
           ...node.expressions.slice(i, i + 1).map(part),
@@ -110,7 +110,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
       return chain(node, scope, (value) => value);
     case "NewExpression": {
       const name = node.callee.type === "Identifier" ? node.callee.name : "…";
-      const callee = ["Array", "Set"].includes(name) ? part(node.callee) : refuseNew(name);
+      const callee = ["Array", "Map", "Set"].includes(name) ? part(node.callee) : refuseNew(name);
       return construct(callee, listOf(node, scope));
     }
     default:

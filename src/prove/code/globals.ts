@@ -1,15 +1,23 @@
 /** The global names of JavaScript that a proof knows. */
 
 import { below } from "../logic/formulas.ts";
-import { literal, type Term, ZERO } from "../logic/term.ts";
-import { functions, instanceOf, lookUp, methods, type Table } from "../values/built-in.ts";
+import { literal, ONE, type Term, ZERO } from "../logic/term.ts";
+import { functions, lookUp, type Table } from "../values/built-in.ts";
 import { Callable, call } from "../values/callable.ts";
-import { execution, hazard, noteExtent, refuse } from "../values/execution.ts";
+import { execution, hazard, refuse } from "../values/execution.ts";
 import { isListed, List } from "../values/list.ts";
-import { floor, INFINITY, isAtMost, MINUS_INFINITY, maximum, minimum, negated } from "../values/numbers.ts";
+import {
+  floor,
+  INFINITY,
+  isAtMost,
+  MINUS_INFINITY,
+  maximum,
+  minimum,
+  negated,
+  numberValue,
+} from "../values/numbers.ts";
+import { stringified, template } from "../values/printed.ts";
 import { Compound, Fields } from "../values/record.ts";
-import { interval } from "../values/segment.ts";
-import { SingleUse } from "../values/single-use.ts";
 import { concatenated, FILLED, requirePrintable } from "../values/texts.ts";
 import {
   distribute,
@@ -24,9 +32,11 @@ import {
   typeOf,
   type Value,
 } from "../values/value.ts";
-import { arrayMethod, collect, isArray, reduce } from "./array-methods.ts";
+import { collect, isArray, reduce } from "./array-methods.ts";
+import { Holes, positions } from "./collections/holes.ts";
+import { LocalMap } from "./collections/local-map.ts";
+import { LocalSet } from "./collections/local-set.ts";
 import { itemsOf, joined, mapped } from "./lists.ts";
-import { LocalSet } from "./local-set.ts";
 import { field, onConstants, writeMember } from "./members.ts";
 import { unary } from "./operators.ts";
 
@@ -44,61 +54,36 @@ class Namespace extends Opaque {
   }
 }
 
+interface Statics {
+  readonly functions?: Table;
+  readonly constants?: ReadonlyMap<unknown, number>;
+  /** What it does without `new`. */
+  readonly plain?: Callable | undefined;
+}
+
 /** A global class. */
 class Constructor extends Callable {
-  readonly arity = Infinity;
+  readonly arity: number;
   readonly name: string;
-  readonly #statics: Table | undefined;
+  readonly #statics: Statics;
 
-  constructor(name: string, statics?: Table) {
+  constructor(name: string, statics: Statics = {}) {
     super();
+    this.arity = statics.plain?.arity ?? 0;
     this.name = name;
     this.#statics = statics;
   }
 
   call(_self: Value, given: List): Value {
-    return this.name === "Array" ? construct(this, given) : refuse(`a proof cannot call ${this.name}`);
+    return (this.#statics.plain ?? refuse(`a proof cannot call ${this.name}`)).call(undefined, given);
   }
 
   override read(key: Term): Value {
-    return this.#statics ? lookUp(this.#statics, key.literal) : super.read(key);
+    const { functions, constants } = this.#statics;
+    if (constants?.has(key.literal)) return numberValue(constants.get(key.literal)!);
+    return functions ? lookUp(functions, key.literal) : super.read(key);
   }
 }
-
-function positions(length: Term): List {
-  noteExtent(length);
-  return new List(interval({ low: ZERO, high: length }));
-}
-
-/** `new Array(length)`. Most methods skip its holes. */
-class Holes extends Opaque {
-  readonly #length: Term;
-  readonly #use = new SingleUse("a proof needs fill or keys right after new Array(…)");
-
-  constructor(length: Term) {
-    super("an array with holes");
-    this.#length = length;
-  }
-
-  override read(key: Term): Value {
-    return lookUp(OF_HOLES, key.literal);
-  }
-
-  override replaced(): never {
-    return this.#use.refuse();
-  }
-
-  /** What is made of the result stands for this array from now on. */
-  positions(): List {
-    this.#use.take();
-    return positions(this.#length);
-  }
-}
-
-const OF_HOLES = methods("new Array(…)", instanceOf(Holes), {
-  fill: ["value", (holes, value) => holes.positions().positioned(() => value)],
-  keys: ["", (holes) => (arrayMethod("keys") as Callable).call(holes.positions(), List.of([]))],
-});
 
 const ceiling = (value: Value): Value => negated(floor(negated(value)));
 
@@ -132,6 +117,10 @@ const MATH = functions("Math", {
   floor: ["number ...ignored", floor],
   max: ["...number", (given: List) => reduce(given, maximum, MINUS_INFINITY)],
   min: ["...number", (given: List) => reduce(given, minimum, INFINITY)],
+  sign: [
+    "number ...ignored",
+    (value) => merge(isAtMost(value, ZERO), merge(isAtMost(ZERO, value), ZERO, literal(-1)), ONE),
+  ],
   trunc: ["number ...ignored", (value) => merge(isAtMost(ZERO, value), floor(value), ceiling(value))],
 });
 
@@ -185,12 +174,13 @@ const OBJECT = functions("Object", {
 const JSON_FUNCTIONS = functions("JSON", {
   stringify: [
     "value nothing? number?",
-    (value, replacer) => {
+    (value, replacer, indent) => {
       if (replacer !== undefined && replacer !== null) refuse("a proof cannot follow a replacer");
       requirePrintable(value);
-      return distribute(value, (one) =>
-        ["undefined", "function"].includes(typeOf(one)) ? undefined : FILLED,
-      );
+      return distribute(value, (one) => {
+        if (["undefined", "function"].includes(typeOf(one))) return undefined;
+        return indent === undefined ? stringified(one) : FILLED;
+      });
     },
   ],
 });
@@ -204,7 +194,7 @@ const CONSOLE = functions(
 
 const CONVERSIONS = functions("globalThis", {
   Boolean: ["value ...ignored", truth],
-  String: ["value ...ignored", (value) => concatenated([value])],
+  String: ["value ...ignored", (value) => template([value])],
   Number: [
     "value ...ignored",
     (value) =>
@@ -215,6 +205,16 @@ const CONVERSIONS = functions("globalThis", {
 });
 
 const NEW = functions("new", {
+  Map: [
+    "pairs?",
+    (pairs) => {
+      const entryOf = (pair: Value): Value => {
+        const both = itemsOf(expecting(pair, "an array", (one) => one instanceof List));
+        return LocalMap.entry(both.at(ZERO), both.at(ONE));
+      };
+      return new LocalMap(pairs === undefined ? List.of([]) : mapped(itemsOf(pairs), entryOf));
+    },
+  ],
   Set: ["items?", (items) => new LocalSet(items === undefined ? List.of([]) : joined(itemsOf(items)))],
   Array: [
     "number",
@@ -226,13 +226,21 @@ const NEW = functions("new", {
   ],
 });
 
+const NUMBERS = new Map(
+  (["MAX_SAFE_INTEGER", "MIN_SAFE_INTEGER", "NEGATIVE_INFINITY", "POSITIVE_INFINITY"] as const).map(
+    (name) => [name, Number[name]],
+  ),
+);
+
 const GLOBALS = new Map<string, Value>([
   ["undefined", undefined],
   ["Infinity", INFINITY],
   ...CONVERSIONS,
   ["Math", new Namespace("Math", MATH)],
-  ["Array", new Constructor("Array", ARRAY)],
-  ["Object", new Constructor("Object", OBJECT)],
+  ["Number", new Constructor("Number", { constants: NUMBERS, plain: CONVERSIONS.get("Number") })],
+  ["Array", new Constructor("Array", { functions: ARRAY, plain: NEW.get("Array") })],
+  ["Object", new Constructor("Object", { functions: OBJECT })],
+  ["Map", new Constructor("Map")],
   ["Set", new Constructor("Set")],
   ["JSON", new Namespace("JSON", JSON_FUNCTIONS)],
   ["console", new Namespace("console", CONSOLE)],

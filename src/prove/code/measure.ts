@@ -57,13 +57,19 @@ function candidatesIn(loop: LoopStatement): Expression[] {
   if (!loop.test || (update && nodesIn(update).some((node) => "params" in node))) return [];
   const assigned = [update, loop.body].flatMap((code) => (code ? assignedIn(code) : []));
   const rankOf = (test: Expression): number => {
-    const at = assigned.findIndex((name) => summandsIn(test).includes(name));
+    const at = assigned.findIndex((name) => sidesOf(test).flatMap(summandsIn).includes(name));
     return at < 0 ? assigned.length : at;
   };
   return conjunctsIn(loop.test)
-    .filter((test) => assignedIn(test).length === 0)
+    .filter((test) => sidesOf(test).flatMap(assignedIn).length === 0)
     .toSorted((a, b) => rankOf(a) - rankOf(b));
 }
+
+/** In `--i > 0`, they are `i` and `0`. */
+const sidesOf = (test: Expression): AnyNode[] =>
+  test.type === "BinaryExpression"
+    ? [test.left, test.right].map((side) => (side.type === "UpdateExpression" ? side.argument : side))
+    : [test];
 
 const numberIn = (value: Value): Term | undefined =>
   casesOf(value).find((one) => kindOf(one.value) === "Int")?.value as Term | undefined;
@@ -79,7 +85,7 @@ function gapIn(test: Expression, scope: Scope): Term | undefined {
     ).result;
   if (test.type === "Identifier" || test.type === "MemberExpression") return numberIn(peek(test));
   if (test.type !== "BinaryExpression" || !/^([<>]=?|!==?)$/.test(test.operator)) return undefined;
-  const sides = [peek(test.left), peek(test.right)];
+  const sides = sidesOf(test).map(peek);
   const [left, right] = sides.map(numberIn);
   // A walk up a tree meets ever smaller numbers, and then none.
   if (left && test.operator[0] === "!" && (sides[1] === null || sides[1] === undefined))

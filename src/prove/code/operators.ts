@@ -93,6 +93,7 @@ function looselyEqual(a: Value, b: Value): Term {
 }
 
 const LARGEST_SHIFTED = 2 ** 12;
+const HIGHEST_POWER = 4;
 
 const ON_CONSTANTS: { readonly [operator: string]: (a: number, b: number) => number } = {
   "**": (a, b) => a ** b,
@@ -109,6 +110,10 @@ function onConstant(operator: string, a: Term, b: Term): Term {
   const result =
     left === undefined || right === undefined ? undefined : ON_CONSTANTS[operator]?.(left, right);
   if (Number.isSafeInteger(result)) return literal(result!);
+  if (operator === "**" && right !== undefined && right >= 0 && right <= HIGHEST_POWER)
+    return Array<Term>(right)
+      .fill(a)
+      .reduce((power, factor) => multiply(power, factor), ONE);
   const isSmall = subterms([a]).every(({ details: { value, factors = [] } }) =>
     [value, ...factors].every((one) => typeof one !== "number" || Math.abs(one) < LARGEST_SHIFTED),
   );

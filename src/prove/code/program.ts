@@ -10,6 +10,8 @@ import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
 import { Fields } from "../values/record.ts";
 import { Opaque, type Value } from "../values/value.ts";
+import { LocalMap } from "./collections/local-map.ts";
+import { LocalSet } from "./collections/local-set.ts";
 import { declare, evaluate } from "./expressions.ts";
 import { globalNamed } from "./globals.ts";
 import { slice } from "./lists.ts";
@@ -62,6 +64,15 @@ export class Program {
       return List.of(real.map((item) => this.valueOf(item)))
         .noted()
         .frozen();
+    }
+    if (names.length === 0 && Object.getPrototypeOf(Object.getPrototypeOf(prototype) ?? {}) === null) {
+      const listOf = (items: Value[]): List => List.of(items).frozen();
+      if (types.isSet(real) && Object.hasOwn(prototype, "add"))
+        return new LocalSet(listOf([...real].map((item) => this.valueOf(item))));
+      if (types.isMap(real) && Object.hasOwn(prototype, "get"))
+        return new LocalMap(
+          listOf([...real].map(([key, value]) => LocalMap.entry(this.valueOf(key), this.valueOf(value)))),
+        );
     }
     if (!isData || !isBelow("isPrototypeOf")) return new Instance(real, this);
     return new Fields(Object.entries(real).map(([name, field]) => [name, this.valueOf(field)])).frozen();
@@ -127,7 +138,7 @@ class Instance extends Opaque {
 const isModule = (real: object): boolean =>
   Reflect.get(real, Symbol.toStringTag) === "Module" || "__esModule" in real;
 
-/** Such as the `size` of a `Set`. A bound function has no source either, but another name. */
+/** Such as the `length` of a typed array. A bound function has no source either, but another name. */
 const isBuiltIn = (getter: RealFunction, name: string): boolean =>
   getter.name === `get ${name}` && reflect(getter) === undefined;
 

@@ -4,11 +4,11 @@ import { and, equals, given, ite, not, or } from "../logic/formulas.ts";
 import { exists, type Substitution, solve, substitution } from "../logic/quantifiers.ts";
 import { FALSE, literal, type Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { refuse, where } from "../values/execution.ts";
-import type { Access, Holdable, Write } from "../values/journal.ts";
+import type { Access, Holdable, Table, Write } from "../values/journal.ts";
 import { lastIn, upTo } from "../values/portions.ts";
 import { narrowed, renamed, replacedIn, type Segment, single, variablesOf } from "../values/segment.ts";
 import { blank } from "../values/shapes.ts";
-import { firstOf, replaced, termsOf } from "../values/value.ts";
+import { firstOf, replaced, termsOf, type Value } from "../values/value.ts";
 import type { Pass } from "./pass.ts";
 
 /** Whether a loop exits, and at which item. */
@@ -18,33 +18,47 @@ export interface Ending {
 }
 
 const CLASH =
-  "one iteration of this loop may write a part of the state that another reads or writes, and which part that is changes: compute the value of each part in a loop of its own";
+  "one iteration of this loop may replace a part of the state that another reads or replaces: assign its fields or elements instead";
 
 /**
- * Something that iterations share, so that they cannot run side by side unless a variable takes its place.
- * @param pass has no carried variables.  @throws Unprovable if no variable can
+ * Something that iterations share, so that they cannot run side by side unless a variable or a trace takes its place.
+ * @param pass has no carried variables.  @param traced the tables that have a trace.  @throws Unprovable if neither can
  */
-export function sharedIn(segment: Segment, { reads, writes, pushes, exit }: Pass): Holdable | undefined {
-  const binders = variablesOf(segment);
+export function sharedIn(
+  segment: Segment,
+  pass: Pass,
+  traced: readonly Table[],
+): Holdable | Table | undefined {
+  const [binders, { reads, writes, pushes, exit }] = [variablesOf(segment), pass];
   const isRepeated = ({ when }: { readonly when: Term }): boolean => and(when, not(exit.when)) !== FALSE;
-  for (const [end, segments] of pushes) {
-    const isUsed = ({ target }: Access): boolean => target === end.list;
-    if (segments.some(isRepeated) && reads.some(isUsed)) return end.list;
-  }
-  const clashing = writes.filter(isRepeated).filter((write) => {
+  for (const [{ list }, segments] of pushes)
+    if (segments.some(isRepeated) && reads.some(({ target }) => target === list)) return list;
+  const clashing = writes.filter((write) => {
     const isClash = (other: Access): boolean =>
       other.target === write.target && !areApart(write, other, binders);
     const isSame = (other: Write): boolean =>
       write.values.every(
         (value, i) => value === other.values[i] && !termsOf(value).some((term) => term.mentions(binders)),
       );
+    if (!isRepeated(write) || traced.includes(write.table!)) return false;
     return reads.some(isClash) || writes.some((other) => other !== write && isClash(other) && !isSame(other));
   });
   if (clashing.length === 0) return undefined;
   // Variables are numbered as they are made, so those of this loop and of the loops within it come last.
   const isFixed = ({ address }: Holdable): boolean =>
     address.every(({ free }) => free.every(({ id }) => id < binders[0]!.id));
-  return clashing.flatMap(({ place }) => place ?? []).find(isFixed) ?? refuse(CLASH);
+  return clashing.flatMap(({ place }) => place ?? []).find(isFixed) ?? clashing[0]!.table ?? refuse(CLASH);
+}
+
+/** All that an iteration writes to a table, as one write.  @returns `undefined` if it writes nothing there */
+export function joinedWrite({ writes, exit }: Pass, table: Table): Write | undefined {
+  const own = writes.filter((write) => write.table === table);
+  const places = own.map(({ when, at }) => and(given(when, not(exit.when)), at));
+  const latest = (i: number): Value =>
+    firstOf(own.map(({ values }, j) => ({ when: places[j]!, value: values[i] })).toReversed());
+  return (
+    own[0] && { ...own[0], when: TRUE, at: or(...places), values: own[0].values.map((_, i) => latest(i)) }
+  );
 }
 
 /** Whether two accesses meet only if the same iteration makes both. */
@@ -58,20 +72,23 @@ function areApart(one: Access, other: Access, binders: readonly Term[]): boolean
 }
 
 /** Makes the writes and pushes of all iterations that do not exit.  @param pass has no carried variables */
-export function repeatEffects(segment: Segment, pass: Pass, ending: Ending): void {
+export function repeatEffects(segment: Segment, pass: Pass, ending: Ending, traced: readonly Table[]): void {
   const binders = variablesOf(segment);
   const goesOn = not(pass.exit.when);
   const variants = [{ when: not(ending.when), items: segment }];
   if (ending.when !== FALSE && pass.writes.length + pass.pushes.size > 0)
     variants.push({ when: ending.when, items: upTo(segment, binders.map(ending.at)) });
-  for (const write of pass.writes) {
+  const joined = traced.flatMap((table) => joinedWrite(pass, table) ?? []);
+  for (const write of [...pass.writes.filter(({ table }) => !traced.includes(table!)), ...joined]) {
     if (and(write.when, goesOn) === FALSE) continue;
-    for (const { when, items } of variants)
-      where(
-        when,
-        () => repeatWrite(write, { ...items, guard: and(items.guard, given(write.when, goesOn)) }),
-        undefined,
-      );
+    const redo = (items: Segment): void => {
+      const { at, values } = lastWriteOf(write, {
+        ...items,
+        guard: and(items.guard, given(write.when, goesOn)),
+      });
+      write.redo(at, values);
+    };
+    for (const { when, items } of variants) where(when, () => redo(items), undefined);
   }
   for (const [end, all] of pass.pushes) {
     const segments = all
@@ -82,8 +99,10 @@ export function repeatEffects(segment: Segment, pass: Pass, ending: Ending): voi
   }
 }
 
-/** Where several items write to one place, the last counts. */
-function repeatWrite(write: Write, items: Segment): void {
+type Writing = Pick<Write, "at" | "values">;
+
+/** What some items write together. Where several write to one place, the last counts. */
+export function lastWriteOf(write: Writing, items: Segment): Writing {
   const { left, condition, replace } = solve(variablesOf(items), and(items.guard, write.at));
   const values = write.values.map((value) => replaced(value, replace));
   const writers: Segment = {
@@ -93,10 +112,10 @@ function repeatWrite(write: Write, items: Segment): void {
     order: items.order.map(replace).filter((term) => term.mentions(left)),
   };
   const isOwn = values.flatMap(termsOf).some((term) => term.mentions(left));
-  write.redo(
-    exists(left, condition),
-    isOwn ? values.map((value) => replaced(value, lastIn(writers))) : values,
-  );
+  return {
+    at: exists(left, condition),
+    values: isOwn ? values.map((value) => replaced(value, lastIn(writers))) : values,
+  };
 }
 
 /**
@@ -114,8 +133,8 @@ export function nested(outer: Segment, segments: readonly Segment[], own = varia
   };
 }
 
-/** The pushes of one iteration as one segment. */
-function asOne(segments: readonly Segment[]): Segment {
+/** The items of some segments as one segment. */
+export function asOne(segments: readonly Segment[]): Segment {
   if (segments.length === 1) return renamed(segments[0]!);
   const isOnlyOne = segments.every((one, i) =>
     segments.slice(0, i).every(({ when }) => and(when, one.when) === FALSE),

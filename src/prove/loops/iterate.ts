@@ -6,6 +6,7 @@
  * - An early exit is a *search* for the first item that takes it.
  * - A `push` *collects* a new family, and writes happen *in parallel*; see `effects.ts`.
  * - Where iterations would touch what others write, a variable *holds* that array or part of the state during the loop.
+ * - If they write at different keys, the part has a *trace* instead; see `trace.ts`.
  */
 
 import { and, atMost, equals, given, greatest, ite, not, or, precedes } from "../logic/formulas.ts";
@@ -15,13 +16,14 @@ import { dependsOnState } from "../logic/smt-lib.ts";
 import { plus } from "../logic/sums.ts";
 import { FALSE, freeIn, literal, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { execution, type Hazard, probeLoop, refuse, where } from "../values/execution.ts";
-import { type Holdable, Journal } from "../values/journal.ts";
+import { Journal, type Table } from "../values/journal.ts";
 import type { List } from "../values/list.ts";
 import { existsFor, firstIn, renamed, replacedIn, type Segment, variablesOf } from "../values/segment.ts";
 import { firstOf, NEVER, replaced, termsOf } from "../values/value.ts";
-import { type Ending, repeatEffects, sharedIn } from "./effects.ts";
+import { type Ending, joinedWrite, repeatEffects, sharedIn } from "./effects.ts";
 import { type Fold, fold } from "./fold.ts";
 import { type Body, type Exit, generalPass, NO_EXIT, type Pass, replacedPass } from "./pass.ts";
+import { Trace } from "./trace.ts";
 
 /** Runs `body` for the items of `list` in order, until it exits. */
 export function iterate(list: List, body: Body): Exit {
@@ -82,27 +84,49 @@ interface Summary {
   readonly loop?: Loop;
 }
 
-const MAX_HELD = 16;
+const MAX_ATTEMPTS = 24;
 
-/** @param held how many arrays and parts of the state have given way to variables */
-function summarize(segment: Segment, body: Body, held = 0): Summary {
-  const { place } = execution;
-  const holding = (shared: Holdable): Summary =>
-    held < MAX_HELD
-      ? shared.hold(() => summarize(segment, body, held + 1))
+/** What earlier attempts to summarize a loop have found. */
+interface Findings {
+  readonly attempts: number;
+  /** Those that need a trace, and the variables on which the traces depend. */
+  readonly tables: readonly Table[];
+  readonly parameters: readonly Term[];
+}
+
+function summarize(
+  segment: Segment,
+  body: Body,
+  found: Findings = { attempts: 0, tables: [], parameters: [] },
+): Summary {
+  const [{ place }, { attempts, tables, parameters }] = [execution, found];
+  const again = (more: Partial<Findings> = {}): Summary =>
+    attempts < MAX_ATTEMPTS
+      ? summarize(segment, body, { ...found, ...more, attempts: attempts + 1 })
       : refuse("the iterations of this loop share too many parts of the state: split it");
-  const general = generalPass(segment, body);
+  const traces = tables.map((table) => new Trace(table, segment, parameters));
+  const general = traces.reduce(
+    (code, { table, terms }) =>
+      () =>
+        table.showing(terms, code),
+    () => generalPass(segment, body),
+  )();
   execution.place = place;
-  if ("hold" in general) return holding(general);
+  if ("hold" in general) return general.hold(again);
   const folded = fold(segment, general);
   const pass = general.carried.length === 0 ? general : replacedPass(general, folded.during);
-  const shared = sharedIn(segment, pass);
-  if (shared !== undefined) return holding(shared);
+  const shared = sharedIn(segment, pass, tables);
+  if (shared !== undefined)
+    return "hold" in shared ? shared.hold(again) : again({ tables: [...tables, shared] });
+  const lacking = traces.flatMap((one) =>
+    one.define(joinedWrite(pass, one.table) ?? { at: FALSE, values: one.terms }),
+  );
+  if (lacking.length > 0) return again({ parameters: [...new Set([...parameters, ...lacking])] });
   const ending = search(segment, pass);
   for (const hazard of general.hazards) repeatHazard(hazard, segment, folded, ending);
   execution.probes.push({ kind: "loop", when: execution.path, loop: folded.loop, probes: pass.probes });
   Journal.current?.reads.push(...pass.reads);
-  repeatEffects(segment, pass, ending);
+  repeatEffects(segment, pass, ending, tables);
   const final = (one: Term): Term => ite(ending.when, ending.at(folded.during(one)), folded.atEnd(one));
   for (const { cell, shape, variables } of pass.carried) cell.assign(shape.inflate(variables.map(final)));
   const atExit: Substitution = (term) => ending.at(folded.during(term));

@@ -1,10 +1,11 @@
 /** A symbolic state. Each *leaf* of the state's type is a function from indices to terms, and a write changes it at some of them. */
 
+import { entry } from "../../schema/plain/entry.ts";
 import { allEqual, and, given, ite, or } from "../logic/formulas.ts";
 import { type Substitution, substitution } from "../logic/quantifiers.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";
 import { along, type CodeLocation, execution, refuse, where } from "../values/execution.ts";
-import { Cell, type Holdable, Journal } from "../values/journal.ts";
+import { Cell, type Holdable, Journal, type Table } from "../values/journal.ts";
 import type { Tuple } from "./scalars.ts";
 
 export interface Leaf {
@@ -28,6 +29,7 @@ export class Store {
   readonly #start: (leaf: Leaf) => Tuple;
   readonly #changed: Map<Leaf, Tuple>;
   readonly #used = new Set<Leaf>();
+  readonly #tables = new Map<Leaf, Table>();
   #held: readonly Held[] = [];
   #generations = 0;
   /** What was added to each set, anywhere. */
@@ -125,6 +127,22 @@ export class Store {
     return result;
   }
 
+  #tableOf(leaf: Leaf): Table {
+    return entry(this.#tables, leaf, () => ({
+      keys: leaf.keys,
+      terms: () => this.terms(leaf),
+      showing: (terms, code) => {
+        const old = this.terms(leaf);
+        this.#changed.set(leaf, terms);
+        try {
+          return code();
+        } finally {
+          this.#changed.set(leaf, old);
+        }
+      },
+    }));
+  }
+
   #writeAt(leaf: Leaf, at: Term, values: Tuple, holdable: Holdable | undefined): void {
     if (!this.isWritable) refuse("only the body of an action may change the state");
     const [old, earlier, { path: when, place }] = [this.terms(leaf), this.written.get(leaf), execution];
@@ -140,6 +158,7 @@ export class Store {
       when,
       values,
       place: holdable,
+      table: leaf.isStamp ? undefined : this.#tableOf(leaf),
       undo: () => {
         this.#changed.set(leaf, old);
         this.written.set(leaf, earlier ?? { when: FALSE, place });

@@ -30,7 +30,10 @@ const model = modelFrom(`model({
     };
     const roundsOf = (s) => s.rounds.map(({ parent, at, methods }, i) => ({ round: i + 1, owner: 0, parent: { round: parent, index: at }, methods, committed: -1 }));
     return system(state, ({ action }) => ({
-      actions: { grow: action({}, (s) => void (s.log = [...s.log, true])) },
+      actions: {
+        grow: action({}, (s) => void (s.log = [...s.log, true])),
+        raise: action({}, (s) => { for (const { from, to } of s.sent.vote) s.terms.set(from, Math.max(s.terms.get(from), to)); }),
+      },
       invariant: {
         counted: (s) => majority(server).values().every((quorum) => quorum.filter((at) => at !== s.leader).length > s.readers.length),
         voted: (s) => s.sent.vote.size >= s.bag.job.size + new Set(s.terms.values()).size,
@@ -48,7 +51,7 @@ const model = modelFrom(`model({
   },
 })`);
 
-const KINDS = `append branch count empty first fold length product reduce remainder repeats same sequence set size take text within`;
+const KINDS = `append branch count empty first fold length product reduce remainder repeats same sequence set size take text trace within`;
 
 const NUMBERS = [-1, 0, 1, 2, 3];
 

@@ -79,7 +79,7 @@ test.for([
       "const own = { [Symbol.toStringTag]: 'Module', get one() { try { return 1; } catch {} } };",
     ],
   ],
-  ["a getter of JavaScript's own", ["bit", "s.bit = own.size;", "const own = new Set([7]);"]],
+  ["a getter of JavaScript's own", ["bit", "s.bit = own.length;", "const own = new Uint8Array(1);"]],
   ["an action without fairness", ["bit", "s.bit = +('fair' in action({}, () => {}, {}));", ""]],
   [
     "an object whose prototype has a name of Object's",
@@ -113,14 +113,14 @@ test("a function that calls its own name, which has got another value, is refuse
 });
 
 test("the refusals of all actions, conjuncts and properties are listed, each once", async () => {
-  const parts = `actions: { one: action({}, shared), two: action({}, shared), three: action({}, () => void new Map()) },
-    invariant: { first: (s) => s.owner ** 2 > 0, second: (s) => 1 / s.owner > 0 }, properties: { late: step(() => Date.now() > 0) }`;
+  const parts = `actions: { one: action({}, shared), two: action({}, shared), three: action({}, () => void new WeakMap()) },
+    invariant: { first: (s) => 2 ** s.owner > 0, second: (s) => 1 / s.owner > 0 }, properties: { late: step(() => Date.now() > 0) }`;
   const source = sourceOf({
     before: "const shared = () => void [].copyWithin(0);",
     state: "owner: id",
     parts,
   });
   await expect(checked(instantiate(modelFrom(source)))).rejects.toThrow(
-    /^.*\*\* only.*\n.*divide.*\n.*copyWithin.*\n.*Date.*\n.*new Map.*$/,
+    /^.*\*\* only.*\n.*divide.*\n.*copyWithin.*\n.*Date.*\n.*WeakMap.*$/,
   );
 });

@@ -121,6 +121,30 @@ const LOOPS: { readonly [name: string]: readonly [string, string] } = {
     "const all = []; for (const log of s.logs) for (const [i, e] of log.values().entries()) all[i] ??= e;",
     "all.length >= 0",
   ],
+  "a message for each entry": [
+    "for (const n of a) s.jobs.job.send({ n });",
+    "a.every((n) => s.jobs.job.has({ n }))",
+  ],
+  "a maximum for each part": [
+    "for (const { from, n } of s.votes.vote) s.cells.set(from, Math.max(s.cells.get(from), n));",
+    "s.votes.vote.every(({ from, n }) => n <= s.cells.get(from))",
+  ],
+  "a part that is copied to all": [
+    "const first = s.cells.get(at); for (const i of id.values()) s.cells.set(i, s.cells.get(at));",
+    "s.cells.every((e) => e === first)",
+  ],
+  "the first in an order": [
+    "const [best] = s.votes.vote.values().sort((p, q) => q.n - p.n || p.from - q.from);",
+    "s.votes.vote.every(({ n }) => n <= best.n)",
+  ],
+  "a Map of the last matches": [
+    "const last = new Map(); for (const { from, n } of s.votes.vote) last.set(from, n);",
+    "!last.has(at) || s.votes.vote.has({ from: at, n: last.get(at) })",
+  ],
+  "logs that are compared as JSON": [
+    "if (JSON.stringify(a) !== JSON.stringify(b)) return;",
+    "a.length === b.length && a[0] === b[0]",
+  ],
   "logs that are compared as texts": [
     "if (a.join() !== b.slice(0, a.length).join()) return;",
     "a.every((e, i) => e === b[i])",

@@ -9,8 +9,8 @@ import { Collection } from "./collection.ts";
 import { probeOperands } from "./concrete.ts";
 import { dataOf } from "./data.ts";
 import { execution, refuse } from "./execution.ts";
-import { JoinedText } from "./joined-text.ts";
 import { List } from "./list.ts";
+import { Printed } from "./printed.ts";
 import { Compound, Fields } from "./record.ts";
 import { allItems, type SequenceShape, shapeOf } from "./shapes.ts";
 import {
@@ -79,19 +79,20 @@ const isVague = (one: Single): boolean =>
   (one instanceof Opaque || one instanceof BuiltIn || ["string", "number"].includes(one.type));
 
 function sameSimple(a: Single, b: Single): Term {
-  if (a instanceof JoinedText && b instanceof JoinedText && a.separator === b.separator) {
-    const areSame = sameItems(a.list, b.list, STRICTLY);
-    // A small size only suggests states, so it may miss those with ambiguous texts.
-    return (a.isFaithful && b.isFaithful) || execution.isFinite
-      ? areSame
-      : or(areSame, equals(a.term, b.term));
-  }
+  if (a instanceof Printed && b instanceof Printed && a.separator === b.separator) return sameTexts(a, b);
   const isAlike = a !== null && b !== null && typeOf(a) === typeOf(b);
   if (isAlike && (isVague(a) || isVague(b)))
     refuse(`a proof cannot compare ${nounOf(isVague(a) ? a : b)} for equality`);
   if (a === b) return TRUE;
   if (kindOf(a) !== kindOf(b)) return FALSE;
   return a instanceof Term ? equals(a, b as Term) : allEqual(termsOf(a), termsOf(b));
+}
+
+function sameTexts(a: Printed, b: Printed): Term {
+  if (a.separator === undefined) execution.listings.push(execution.place);
+  const areSame = same(a.data, b.data, AS_OBJECTS);
+  // A small size only suggests states, so it may miss those with ambiguous texts.
+  return (a.isFaithful && b.isFaithful) || execution.isFinite ? areSame : or(areSame, equals(a.term, b.term));
 }
 
 const isIterable = (one: Single): one is List | Collection =>

@@ -115,10 +115,18 @@ function limitIn(test: Term, side: number): Term | undefined {
   return linear(excess).parts.get(POSITION) === side && !limit.mentions([POSITION]) ? limit : undefined;
 }
 
-/** After the outermost loop, it is a hazard if a hole is left. */
-function closeHoles(list: List): void {
-  if (list.journal !== undefined) return;
+/** The segments of an array. It is a hazard if it has a hole. */
+export function withoutHoles(list: List): Segment[] {
   const isFilled = (item: Value): Term => holdsOf(item, (one) => literal(one !== HOLE));
   hazard("limit", not(allItems(list, isFilled)), LEAVES_HOLE);
-  list.patch((segments) => segments.map((segment) => ({ ...segment, item: without(segment.item, HOLE) })));
+  return list.segments.map(filled);
+}
+
+const filled = (segment: Segment): Segment => ({ ...segment, item: without(segment.item, HOLE) });
+
+/** After the outermost loop, no hole may be left. */
+function closeHoles(list: List): void {
+  if (list.journal !== undefined) return;
+  withoutHoles(list);
+  list.patch((segments) => segments.map(filled));
 }

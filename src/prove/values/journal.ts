@@ -22,6 +22,14 @@ export interface Holdable {
   hold<T>(code: () => T): T;
 }
 
+/** A part of the state, as terms of the keys of the arrays and sets around it. */
+export interface Table {
+  readonly keys: readonly Term[];
+  terms(): readonly Term[];
+  /** Runs `code` while it has other terms. */
+  showing<T>(terms: readonly Term[], code: () => T): T;
+}
+
 /** Abandons the pass of a journal, which cannot go on unless something is held. */
 export class Shared extends Error {
   readonly journal: Journal;
@@ -41,6 +49,8 @@ export interface Write extends Access {
   readonly values: readonly Value[];
   /** What it writes, if that can be held. */
   readonly place: Holdable | undefined;
+  /** Its target, if symbols can stand for that. */
+  readonly table?: Table | undefined;
   undo(): void;
   /** Writes to the same target. */
   redo(at: Term, values: readonly Value[]): void;

@@ -50,6 +50,12 @@ export const isListed = (value: Single): value is Thing & Listed =>
 /** An item that a loop has not assigned yet. */
 export const HOLE = new Opaque("a hole in an array");
 
+/** The item with `undefined` for a hole. */
+export function asRead(item: Value): Value {
+  const isHole = holdsOf(item, (one) => literal(one === HOLE));
+  return isHole === FALSE ? item : merge(isHole, undefined, without(item, HOLE));
+}
+
 export class List extends ChangingItems implements Listed {
   readonly noun = "an array";
   readonly isArray = true;
@@ -221,9 +227,7 @@ export class List extends ChangingItems implements Listed {
         value: replaced(item, first),
       };
     });
-    const found = firstOf([...choices, { when: TRUE, value: undefined }]);
-    const isHole = holdsOf(found, (one) => literal(one === HOLE));
-    return isHole === FALSE ? found : merge(isHole, undefined, without(found, HOLE));
+    return asRead(firstOf([...choices, { when: TRUE, value: undefined }]));
   }
 
   /** The items at the positions of a span, which begins at 0 or later. */

@@ -1,10 +1,10 @@
 /** Objects with named fields: those of a model's own, and the immutable records of the state. */
 
-import { equals, or } from "../logic/formulas.ts";
-import type { Substitution } from "../logic/quantifiers.ts";
+import { and, equals, not, or } from "../logic/formulas.ts";
+import { assuming, type Substitution } from "../logic/quantifiers.ts";
 import { valuesOf } from "../logic/sums.ts";
-import { literal, type Term, TRUE } from "../logic/term.ts";
-import { type Birth, birth, hazard, pathSince, refuse } from "./execution.ts";
+import { literal, Term, TRUE } from "../logic/term.ts";
+import { type Birth, birth, hazard, pathSince, refuse, where } from "./execution.ts";
 import { Cell, Journal } from "./journal.ts";
 import { contentsOf, firstOf, merge, replaced, Thing, termsOf, type Value } from "./value.ts";
 
@@ -41,6 +41,8 @@ export abstract class Compound extends Thing {
 const INHERITED = Object.getOwnPropertyNames(Object.prototype);
 
 const INHERITED_REFUSAL = "a proof cannot follow what an object inherits, such as hasOwnProperty: use `in`";
+
+const NO_TABLE = "a proof cannot add a field to an object here: declare all its fields at once, or use a Map";
 
 export class Fields extends Compound {
   readonly noun = "an object";
@@ -121,22 +123,39 @@ export class Fields extends Compound {
       or(...inherited.filter(mayBe).map((name) => equals(key, literal(name)))),
       INHERITED_REFUSAL,
     );
-    const choices = this.entries().flatMap(([name, value]) => {
-      const own = key.sort === "Int" && String(Number(name)) === name ? literal(Number(name)) : literal(name);
-      return own.sort === key.sort ? [{ when: equals(key, own), value }] : [];
-    });
+    const choices = this.#named(key).map(({ when, cell }) => ({ when, value: cell.value }));
     return firstOf([...choices, { when: TRUE, value: undefined }]);
+  }
+
+  /** The fields that a computed key may name. */
+  #named(key: Term): { readonly when: Term; readonly cell: Cell }[] {
+    return [...this.#cells].flatMap(([name, cell]) => {
+      const own = key.sort === "Int" && String(Number(name)) === name ? literal(Number(name)) : literal(name);
+      return own.sort === key.sort ? [{ when: equals(key, own), cell }] : [];
+    });
+  }
+
+  #writeNamed(key: Term, value: Value): void {
+    const choices = this.#named(key);
+    if (choices.length === 0) refuse(NO_TABLE);
+    hazard("limit", not(or(...choices.map(({ when }) => when))), NO_TABLE);
+    for (const { when, cell } of choices) {
+      // In `tally[key]++`, each field then depends only on itself.
+      const isOnly = and(...choices.map((other) => (other.cell === cell ? when : not(other.when))));
+      where(when, () => cell.assign(value instanceof Term ? assuming(isOnly)(value) : value), undefined);
+    }
   }
 
   override write(key: Term, value: Value): void {
     if (!this.mayChange()) return;
+    if (key.literal === undefined) {
+      this.#writeNamed(key, value);
+      return;
+    }
     const name = String(key.literal);
     const isCertain = (): boolean =>
       pathSince(this.birth) === TRUE && Journal.around(this.birth) === undefined;
-    if (key.literal === undefined || (!this.has(name) && !isCertain()))
-      refuse(
-        "a proof cannot use an object as a table with computed keys: use an array with filter, some or every",
-      );
+    if (!this.has(name) && !isCertain()) refuse(NO_TABLE);
     if (!this.has(name)) this.#cells = inOrder([...this.#cells, [name, this.#cellFor(undefined)]]);
     this.#cells.get(name)!.assign(value);
   }

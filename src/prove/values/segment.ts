@@ -209,7 +209,7 @@ export function firstIn(segment: Segment): Substitution {
 /** The number of its items. */
 export function countOf(segment: Segment): Term {
   const { when, binders, guard } = segment;
-  const span = denseSpan(segment);
+  const span = denseSpan({ ...segment, order: variablesOf(segment) });
   if (span !== undefined || binders.length === 0) return ite(when, span ? lengthOf(span) : ONE, ZERO);
   const own = variablesOf(segment);
   // Quorums are sets of nodes, so nodes are what is counted.

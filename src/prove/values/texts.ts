@@ -15,14 +15,20 @@ import { casesOf, Opaque, Thing, type Value } from "./value.ts";
 export class Message extends Thing {
   readonly noun = "a string that is made of objects or arrays";
   override readonly type = "string";
+  readonly isFilled: boolean;
+
+  constructor(isFilled: boolean) {
+    super();
+    this.isFilled = isFilled;
+  }
 
   override truth(): Term {
-    return this === FILLED ? TRUE : refuse(`a proof cannot tell whether ${this.noun} is empty`);
+    return this.isFilled ? TRUE : refuse(`a proof cannot tell whether ${this.noun} is empty`);
   }
 }
 
-export const FILLED = new Message();
-export const SOME_TEXT = new Message();
+export const FILLED = new Message(true);
+export const SOME_TEXT = new Message(false);
 
 /** @throws Unprovable if turning a value into a string may run code of its own, or throw */
 export function requirePrintable(value: Value): void {
@@ -39,7 +45,8 @@ export function requirePrintable(value: Value): void {
 export function concatenated(parts: readonly Value[]): Value {
   for (const part of parts) requirePrintable(part);
   const isFilled = parts.some(
-    (part) => part === FILLED || (part instanceof Term && (part.literal ?? "") !== ""),
+    (part) =>
+      (part instanceof Message && part.isFilled) || (part instanceof Term && (part.literal ?? "") !== ""),
   );
   if (!parts.every((part) => part instanceof Term)) return isFilled ? FILLED : SOME_TEXT;
   const open = parts.filter((part) => part.literal === undefined);

@@ -158,7 +158,7 @@ describe("muchado prove", () => {
 
   test.for([
     ["try { s.leaders.has(to); } finally {}", /^election.js:16:11: a proof cannot follow this try statement/],
-    ["new Map();", /^election.js:16:11: .* new Map: use an array/],
+    ["new WeakMap();", /^election.js:16:11: .* new WeakMap: use an array/],
     [
       "let at = 0; while (s.leaders.has(at)) at = (at + 1) % nodes;",
       /^election.js:16:\d+: a proof cannot tell how often this loop runs/,

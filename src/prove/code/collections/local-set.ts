@@ -1,18 +1,19 @@
-/** A JavaScript `Set` of numbers or strings that a body or a property builds for itself. */
+/** A JavaScript `Set` that a body or a property builds for itself, or that is a constant of the model. */
 
-import { and, below, ite, not } from "../logic/formulas.ts";
-import { setOf, size } from "../logic/sizes.ts";
-import { plus } from "../logic/sums.ts";
-import { ONE, Term, variable, ZERO } from "../logic/term.ts";
-import { instanceOf, lookUp, methods } from "../values/built-in.ts";
-import { Collection } from "../values/collection.ts";
-import { distinctIn } from "../values/distinct.ts";
-import { identical } from "../values/equality.ts";
-import { refuse } from "../values/execution.ts";
-import { List } from "../values/list.ts";
-import { single } from "../values/segment.ts";
-import { casesOf, kindOf, Thing, type Value } from "../values/value.ts";
-import { filtered, includes, passesSome } from "./lists.ts";
+import { and, below, ite, not } from "../../logic/formulas.ts";
+import { setOf, size } from "../../logic/sizes.ts";
+import { plus } from "../../logic/sums.ts";
+import { ONE, Term, variable, ZERO } from "../../logic/term.ts";
+import { instanceOf, lookUp, methods } from "../../values/built-in.ts";
+import { Collection } from "../../values/collection.ts";
+import { identical } from "../../values/equality.ts";
+import { refuse } from "../../values/execution.ts";
+import { List } from "../../values/list.ts";
+import { single } from "../../values/segment.ts";
+import { casesOf, kindOf, Thing, type Value } from "../../values/value.ts";
+import { filtered, includes, joined, passesSome } from "../lists.ts";
+import { distinctIn } from "./distinct.ts";
+import { ItemIterator } from "./iterator.ts";
 
 export class LocalSet extends Thing {
   readonly noun = "a Set";
@@ -55,6 +56,12 @@ export class LocalSet extends Thing {
     return includes(this.#added, item);
   }
 
+  delete(item: Value): Term {
+    const wasThere = this.has(item);
+    this.#added.overwrite(filtered(this.#added, (other) => not(identical(other, item))));
+    return wasThere;
+  }
+
   override read(key: Term): Value {
     return key.literal === "size" ? this.#size() : lookUp(METHODS, key.literal);
   }
@@ -81,5 +88,7 @@ export class LocalSet extends Thing {
 
 const METHODS = methods("a Set", instanceOf(LocalSet), {
   add: ["value ...ignored", (set, item) => set.add(item)],
+  delete: ["value ...ignored", (set, item) => set.delete(item)],
   has: ["value ...ignored", (set, item) => set.has(item)],
+  values: ["", (set) => new ItemIterator(set, joined)],
 });

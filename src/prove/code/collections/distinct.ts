@@ -1,12 +1,12 @@
 /** How many different numbers or strings an array has. */
 
-import { define } from "../logic/definitions.ts";
-import { allEqual, and, atMost, equals, not, or } from "../logic/formulas.ts";
-import { exists, forall } from "../logic/quantifiers.ts";
-import { isIn, setOf, size } from "../logic/sizes.ts";
-import { minus, plus } from "../logic/sums.ts";
-import { type Term, TRUE, variable, ZERO } from "../logic/term.ts";
-import { countOf, renamed, type Segment, variablesOf } from "./segment.ts";
+import { define } from "../../logic/definitions.ts";
+import { allEqual, and, atMost, equals, not, or } from "../../logic/formulas.ts";
+import { exists, forall } from "../../logic/quantifiers.ts";
+import { isIn, setOf, size } from "../../logic/sizes.ts";
+import { minus, plus } from "../../logic/sums.ts";
+import { type Term, TRUE, variable, ZERO } from "../../logic/term.ts";
+import { countOf, renamed, type Segment, variablesOf } from "../../values/segment.ts";
 
 /** The solver learns that it is the size of a set, and the length unless two items are equal.  @param given has terms of one sort */
 export function distinctIn(given: readonly Segment[]): Term {

@@ -1,0 +1,117 @@
+/**
+ * A part of the state of which iterations read what others write, at keys that change. Symbols stand for it before each item.
+ * They are defined by recursion: at each key, the last earlier item that writes there decides.
+ */
+
+import { allEqual, and, atMost, implies, ite, not, precedes } from "../logic/formulas.ts";
+import { forall, substitution } from "../logic/quantifiers.ts";
+import { LEVELS } from "../logic/sizes.ts";
+import {
+  FunctionSymbol,
+  freeIn,
+  type Lemma,
+  type Meaning,
+  subterms,
+  type Term,
+  variable,
+} from "../logic/term.ts";
+import { TooMuchWork } from "../logic/work.ts";
+import type { Table, Write } from "../values/journal.ts";
+import { earlierIn } from "../values/portions.ts";
+import { type Segment, variablesOf } from "../values/segment.ts";
+import { lastWriteOf } from "./effects.ts";
+
+/** A symbol is computed by recursion, of at most this depth. */
+const MAX_DEPTH = 100;
+
+export class Trace {
+  readonly table: Table;
+  /** In which the keys of the table and the binders of the loop are free. */
+  readonly terms: readonly Term[];
+  readonly #segment: Segment;
+  readonly #initial: readonly Term[];
+  readonly #variables: readonly Term[];
+  #definition: readonly Term[] = [];
+
+  /** @param parameters the variables of the loops around this one, as far as it depends on them */
+  constructor(table: Table, segment: Segment, parameters: readonly Term[]) {
+    const variables = [...parameters, ...table.keys, ...variablesOf(segment)];
+    let depth = 0;
+    this.table = table;
+    this.#segment = { ...segment, item: undefined };
+    this.#initial = table.terms();
+    this.#variables = variables;
+    this.terms = this.#initial.map(({ sort }, i) => {
+      const meaning: Meaning = (world, ...given) => {
+        try {
+          if (++depth > MAX_DEPTH) throw new TooMuchWork();
+          return world.with(variables, given, () => world.value(this.#definition[i]!));
+        } finally {
+          depth--;
+        }
+      };
+      const symbol = new FunctionSymbol(
+        "trace",
+        variables.map((one) => one.sort),
+        sort,
+        meaning,
+      );
+      symbol.isDefined = true;
+      return symbol.of(...variables);
+    });
+  }
+
+  /**
+   * @param write all that an iteration writes to the table, unless it exits
+   * @returns the parameters that the symbols lack. If there are any, the symbols are of no use
+   */
+  define(write: Pick<Write, "at" | "values">): Term[] {
+    const values = write.values as readonly Term[];
+    this.#definition = this.#afterEarlier(write.at, values);
+    // Writes that change nothing may as well be left out. That tells where a maximum comes from.
+    const byChanges = this.#afterEarlier(and(write.at, not(allEqual(values, this.terms))), values);
+    const triggers = this.terms.map((term) => [term]);
+    const always = (terms: readonly Term[]): Term =>
+      forall(this.#variables, allEqual(this.terms, terms), triggers);
+    const lemmas = this.terms.map((_, i) => this.#bounds(i, write.at, values[i]!));
+    for (const [i, { details }] of this.terms.entries()) {
+      details.symbol!.state(always(this.#definition));
+      details.symbol!.state(always(byChanges), LEVELS.counts);
+      details.symbol!.lemmas.push(...lemmas[i]!);
+    }
+    const used = [...this.#definition, ...byChanges, ...lemmas.flat().map(({ goal }) => goal)];
+    return freeIn(used).filter((one) => !this.#variables.includes(one));
+  }
+
+  /** The terms of the table after the earlier items have written `values` at some keys. */
+  #afterEarlier(at: Term, values: readonly Term[]): Term[] {
+    const earlier = earlierIn(this.#segment);
+    const other = substitution(variablesOf(this.#segment), variablesOf(earlier));
+    const last = lastWriteOf({ at: other(at), values: values.map(other) }, earlier);
+    return this.#initial.map((term, i) => ite(last.at, last.values[i] as Term, term));
+  }
+
+  /** If no write lowers a number, or none raises it, it stays on that side of all that it has been. */
+  #bounds(i: number, at: Term, value: Term): Lemma[] {
+    const [own, { guard, order }, binders] = [this.terms[i]!, this.#segment, variablesOf(this.#segment)];
+    if (own.sort !== "Int") return [];
+    const others = binders.map(({ sort }) => variable(sort));
+    const other = substitution(binders, others);
+    const hasWritten = and(guard, other(and(guard, at)), precedes(order.map(other), order));
+    // The solver knows the earlier item by what the code has read of it, and not by this trace.
+    const reads = subterms([other(and(guard, at)), other(value)]).filter(
+      (term) =>
+        term.operator === "apply" &&
+        others.every((one) => term.operands.includes(one)) &&
+        term.free.every((one) => [...this.#variables, ...others].includes(one)),
+    );
+    const triggers = reads.length === 0 ? undefined : reads.map((read) => [own, read]);
+    return [atMost, (a: Term, b: Term) => atMost(b, a)].map((ordered) => ({
+      goal: forall(this.#variables, implies(and(guard, at), ordered(own, value))),
+      fact: and(
+        forall(this.#variables, implies(guard, ordered(this.#initial[i]!, own)), [[own]]),
+        forall([...this.#variables, ...others], implies(hasWritten, ordered(other(value), own)), triggers),
+      ),
+    }));
+  }
+}
