@@ -30,13 +30,18 @@ const model = modelFrom(`model({
     };
     const roundsOf = (s) => s.rounds.map(({ parent, at, methods }, i) => ({ round: i + 1, owner: 0, parent: { round: parent, index: at }, methods, committed: -1 }));
     return system(state, ({ action }) => ({
-      actions: { grow: action({}, (s) => void (s.log = [...s.log, true])) },
+      actions: {
+        grow: action({}, (s) => void (s.log = [...s.log, true])),
+        raise: action({}, (s) => { for (const { from, to } of s.sent.vote) s.terms.set(from, Math.max(s.terms.get(from), to)); }),
+      },
       invariant: {
         counted: (s) => majority(server).values().every((quorum) => quorum.filter((at) => at !== s.leader).length > s.readers.length),
         voted: (s) => s.sent.vote.size >= s.bag.job.size + new Set(s.terms.values()).size,
         first: (s) => server.values().every((at) => s.sent.vote.find(({ from }) => from > at)?.to !== s.readers.at(-1)),
         best: (s) => client.values().every((least) => s.terms.values().reduce((best, one) => (best === null || one > best ? one : best), least) !== 1),
         stopped(s) { let [best, at] = [0, 0]; for (const { from, to } of s.sent.vote) { if (from > s.leader) break; if (to > best) [best, at] = [to, from]; } return at > 0; },
+        walked(s) { const seen = []; for (let at = s.leader; at > 0; at = s.rounds[at].parent) seen.unshift(at > 1); return seen[0] !== true; },
+        summed(s) { let sum = 0; return s.terms.values().every((one) => (sum += one) < 3) && s.sent.vote.values().reduce((all, { to }) => all + to, 0) > 0; },
         replayed: (s) => s.log.reduce((sum, one) => (one ? sum + 2 : 1 - sum), s.leader) >= 0,
         same: (s) => equal(s.log.slice(0, s.leader), s.other) || equal([...s.other, ...s.log], s.log),
         computed: (s) => s.leader * clients > (s.leader + 1) % nodes + (s.leader - 1) % 3 || \`node \${s.leader}\` === "",
@@ -46,7 +51,7 @@ const model = modelFrom(`model({
   },
 })`);
 
-const KINDS = `append branch count empty first fold length product reduce remainder same sequence set size take text within`;
+const KINDS = `append branch count empty first fold length product reduce remainder repeats same sequence set size take text trace within`;
 
 const NUMBERS = [-1, 0, 1, 2, 3];
 
