@@ -1,6 +1,6 @@
 /** The methods of arrays. Those with a callback are loops, so `iterate` does their work. */
 
-import { greatest, not } from "../logic/formulas.ts";
+import { and, atMost, greatest, not } from "../logic/formulas.ts";
 import { isIn } from "../logic/sizes.ts";
 import { plus } from "../logic/sums.ts";
 import { FALSE, literal, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
@@ -11,9 +11,11 @@ import { lookUp, methods } from "../values/built-in.ts";
 import { Callable, call, maySourceBe } from "../values/callable.ts";
 import { identical } from "../values/equality.ts";
 import { forked, hazard, refuse } from "../values/execution.ts";
+import { assignItem } from "../values/item-writes.ts";
 import { Cell } from "../values/journal.ts";
 import { isListed, List } from "../values/list.ts";
 import { join } from "../values/printed.ts";
+import { Fields } from "../values/record.ts";
 import { single } from "../values/segment.ts";
 import {
   casesOf,
@@ -110,10 +112,11 @@ function findIndex(list: List, test: Visit, isBackwards = false): Value {
   return merge(when, value, literal(-1));
 }
 
-function forEach(list: List, code: Value): void {
+/** @param given the arguments for an item, if they are not those of an array */
+export function forEach(list: List, code: Value, given?: (item: Value) => Value[]): void {
   const hasStatements = maySourceBe(code, (source) => source.hasStatements);
-  until(list, { needsPosition: looksAtPosition(code) }, (item, position) => {
-    const answer = asking(list, code)(item, position);
+  until(list, { needsPosition: !given && looksAtPosition(code) }, (item, position) => {
+    const answer = given ? call(code, ...given(item)) : asking(list, code)(item, position);
     const isAnswer = holdsOf(answer, (one) => literal(["boolean", "string"].includes(typeOf(one))));
     if (hasStatements) hazard("limit", isAnswer, "forEach does nothing with what its function returns");
     return FALSE;
@@ -152,6 +155,27 @@ export function reduce(list: List, next: (total: Value, item: Value) => Value, .
     if (one === EMPTY) hazard("throws", TRUE, "reduce has neither an item nor an initial value");
     return one === EMPTY ? NEVER : one;
   });
+}
+
+/** {@link reduce} with a function of the model's. */
+function reduceWith(
+  list: List,
+  step: Value,
+  { initial, isBackwards }: { initial: Value[]; isBackwards?: boolean },
+): Value {
+  const ordered = (items: List): List => (isBackwards ? items.reversed().showing(list) : items);
+  if (!looksAtPosition(step, 2))
+    return reduce(ordered(list), (total, item) => call(step, total, item), ...initial);
+  // The first item is the first total, so totals are pairs too.
+  const pair = (item: Value, position: Value): Value => Fields.of({ item, position });
+  const part = (one: Value, name: string): Value => distribute(one, (own) => (own as Fields).get(name));
+  const next = (total: Value, one: Value): Value =>
+    pair(
+      call(step, part(total, "item"), part(one, "item"), part(one, "position"), list.draft ?? list),
+      undefined,
+    );
+  const pairs = ordered(list.positioned(pair).showing(list));
+  return part(reduce(pairs, next, ...initial.map((first) => pair(first, undefined))), "item");
 }
 
 /** Removes the first or the last item. */
@@ -210,9 +234,17 @@ const METHODS = methods("an array", receive, {
     "callback",
     (list, make) => collect(list, make, (item, i) => spread(asking(list, make)(item, i))),
   ],
-  forEach: ["callback", forEach],
+  forEach: ["callback", (list, code) => forEach(list, code)],
   includes: ["value", includes],
-  indexOf: ["value", (list, sought) => findIndex(list, (item) => identical(item, sought))],
+  indexOf: [
+    "value number?",
+    (list, sought, from) => {
+      const first = from === undefined ? undefined : list.fromEnd(integer(from));
+      return findIndex(list, (item, i) =>
+        and(first ? atMost(first, i as Term) : TRUE, identical(item, sought)),
+      );
+    },
+  ],
   join: ["text?", join],
   keys: ["", (list) => iteratorOver(list, (all) => all.positioned((_, i) => i))],
   lastIndexOf: ["value", (list, sought) => findIndex(list, (item) => identical(item, sought), true)],
@@ -225,13 +257,10 @@ const METHODS = methods("an array", receive, {
       return NEW_LENGTH;
     },
   ],
-  reduce: [
+  reduce: ["callback value?", (list, step, ...initial) => reduceWith(list, step, { initial })],
+  reduceRight: [
     "callback value?",
-    (list, step, ...initial) => {
-      if (looksAtPosition(step, 2))
-        refuse("a proof cannot give reduce the position of an item: use a for loop");
-      return reduce(list, (total, item) => call(step, total, item), ...initial);
-    },
+    (list, step, ...initial) => reduceWith(list, step, { initial, isBackwards: true }),
   ],
   reverse: ["", (list) => refilled(list, list.reversed())],
   shift: ["", (list) => remove(list, 0)],
@@ -247,6 +276,7 @@ const METHODS = methods("an array", receive, {
     },
   ],
   toReversed: ["", (list) => list.reversed()],
+  toString: ["", (list: List) => join(list)] as const,
   toSorted: ["callback", sorted],
   toSpliced: ["number number? ...value", (list, ...given) => spliced(list, given).result],
   unshift: [
@@ -277,4 +307,18 @@ export const arrayMethod = (name: unknown): Value => lookUp(METHODS, name);
 export function readArray(list: List, key: Term): Value {
   if (key.sort === "Int") return list.at(key);
   return key.literal === "length" ? list.length : arrayMethod(key.literal);
+}
+
+export function writeArray(list: List, key: Term, value: Value): void {
+  if (key.literal === "length") truncate(list, integer(value));
+  else assignItem(list, integer(key), value);
+}
+
+function truncate(list: List, length: Term): void {
+  hazard(
+    "limit",
+    not(and(atMost(ZERO, length), atMost(length, list.length))),
+    "a proof can only lower the length of an array",
+  );
+  list.overwrite(list.within({ low: ZERO, high: length }));
 }

@@ -4,6 +4,7 @@ import { below } from "../logic/formulas.ts";
 import { literal, ONE, type Term, ZERO } from "../logic/term.ts";
 import { functions, lookUp, type Table } from "../values/built-in.ts";
 import { Callable, call } from "../values/callable.ts";
+import { Compound } from "../values/compound.ts";
 import { execution, hazard, refuse } from "../values/execution.ts";
 import { isListed, List } from "../values/list.ts";
 import {
@@ -17,7 +18,7 @@ import {
   numberValue,
 } from "../values/numbers.ts";
 import { stringified, template } from "../values/printed.ts";
-import { Compound, Fields } from "../values/record.ts";
+import { Fields } from "../values/record.ts";
 import { concatenated, FILLED, requirePrintable } from "../values/texts.ts";
 import {
   distribute,

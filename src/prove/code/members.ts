@@ -4,20 +4,18 @@ import { equals } from "../logic/formulas.ts";
 import { literal, Term, TRUE } from "../logic/term.ts";
 import { lookUp, methods, type Table } from "../values/built-in.ts";
 import { hazard, refuse, where } from "../values/execution.ts";
-import { assignItem } from "../values/item-writes.ts";
 import { List } from "../values/list.ts";
 import { byValue, numberValue } from "../values/numbers.ts";
 import {
   distribute,
   expecting,
-  integer,
   NEVER,
   nounOf,
   type Single,
   type Thing,
   type Value,
 } from "../values/value.ts";
-import { readArray } from "./array-methods.ts";
+import { readArray, writeArray } from "./array-methods.ts";
 
 function atMember(object: Value, key: Value, use: (object: Term | Thing, key: Term) => Value): Value {
   return distribute(object, (one) =>
@@ -44,7 +42,7 @@ export const field = (object: Value, name: string): Value => readMember(object, 
 export function writeMember(object: Value, key: Value, value: Value): void {
   atMember(object, key, (one, name) => {
     if (one instanceof Term) refuse(`a proof cannot assign to a field of ${nounOf(one)}`);
-    return void (one instanceof List ? assignItem(one, integer(name), value) : one.write(name, value));
+    return void (one instanceof List ? writeArray(one, name, value) : one.write(name, value));
   });
 }
 

@@ -15,6 +15,7 @@ import {
   denseSpan,
   existsFor,
   narrowed,
+  replacedIn,
   reversed,
   type Segment,
   single,
@@ -96,11 +97,17 @@ export function blindOf({ before, after, initial }: Handed, context: Context): C
     return courseOver(passing(segment, when), (some) => lastOf(some, value, { segment, initial }));
   const added = appended(next, before);
   if (!added?.length || new List(added).terms().some((term) => term.mentions(open))) return undefined;
-  const items = nested(segment, added);
   const shape = new SequenceShape(shapeOf([added[0]!.item]), { isStored: false });
-  const own = variablesOf(segment);
-  const over = (some: Segment): Term => shape.flatten(new List([shape.itemsOf(initial), narrowed(some)]))[0]!;
-  return { during: over(nested(earlierIn(segment), added, own)), atEnd: over(items) };
+  return courseOver(segment, (some) => {
+    const other = substitution(variablesOf(segment), variablesOf(some));
+    const items = narrowed(
+      nested(
+        some,
+        added.map((one) => replacedIn(one, other)),
+      ),
+    );
+    return shape.flatten(new List([shape.itemsOf(initial), items]))[0]!;
+  });
 }
 
 /** `value` for the last of some items of `segment`, or else `initial`. */

@@ -3,10 +3,10 @@
 import { and, equals, given, ite, not, or } from "../logic/formulas.ts";
 import { exists, type Substitution, solve, substitution } from "../logic/quantifiers.ts";
 import { FALSE, literal, type Term, TRUE, variable, ZERO } from "../logic/term.ts";
-import { refuse, where } from "../values/execution.ts";
+import { where } from "../values/execution.ts";
 import type { Access, Holdable, Table, Write } from "../values/journal.ts";
 import { lastIn, upTo } from "../values/portions.ts";
-import { narrowed, renamed, replacedIn, type Segment, single, variablesOf } from "../values/segment.ts";
+import { narrowed, renamed, type Segment, single, variablesOf } from "../values/segment.ts";
 import { blank } from "../values/shapes.ts";
 import { firstOf, replaced, termsOf, type Value } from "../values/value.ts";
 import type { Pass } from "./pass.ts";
@@ -17,12 +17,9 @@ export interface Ending {
   readonly at: Substitution;
 }
 
-const CLASH =
-  "one iteration of this loop may replace a part of the state that another reads or replaces: assign its fields or elements instead";
-
 /**
  * Something that iterations share, so that they cannot run side by side unless a variable or a trace takes its place.
- * @param pass has no carried variables.  @param traced the tables that have a trace.  @throws Unprovable if neither can
+ * @param pass has no carried variables.  @param traced the tables that have a trace.
  */
 export function sharedIn(
   segment: Segment,
@@ -47,7 +44,7 @@ export function sharedIn(
   // Variables are numbered as they are made, so those of this loop and of the loops within it come last.
   const isFixed = ({ address }: Holdable): boolean =>
     address.every(({ free }) => free.every(({ id }) => id < binders[0]!.id));
-  return clashing.flatMap(({ place }) => place ?? []).find(isFixed) ?? clashing[0]!.table ?? refuse(CLASH);
+  return clashing.flatMap(({ place }) => place ?? []).find(isFixed) ?? clashing[0]!.table!;
 }
 
 /** All that an iteration writes to a table, as one write.  @returns `undefined` if it writes nothing there */
@@ -118,12 +115,9 @@ export function lastWriteOf(write: Writing, items: Segment): Writing {
   };
 }
 
-/**
- * The family of what each item of `outer` appends.
- * @param own the variables that stand for the item in `segments`
- */
-export function nested(outer: Segment, segments: readonly Segment[], own = variablesOf(outer)): Segment {
-  const inner = replacedIn(asOne(segments), substitution(own, variablesOf(outer)));
+/** The family of what each item of `outer` appends. */
+export function nested(outer: Segment, segments: readonly Segment[]): Segment {
+  const inner = asOne(segments);
   return {
     when: TRUE,
     binders: [...outer.binders, ...inner.binders],

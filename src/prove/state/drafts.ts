@@ -4,7 +4,7 @@ import { arrayMethod } from "../code/array-methods.ts";
 import { itemsOf, mapped, slice, withItem } from "../code/lists.ts";
 import { below, equals, greatest, ite, not } from "../logic/formulas.ts";
 import { isIn } from "../logic/sizes.ts";
-import { minus, plus } from "../logic/sums.ts";
+import { minus, plus, shifted } from "../logic/sums.ts";
 import { literal, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { iterate } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
@@ -50,7 +50,9 @@ function replace(position: Position, value: Value): void {
   const { part, store, keys } = position;
   const contents = contentsOf(value);
   fill(position, contents);
-  if (part.type.form.kind !== "value") store.write(part.generation, keys, [literal(store.nextGeneration())]);
+  if (part.type.form.kind === "value") return;
+  const [generation] = store.read(part.generation, keys);
+  store.write(part.generation, keys, [shifted(generation!, 1)]);
 }
 
 class RecordDraft extends Draft {

@@ -22,7 +22,7 @@ export interface StatePart {
   readonly children: ReadonlyMap<string, StatePart>;
   /** Its contents, unless it has children. */
   readonly leaf: Leaf;
-  /** Changes when it is replaced whole, which retires its drafts. */
+  /** Counts how often it is replaced whole, which retires its drafts. */
   readonly generation: Leaf;
   /** For a set at a small size: terms for all elements that an arbitrary state has, in which `keys` are free. */
   readonly slots: readonly Tuple[] | undefined;
@@ -49,7 +49,7 @@ export function layOut(type: Type, slots: number, path = "", indices: readonly I
     indices,
     keys,
     children,
-    generation: { keys, initial: () => [ZERO], isStamp: true },
+    generation: { keys, initial: () => [ZERO] },
     slots: undefined,
   };
   if (form.kind === "set") return { ...part, ...layOutSet(part, form, slots) };

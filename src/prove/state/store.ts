@@ -13,8 +13,6 @@ export interface Leaf {
   readonly keys: Tuple;
   /** Its terms in a fresh state. */
   initial(): Tuple;
-  /** Whether each write to it must have a value of its own, so that no loop may repeat one and read it. */
-  readonly isStamp?: boolean;
 }
 
 /** The variables that have the terms of a leaf at some keys during a loop. */
@@ -31,7 +29,6 @@ export class Store {
   readonly #used = new Set<Leaf>();
   readonly #tables = new Map<Leaf, Table>();
   #held: readonly Held[] = [];
-  #generations = 0;
   /** What was added to each set, anywhere. */
   readonly added: Map<Leaf, readonly Tuple[]>;
   /** For each leaf that this copy has written: on which paths, and the last code that does. */
@@ -42,12 +39,6 @@ export class Store {
     this.#start = start;
     this.#changed = new Map(from ? from.#changed : []);
     this.added = new Map(from?.added);
-    this.#generations = from ? from.#generations : 0;
-  }
-
-  /** A number that no part of this state has had as its generation. */
-  nextGeneration(): number {
-    return ++this.#generations;
   }
 
   copy(): Store {
@@ -106,7 +97,7 @@ export class Store {
       this.#changed.set(leaf, [...this.terms(leaf)]);
     else {
       const place: Holdable = { address: keys, hold: (code) => this.#hold(leaf, keys, code) };
-      this.#writeAt(leaf, allEqual(keys, leaf.keys), values, isOne && !leaf.isStamp ? place : undefined);
+      this.#writeAt(leaf, allEqual(keys, leaf.keys), values, isOne ? place : undefined);
     }
   }
 
@@ -158,7 +149,7 @@ export class Store {
       when,
       values,
       place: holdable,
-      table: leaf.isStamp ? undefined : this.#tableOf(leaf),
+      table: this.#tableOf(leaf),
       undo: () => {
         this.#changed.set(leaf, old);
         this.written.set(leaf, earlier ?? { when: FALSE, place });

@@ -124,3 +124,20 @@ test("the refusals of all actions, conjuncts and properties are listed, each onc
     /^.*\*\* only.*\n.*divide.*\n.*copyWithin.*\n.*Date.*\n.*WeakMap.*$/,
   );
 });
+
+test.for([
+  [
+    "that a loop reads and changes, and keeps in another",
+    "const [own, all] = [[], []]; for (const at of id.values()) { own.push(own.length); all.push(own); } s.bit = +(all[0].length > 1);",
+  ],
+  [
+    "that is read after its copy has changed",
+    "const own = []; (x > 0 ? own : []).push(0); s.bit = own.length;",
+  ],
+  [
+    "that a loop reads before its copy changes",
+    "const own = [], copy = x > 0 ? own : []; for (const at of id.values()) { s.bit = +(own.length > 0); copy.push(0); }",
+  ],
+] as const)("an array %s is refused", async ([, body]) => {
+  await expect(stepsCompared("bit", body)).rejects.toThrow("make a changed copy");
+});

@@ -100,7 +100,7 @@ test.for([
     "the keys of an array with holes, which has grown under another name",
     "owner: id",
     `${STAY}, properties: { few: always(() => { const row = new Array(2); row.fill(0).push(0); return [...row.keys()].length < 3; }) }`,
-    "right after new Array",
+    "filled in one way",
   ],
   [
     "a chosen function that changes its own variable",
@@ -277,10 +277,14 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
     ["values/equality.js", 'forms.every((form) => form === "list")', "true"],
     /after the step, isDone is true, and in the formulas false/,
   ],
-  ["a loop over a Set that adds to it", ["code/local-set.js", ".showing(this.#added)", ""], /acyclic fails/],
+  [
+    "a loop over a Set that adds to it",
+    ["code/collections/local-set.js", ".showing(this.#added)", ""],
+    /acyclic fails/,
+  ],
   [
     "a loop that reads an array as it leaves, in a large state",
-    ["values/journal.js", "refuse(READS_WHAT_IT_FILLS);", ";"],
+    ["values/journal.js", "throw new Shared(journal, list);", ";"],
     /after the step, copies is 2, and in the formulas 1/,
   ],
   [
@@ -309,12 +313,12 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
   ],
   [
     "an array with holes that a loop fills again and again",
-    ["code/globals.js", "this.#use.take();", ""],
+    ["code/collections/holes.js", "this.#use.take();", ""],
     /at nodes=2: this uses \[1, 1\], and in the formulas \[0, 0\]/,
   ],
   [
     "an iterator over the parts that it is assigned to, on a rare branch",
-    ["code/array-methods.js", "contents() {", "unused() {"],
+    ["code/collections/iterator.js", "contents() {", "unused() {"],
     /after the step, buffers/,
   ],
   [

@@ -2,9 +2,9 @@
 
 import { and, given, not } from "../logic/formulas.ts";
 import { FALSE, type Term, TRUE, variable } from "../logic/term.ts";
-import { along, execution, pathSince } from "./execution.ts";
+import { Compound } from "./compound.ts";
+import { along, birth, execution, pathSince } from "./execution.ts";
 import { Cell, type Holdable, Journal, Shared } from "./journal.ts";
-import { Compound } from "./record.ts";
 import { reversed, type Segment } from "./segment.ts";
 import type { Value } from "./value.ts";
 
@@ -45,6 +45,7 @@ export abstract class ChangingItems extends Compound implements Holdable {
 
   /** Also those that the path excludes. No loop hears of this read. */
   protected get all(): readonly Segment[] {
+    this.noteUse();
     return this.#holder === undefined ? this.#own : (this.#holder.value as ChangingItems).#own;
   }
 
@@ -134,7 +135,7 @@ export abstract class ChangingItems extends Compound implements Holdable {
   }
 
   hold<T>(code: () => T): T {
-    const holder = new Cell(this.copyWith(this.segments));
+    const holder = new Cell(this.copyWith(this.segments), birth(), () => void this.mayChange());
     this.#holder = holder;
     let result: T;
     try {

@@ -6,12 +6,13 @@ import { isIn, member } from "../logic/sizes.ts";
 import { FALSE, literal, Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { BuiltIn } from "./built-in.ts";
 import { Collection } from "./collection.ts";
+import { Compound } from "./compound.ts";
 import { probeOperands } from "./concrete.ts";
 import { dataOf } from "./data.ts";
 import { execution, refuse } from "./execution.ts";
 import { List } from "./list.ts";
 import { Printed } from "./printed.ts";
-import { Compound, Fields } from "./record.ts";
+import { Fields } from "./record.ts";
 import { allItems, type SequenceShape, shapeOf } from "./shapes.ts";
 import {
   casesOf,

@@ -106,7 +106,7 @@ export class List extends ChangingItems implements Listed {
       ...guarded(ours, condition),
       ...guarded(theirs, not(condition)),
     ];
-    return new List(segments, isStored).frozen(this, other);
+    return new List(segments, isStored).chosenFrom(this, other);
   }
 
   override replaced(replace: Substitution): List {

@@ -4,38 +4,10 @@ import { and, equals, not, or } from "../logic/formulas.ts";
 import { assuming, type Substitution } from "../logic/quantifiers.ts";
 import { valuesOf } from "../logic/sums.ts";
 import { literal, Term, TRUE } from "../logic/term.ts";
-import { type Birth, birth, hazard, pathSince, refuse, where } from "./execution.ts";
+import { Compound } from "./compound.ts";
+import { hazard, pathSince, refuse, where } from "./execution.ts";
 import { Cell, Journal } from "./journal.ts";
-import { contentsOf, firstOf, merge, replaced, Thing, termsOf, type Value } from "./value.ts";
-
-/** An object or an array. A merge copies it, so from then on neither the copy nor the original may change. */
-export abstract class Compound extends Thing {
-  /** Whether it comes from the state, where equal values are one object. */
-  readonly isStored: boolean;
-  protected readonly birth: Birth = birth();
-  #isCopied = false;
-
-  constructor(isStored: boolean) {
-    super();
-    this.isStored = isStored;
-  }
-
-  /** Forbids changes to it and to `others`. */
-  frozen(...others: readonly Compound[]): this {
-    for (const one of [this, ...others]) one.#isCopied = true;
-    return this;
-  }
-
-  /** It is a hazard to change a value from the state.  @throws Unprovable if it was copied */
-  protected mayChange(): boolean {
-    if (this.isStored) hazard("throws", TRUE, "a value from the state cannot be changed in place");
-    else if (this.#isCopied)
-      refuse(
-        `a proof cannot change ${this.noun} that was chosen by a condition, or is a constant: make a changed copy`,
-      );
-    return !this.isStored;
-  }
-}
+import { contentsOf, firstOf, merge, replaced, termsOf, type Value } from "./value.ts";
 
 /** The names that every object has from its prototype. */
 const INHERITED = Object.getOwnPropertyNames(Object.prototype);
@@ -46,11 +18,16 @@ const NO_TABLE = "a proof cannot add a field to an object here: declare all its 
 
 export class Fields extends Compound {
   readonly noun = "an object";
-  #cells: Map<string, Cell>;
+  #own: Map<string, Cell>;
 
   constructor(entries: Iterable<readonly [string, Value]>, isStored = false) {
     super(isStored);
-    this.#cells = inOrder([...entries].map(([name, value]) => [name, this.#cellFor(value)]));
+    this.#own = inOrder([...entries].map(([name, value]) => [name, this.#cellFor(value)]));
+  }
+
+  get #cells(): ReadonlyMap<string, Cell> {
+    this.noteUse();
+    return this.#own;
   }
 
   #cellFor(value: Value): Cell {
@@ -91,7 +68,7 @@ export class Fields extends Compound {
     const entries = this.entries().map(
       ([name, value]) => [name, merge(condition, value, other.get(name))] as const,
     );
-    return new Fields(entries, this.isStored && other.isStored).frozen(this, other);
+    return new Fields(entries, this.isStored && other.isStored).chosenFrom(this, other);
   }
 
   override replaced(replace: Substitution): Fields {
@@ -156,7 +133,7 @@ export class Fields extends Compound {
     const isCertain = (): boolean =>
       pathSince(this.birth) === TRUE && Journal.around(this.birth) === undefined;
     if (!this.has(name) && !isCertain()) refuse(NO_TABLE);
-    if (!this.has(name)) this.#cells = inOrder([...this.#cells, [name, this.#cellFor(undefined)]]);
+    if (!this.has(name)) this.#own = inOrder([...this.#cells, [name, this.#cellFor(undefined)]]);
     this.#cells.get(name)!.assign(value);
   }
 }

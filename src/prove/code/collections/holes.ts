@@ -66,7 +66,7 @@ export class Holes extends Opaque implements Listed {
 
   /** What is made of the result stands for this array from now on. */
   positions(): List {
-    if (this.#way !== undefined) this.#use.refuse();
+    if (this.#way === "by items") this.#use.refuse();
     this.#way = "whole";
     this.#use.take();
     return positions(this.#length);

@@ -10,6 +10,7 @@ import { List, type Listed } from "../../values/list.ts";
 import { Fields } from "../../values/record.ts";
 import { single } from "../../values/segment.ts";
 import { merge, Thing, type Value } from "../../values/value.ts";
+import { forEach } from "../array-methods.ts";
 import { filtered, joined, mapped, passesSome } from "../lists.ts";
 import { field } from "../members.ts";
 import { ItemIterator } from "./iterator.ts";
@@ -62,6 +63,10 @@ export class LocalMap extends Thing implements Listed {
     return this;
   }
 
+  clear(): void {
+    this.#entries.overwrite(List.of([]));
+  }
+
   delete(key: Value): Term {
     const wasThere = this.has(key);
     this.#entries.overwrite(filtered(this.#entries, (entry) => not(hasKey(key)(entry))));
@@ -77,8 +82,13 @@ const column = (at: number) => (map: LocalMap) =>
   new ItemIterator(map, (pairs) => mapped(pairs, (pair) => (pair as List).fixedItems()[at]));
 
 const METHODS = methods("a Map", instanceOf(LocalMap), {
+  clear: ["...ignored", (map) => map.clear()],
   delete: ["value ...ignored", (map, key) => map.delete(key)],
   entries: ["", (map) => new ItemIterator(map, joined)],
+  forEach: [
+    "callback",
+    (map, code) => forEach(map.items(), code, (pair) => [...(pair as List).fixedItems().reverse(), map]),
+  ],
   get: ["value ...ignored", (map, key) => map.get(key)],
   has: ["value ...ignored", (map, key) => map.has(key)],
   keys: ["", column(0)],

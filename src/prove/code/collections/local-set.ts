@@ -11,6 +11,7 @@ import { refuse } from "../../values/execution.ts";
 import { List } from "../../values/list.ts";
 import { single } from "../../values/segment.ts";
 import { casesOf, kindOf, Thing, type Value } from "../../values/value.ts";
+import { forEach } from "../array-methods.ts";
 import { filtered, includes, joined, passesSome } from "../lists.ts";
 import { distinctIn } from "./distinct.ts";
 import { ItemIterator } from "./iterator.ts";
@@ -56,6 +57,10 @@ export class LocalSet extends Thing {
     return includes(this.#added, item);
   }
 
+  clear(): void {
+    this.#added.overwrite(List.of([]));
+  }
+
   delete(item: Value): Term {
     const wasThere = this.has(item);
     this.#added.overwrite(filtered(this.#added, (other) => not(identical(other, item))));
@@ -88,7 +93,9 @@ export class LocalSet extends Thing {
 
 const METHODS = methods("a Set", instanceOf(LocalSet), {
   add: ["value ...ignored", (set, item) => set.add(item)],
+  clear: ["...ignored", (set) => set.clear()],
   delete: ["value ...ignored", (set, item) => set.delete(item)],
+  forEach: ["callback", (set, code) => forEach(set.items(), code, (item) => [item, item, set])],
   has: ["value ...ignored", (set, item) => set.has(item)],
   values: ["", (set) => new ItemIterator(set, joined)],
 });

@@ -1,0 +1,78 @@
+/** What objects and arrays have in common: a merge copies them, although the real one is the same object under another name. */
+
+import { TRUE } from "../logic/term.ts";
+import { type Birth, birth, execution, hazard, refuse } from "./execution.ts";
+import { Journal } from "./journal.ts";
+import { Thing } from "./value.ts";
+
+/** Of those that may be the same real object, one may change, and from then on the others cannot be used. */
+export abstract class Compound extends Thing {
+  /** Whether it comes from the state, where equal values are one object. */
+  readonly isStored: boolean;
+  protected readonly birth: Birth = birth();
+  /** Those that may be the same object, and itself. They all have this array. */
+  #aliases: Compound[] | undefined;
+  #isFrozen = false;
+  #isStale = false;
+  /** Whether a loop has read it that is younger. That read happens again after each change in the loop. */
+  #isReadInLoop = false;
+
+  constructor(isStored: boolean) {
+    super();
+    this.isStored = isStored;
+  }
+
+  /** Forbids changes to it and to `others`. */
+  frozen(...others: readonly Compound[]): this {
+    for (const one of [this, ...others]) {
+      for (const alias of one.#aliases ?? [one]) {
+        alias.#isFrozen = true;
+        alias.#aliases = undefined;
+      }
+    }
+    return this;
+  }
+
+  /** Notes that it stands for one of two others. */
+  protected chosenFrom(one: Compound, other: Compound): this {
+    const isFixed = (some: Compound): boolean =>
+      some.#isFrozen || some.isStored || some.birth.time < execution.start;
+    if (isFixed(one) || isFixed(other)) return this.frozen(one, other);
+    const [fewer, more] = [one, other]
+      .map((some) => some.#aliases ?? [some])
+      .sort((a, b) => a.length - b.length);
+    more![0]!.#aliases = more;
+    for (const alias of fewer === more ? [this] : [this, ...fewer!]) {
+      more!.push(alias);
+      alias.#aliases = more;
+    }
+    return this;
+  }
+
+  /** @throws Unprovable if it may lack a change */
+  protected noteUse(): void {
+    if (this.#isStale) this.#refuseChange();
+    this.#isReadInLoop ||= Journal.around(this.birth) !== undefined;
+  }
+
+  /** It is a hazard to change a value from the state.  @throws Unprovable if a copy would miss the change */
+  protected mayChange(): boolean {
+    if (this.isStored) {
+      hazard("throws", TRUE, "a value from the state cannot be changed in place");
+      return false;
+    }
+    if (this.#isFrozen || this.#isStale) this.#refuseChange();
+    for (const alias of this.#aliases ?? []) {
+      if (alias !== this && alias.#isReadInLoop && Journal.current !== undefined) this.#refuseChange();
+      alias.#isStale = alias !== this;
+      alias.#aliases = undefined;
+    }
+    return true;
+  }
+
+  #refuseChange(): never {
+    return refuse(
+      `a proof cannot change ${this.noun} that is a constant, or that a condition or an index has chosen from others which are still in use: make a changed copy`,
+    );
+  }
+}
