@@ -2,7 +2,7 @@
 
 import { entry } from "../schema/plain/entry.ts";
 import type { InferredConjunct } from "../verdict/proof.ts";
-import { codeOf, isIdentifier, keyCode, quantifierCode, type Style, taggedBody } from "./language/code.ts";
+import { codeOf, quantifierCode, type Style, taggedBody } from "./language/code.ts";
 import {
   type Domain,
   type Expression,
@@ -74,7 +74,7 @@ function namesFor(test: Expression): string[] {
   const arrays = parts.flatMap((part) =>
     part.kind === "element" && part.of.kind === "field" && !outer.has(part) ? part.of.name : [],
   );
-  const distinct = [...new Set([...words, ...arrays])].filter(isIdentifier);
+  const distinct = [...new Set([...words, ...arrays])];
   const joinedWords = (count: number): string =>
     distinct.slice(0, count).reduce((name, word) => name + word[0]!.toUpperCase() + word.slice(1));
   return distinct.length === 0 ? ["inferred"] : [MIN_WORDS, MIN_WORDS + 1].map(joinedWords);
@@ -117,7 +117,7 @@ class Readable implements Style {
     const equations = (body.kind === "and" ? body.parts : [body]).map(operandsOf);
     const fields = equations.map(([field, value]) => {
       const code = codeOf(value!, this);
-      return field!.kind !== "field" || field!.name === code ? code : `${keyCode(field!.name)}: ${code}`;
+      return field!.kind !== "field" || field!.name === code ? code : `${field!.name}: ${code}`;
     });
     const set = binder.over as Expression;
     const element =
@@ -159,7 +159,7 @@ class Readable implements Style {
   }
 
   #declare(noun: string, others: readonly string[]): string {
-    const name = unusedName([noun, ...others].filter(isIdentifier), this.#inScope);
+    const name = unusedName([noun, ...others].filter((name) => /^[a-z_]\w*$/i.test(name)), this.#inScope);
     this.#inScope.add(name);
     return name;
   }

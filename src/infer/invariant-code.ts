@@ -5,7 +5,6 @@ import type { Model } from "../model/model.ts";
 import { withConjuncts } from "../refine/with-conjuncts.ts";
 import { node, range } from "../schema/schema.ts";
 import type { InferredConjunct } from "../verdict/proof.ts";
-import { keyCode } from "./language/code.ts";
 import type { Form } from "./language/forms.ts";
 import { boundCode } from "./language/formulas.ts";
 import type { Signature } from "./language/signature.ts";
@@ -61,8 +60,8 @@ export function functionCode(
   const parameters = [bounds, hints]
     .slice(0, hints.length > 0 ? 2 : Math.sign(bounds.length))
     .map((fields) => {
-      const pattern = fields.map(({ name, code }) => (name === code ? code : `${keyCode(name)}: ${code}`));
-      const type = fields.map(({ name, type }) => `${keyCode(name)}: ${type}`);
+      const pattern = fields.map(({ name, code }) => (name === code ? code : `${JSON.stringify(name)}: ${code}`));
+      const type = fields.map(({ name, code, type }) => `${name === code ? name : JSON.stringify(name)}: ${type}`);
       if (fields.length === 0) return "_";
       return `{ ${pattern.join(", ")} }${isTyped ? `: { ${type.join("; ")} }` : ""}`;
     });
@@ -79,7 +78,7 @@ export function moduleCode(
   const fields = signature.state.kind === "record" ? signature.state.fields : [];
   const stateType = [
     "type State = {",
-    ...fields.map(([name, form]) => `  ${keyCode(name)}: ${typeCode(form)};`),
+    ...fields.map(([name, form]) => `  ${name}: ${typeCode(form)};`),
     "};",
     "",
   ];
@@ -110,7 +109,7 @@ function typeCode(form: Form, tag?: string): string {
     case "option":
       return `${typeCode(form.some)} | null`;
     case "record": {
-      const fields = form.fields.map(([name, field]) => `${keyCode(name)}: ${typeCode(field)}`);
+      const fields = form.fields.map(([name, field]) => `${name}: ${typeCode(field)}`);
       const all = tag === undefined ? fields : [`type: ${JSON.stringify(tag)}`, ...fields];
       return all.length === 0 ? "object" : `{ ${all.join("; ")} }`;
     }

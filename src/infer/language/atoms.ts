@@ -113,13 +113,11 @@ function sizeAtoms(
   { expression, form, name, isFar }: Collection,
   terms: readonly Term[],
 ): Atom[] {
+  if (form.item.kind !== "number") return [];
   const size: Expression = { kind: "size", of: expression, name: form.isValue ? "length" : "size" };
-  const atoms: Atom[] = form.isBag ? [{ test: compare(size, "<=", constant(1)), isFar }] : [];
-  if (form.item.kind === "number") atoms.push({ test: compare(size, "===", constant(0)), isFar: true });
-  if (form.item.kind !== "number") return atoms;
   const own: Term = { expression: size, name, form: form.size, isFar: isFar === true };
   return [
-    ...atoms,
+    { test: compare(size, "===", constant(0)), isFar: true },
     ...signature
       .limitsOf(form.size, name)
       .map((limit) => ({ test: compare(size, ">=", limitOf(limit)), isFar })),

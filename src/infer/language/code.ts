@@ -11,11 +11,6 @@ export interface Style {
   own(expression: Expression): string | undefined;
 }
 
-export const isIdentifier = (name: string): boolean => /^[A-Za-z_]\w*$/.test(name);
-
-/** A name as the key of an object. */
-export const keyCode = (name: string): string => (isIdentifier(name) ? name : JSON.stringify(name));
-
 const constantCode = (value: Primitive): string => JSON.stringify(value) ?? "undefined";
 
 export function codeOf(expression: Expression, style: Style): string {
@@ -27,11 +22,8 @@ export function codeOf(expression: Expression, style: Style): string {
   switch (expression.kind) {
     case "constant":
       return constantCode(expression.value);
-    case "field": {
-      const { of, name, isOptional } = expression;
-      if (isIdentifier(name)) return `${code(of)}${isOptional ? "?" : ""}.${name}`;
-      return `${code(of)}${isOptional ? "?." : ""}[${keyCode(name)}]`;
-    }
+    case "field":
+      return `${code(expression.of)}${expression.isOptional ? "?" : ""}.${expression.name}`;
     case "element": {
       const [of, index] = [code(expression.of), code(expression.index)];
       return expression.by === "[]"

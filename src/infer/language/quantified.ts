@@ -115,10 +115,10 @@ function patternGroup(signature: Signature, collection: Collection, terms: reado
   const conditions = [...new Set(patterns.flat())];
   const places = new Map(conditions.map((condition, i) => [condition, 2 * i]));
   const patternOf = (conjuncts: readonly number[]): Condition[] => conjuncts.map((place) => conditions[place / 2]!);
-  const enough = Math.min(3, fieldsOf(collection).length);
+  const fields = fieldsOf(collection).length;
   const some = (equalities: number, isDeep: boolean): Kind => ({
     threshold: 0,
-    cost: isDeep ? 4 : equalities < enough ? 3 : 2,
+    cost: isDeep ? 4 : equalities < Math.min(3, fields) ? 3 : 2,
     isDeep,
     mayNegate: false,
     rank: -100 * equalities,
@@ -134,7 +134,7 @@ function patternGroup(signature: Signature, collection: Collection, terms: reado
     testOf: (conjuncts) => compare({ kind: "count", binder, body: joined("and", patternOf(conjuncts).map(testOf)) }, ">", ONE),
   };
   const kinds = Array.from({ length: MAX_CONJUNCTS + 1 }, (_, equalities) => ({
-    shallow: [some(equalities, false), ...(collection.form.isBag ? [several] : [])],
+    shallow: [some(equalities, false), ...(collection.form.isBag && equalities === fields ? [several] : [])],
     deep: [some(equalities, true)],
   }));
   const members = patterns.flatMap((pattern) => {

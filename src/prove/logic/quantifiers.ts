@@ -84,6 +84,10 @@ export function forall(
   const { left, condition } = solve(variables, not(body));
   if (left.length < variables.length) return forall(left, not(condition));
   const parts = conjunctsOf(condition);
+  for (const one of variables) {
+    const least = leastIn(parts, one);
+    if (least !== undefined) return forall(variables, not(substitution([one], [least])(condition)));
+  }
   const inner = parts.filter((part) => part.mentions(variables));
   if (inner.length < parts.length) {
     const outer = parts.filter((part) => !inner.includes(part));
@@ -131,6 +135,18 @@ function valueIn(equation: Term, unknown: Term): Term | undefined {
     if (Math.abs(factor) === 1) value = minus(unknown, times(difference, factor));
   }
   return value?.mentions([unknown]) ? undefined : value;
+}
+
+/**
+ * If some conjuncts only keep a variable within an interval, as for the copies of a message in a bag: its lower end. Some value
+ * passes exactly if that one does, and the solver would have no term to try.
+ */
+function leastIn(conjuncts: readonly Term[], unknown: Term): Term | undefined {
+  const own = conjuncts.filter((part) => part.mentions([unknown]));
+  const endIn = ({ operator, operands: [end, other] }: Term): Term | undefined =>
+    operator === "<=" && other === unknown && !end!.mentions([unknown]) ? end : undefined;
+  const [lows, highs] = [own, own.map(not)].map((parts) => parts.flatMap((part) => endIn(part) ?? []));
+  return lows!.length === 1 && highs!.length === own.length - 1 ? lows![0] : undefined;
 }
 
 /** Shifts a variable that functions only get with an offset, as in `f(x + 1)`: solvers cannot match sums. */

@@ -63,8 +63,9 @@ export class SetDraft extends Draft {
   #withCopies(all: Segment): Segment {
     const copy = variable("Int");
     const [copies] = this.leafTerms(all.binders.map((binder) => binder.variable));
-    const guard = and(all.guard, isIn(copy, { low: ZERO, high: copies! }));
-    return { ...all, binders: [...all.binders, { variable: copy }], guard, order: [...all.order, copy] };
+    const span = { low: ZERO, high: copies! };
+    const guard = and(all.guard, isIn(copy, span));
+    return { ...all, binders: [...all.binders, { variable: copy, span }], guard, order: [...all.order, copy] };
   }
 
   override contents(): Collection {

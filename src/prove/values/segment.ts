@@ -123,7 +123,7 @@ export function narrowed(given: Segment): Segment {
   const { when, binders, guard, item, order } = replacedIn(segment, replace);
   if (left.length === 0 || guard === FALSE) return single(item, and(when, guard));
   const kept = binders.filter(({ variable }) => left.includes(variable));
-  return { when, binders: kept, guard, item, order: order.filter((term) => term.mentions(left)) };
+  return hoisted({ when, binders: kept, guard, item, order: order.filter((term) => term.mentions(left)) });
 }
 
 /** The same items, with a guard that only says what depends on the binders. An interval under a condition stays an interval. */
