@@ -15,7 +15,7 @@ import { conjunctsOf } from "./conjuncts.ts";
 import { type Addition, functionCode, moduleCode } from "./invariant-code.ts";
 import { laidOut } from "./layout.ts";
 import { type Breach, Sampling } from "./samples.ts";
-import { type Clause, hasInnerQuantifier, lengthClauses } from "./separate/clause.ts";
+import { type Clause, hasInnerQuantifier, hasLinks, isAlike, lengthClauses } from "./separate/clause.ts";
 import { type Sample, type Size, sizeAt } from "./separate/sizes.ts";
 import { SmallProofs } from "./small-proofs.ts";
 import { Strengthening, Stuck } from "./strengthening.ts";
@@ -37,7 +37,7 @@ export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): In
     const { signature, separator } = sampling;
     const size = sizeAt(instance, signature, bounds)!;
     sampling.add(size, WIDTH.guess);
-    const sought = { maxCost: MAX_GUESS_COST, mayBeDeep: true, deadEnds: [], banned: [], others: () => [] };
+    const sought = { maxCost: MAX_GUESS_COST, mayBeDeep: true, deadEnds: [], isBanned: () => false, others: () => [] };
     const clause = separator.separate({ state: trace.first.state, size }, sought);
     const [found] = conjunctsOf(clause ? [clause] : [], { signature, taken: namesOf(instance), isTyped });
     return found && { name: found.name, code: found.code };
@@ -132,13 +132,29 @@ export class Inference {
       this.#lengths = lengthClauses(this.#sampling.signature, this.#sampling.separator.templates);
       if (this.#lengths.length > 0) return true;
     }
-    const isLength = (clause: Clause): boolean => this.#lengths?.includes(clause) === true;
-    const suspects = this.#conjuncts(false)
-      .filter(({ name }) => open.some((one) => one.name.split(" ").slice(1).includes(name)))
-      .flatMap(({ clauses }) => [clauses.filter(isLength), clauses.filter(hasInnerQuantifier)].find(({ length }) => length > 0) ?? clauses.slice(-1));
+    const suspects = open.flatMap(({ name }) => this.#suspectsFor(name));
+    const avoidsLinks = suspects.some(hasLinks);
     this.#lengths &&= this.#lengths.filter((clause) => !suspects.includes(clause));
-    this.#strengthening.ban(suspects);
+    this.#strengthening.ban((clause) => (avoidsLinks ? hasLinks(clause) : suspects.some((one) => isAlike(clause, one))));
     return suspects.length > 0;
+  }
+
+  /** The clauses that may keep the prover from an obligation, such as "accept keeps promised". */
+  #suspectsFor(obligation: string): readonly Clause[] {
+    const { graph } = this.#strengthening;
+    const [action, ...words] = obligation.split(" ");
+    const own = this.#conjuncts(false).find(({ name }) => words.includes(name))?.clauses;
+    const goals = (own ?? ["model" as const]).filter((goal) => graph.has(goal));
+    const supports = goals.flatMap((goal) => graph.supportsOf(goal).filter((one) => one.action === action));
+    const used = supports.flatMap(({ core }) => core);
+    const kinds = [
+      own?.filter((clause) => this.#lengths?.includes(clause)),
+      used.filter(hasLinks),
+      own?.filter(hasInnerQuantifier),
+      used.filter(hasInnerQuantifier).slice(-1),
+      own?.slice(-1),
+    ];
+    return kinds.find((clauses) => clauses?.length) ?? [];
   }
 
   #conjuncts(isTyped: boolean) {

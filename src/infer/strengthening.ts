@@ -7,6 +7,7 @@
  * else is left is a clause *trusted*, and supported at any cost.
  */
 
+import type { Sought } from "./separate/separator.ts";
 import { entry } from "../schema/plain/entry.ts";
 import { NO_STEP } from "./solver/finite-induction.ts";
 import { withinSteps } from "../prove/logic/work.ts";
@@ -42,7 +43,7 @@ export class Strengthening {
   readonly #proofs: SmallProofs;
   readonly #trusted = new Set<Goal>(["model"]);
   readonly #deadEnds: DeadEnd[] = [];
-  readonly #banned: Clause[] = [];
+  readonly #bans: ((clause: Clause) => boolean)[] = [];
   /** By the number of sizes: the clauses that it has tried to do without. */
   readonly #examined = new Map<number, Set<Clause>>();
   #latest: Sample | undefined;
@@ -84,11 +85,9 @@ export class Strengthening {
   }
 
   /** Does without some clauses from now on. */
-  ban(clauses: readonly Clause[]): void {
-    for (const clause of clauses) {
-      this.#banned.push(clause);
-      this.graph.remove(clause);
-    }
+  ban(test: (clause: Clause) => boolean): void {
+    this.#bans.push(test);
+    for (const clause of this.graph.clauses.filter(test)) this.graph.remove(clause);
   }
 
   /** Ends with the latest counterexample to the model's claims.  @throws Stuck */
@@ -143,7 +142,7 @@ export class Strengthening {
       const outcome = proof.using(usable);
       if ("core" in outcome) return graph.close(proof.withFewBesides([], outcome));
       const clause =
-        this.#separate(outcome, MAX_COST.implying, this.#openDeadEnds("model")) ??
+        this.#separate(outcome, { maxCost: MAX_COST.implying, mayBeDeep: false, deadEnds: this.#openDeadEnds("model") }) ??
         graph.needed.find((one) => excludes(one, outcome.before));
       if (clause === undefined) return graph.close({ ...duty, core: [], isGuess: false });
       usable.push(clause);
@@ -154,10 +153,12 @@ export class Strengthening {
   #learn(goal: Goal, counterexample: Counterexample): Clause | undefined {
     const [{ graph }, { before, after }] = [this, counterexample];
     const [isTrusted, deadEnds] = [this.#trusted.has(goal), this.#openDeadEnds(goal)];
+    const maxCost = isTrusted ? MAX_COST.trusted : Math.max(MAX_COST.onTrial, goal === "model" || goal.isDeep ? 0 : goal.cost);
+    const sought = { maxCost, mayBeDeep: isTrusted, deadEnds };
     this.counterexamples++;
     if (goal === "model") this.#latest = before;
-    const onTrial = this.#separate(counterexample, MAX_COST[isTrusted ? "trusted" : "onTrial"], deadEnds);
-    const trusted = onTrial || !isTrusted || deadEnds.length === 0 ? undefined : this.#separate(counterexample, MAX_COST.trusted, []);
+    const onTrial = this.#separate(counterexample, sought);
+    const trusted = onTrial || !isTrusted || deadEnds.length === 0 ? undefined : this.#separate(counterexample, { ...sought, deadEnds: [] });
     globalThis.inferLog?.(goal, before, onTrial ?? trusted, onTrial === undefined);
     if (trusted !== undefined) this.#trusted.add(trusted);
     if (onTrial ?? trusted) return onTrial ?? trusted;
@@ -174,9 +175,9 @@ export class Strengthening {
     return this.#deadEnds.filter(({ before }) => !standing.some((clause) => excludes(clause, before)));
   }
 
-  /** Adds the cheapest clause against a counterexample to the graph. Only the dearest search is for deep ones too. */
-  #separate({ before, others }: Counterexample, maxCost: number, deadEnds: readonly DeadEnd[]): Clause | undefined {
-    const sought = { maxCost, mayBeDeep: maxCost === MAX_COST.trusted, deadEnds, others, banned: this.#banned };
+  /** Adds the cheapest clause against a counterexample to the graph. */
+  #separate({ before, others }: Counterexample, limits: Omit<Sought, "others" | "isBanned">): Clause | undefined {
+    const sought = { ...limits, others, isBanned: (clause: Clause) => this.#bans.some((test) => test(clause)) };
     const clause = withinSteps(MAX_STEPS, () => this.#sampling.separator.separate(before, sought));
     if (clause !== undefined) this.graph.add(clause);
     return clause;

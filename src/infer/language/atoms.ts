@@ -82,7 +82,7 @@ function withConstants(signature: Signature, term: Term): Atom[] {
   const all = constantsOf(term);
   const atoms = all.slice(all.length === 2 && !isNullable ? 1 : 0).map(equals);
   if (form.kind === "name") return atoms;
-  if (form.prefix !== undefined) return [{ ...equals(0), isFar: true }];
+  if (signature.isNode(form)) return [...atoms, { ...equals(0), isFar: true }];
   if (form.bounds.length > 0 && form.low <= 0) atoms.push(...[...new Set([form.low, 0])].map(equals));
   // A clause about the last ballot is seldom of use, but one about the last vote is.
   const isCount = signature.domains.some(({ quorums, counts }) => quorums && form.sort === counts);
@@ -104,7 +104,7 @@ function comparisonsOf(signature: Signature, a: Term, b: Term): Atom[] {
     signature.offsets.flatMap((formula) =>
       (["===", "<="] as const).map((by) => ({ test: compare(one, by, { kind: "formula", formula, of: other }), isFar: true })),
     );
-  const mayBeApart = !isFar && (a.form as NumberForm).prefix === undefined;
+  const mayBeApart = !isFar && ![a, b].some(({ form }) => signature.isNode(form as NumberForm));
   return mayBeApart ? [...near, ...apart(left, right), ...apart(right, left)] : near;
 }
 

@@ -172,8 +172,9 @@ function nodeGroup(
   const wide = patternsWith([...terms, ...termsOfBinders([binder]).terms]);
   const tests = [...plain, ...(wide.length <= MAX_VOTER_PATTERNS ? wide : patternsWith(known))];
   // A counter in the state may stand for the number of nodes that pass a test.
-  const counters = terms.filter((term) => !term.isNullable && term.form.sort === named.counts);
-  const counted = counters.flatMap(({ expression }) => (expression.kind === "variable" ? [] : expression));
+  const counted = terms.flatMap(({ expression, form: own, isNullable }) =>
+    own.kind === "number" && own.sort === named.counts && !isNullable && !signature.isNode(own) && expression.kind !== "variable" ? expression : [],
+  );
 
   const passes = (conjuncts: readonly number[]): Expression =>
     joined(

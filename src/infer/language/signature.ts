@@ -3,7 +3,7 @@
 import { type Instance, systemOf } from "../../model/instance.ts";
 import { SubsetType } from "../../schema/types/subset.ts";
 import type { Domain, Formula } from "./expression.ts";
-import { type Form, formOf, formsIn, type NumberForm, numberForm } from "./forms.ts";
+import { type Form, formOf, formsIn, isWithin, type NumberForm, numberForm } from "./forms.ts";
 import { formulaOf, Probes, type Readings } from "./formulas.ts";
 import { type Arithmetic, type ModelCode, readModelCode } from "./model-code.ts";
 
@@ -89,6 +89,11 @@ export class Signature {
     return this.#code.hasFirst;
   }
 
+  /** Whether its values are nodes, also if the model numbers them with a range. */
+  isNode(form: NumberForm): boolean {
+    return form.prefix !== undefined || this.domains.some((one) => one.quorums && isWithin(form, one.form));
+  }
+
   /** Numbers are ordered, and nodes only if the model compares their ids. */
   isOrdered({ prefix, sort }: NumberForm): boolean {
     return (
@@ -165,7 +170,8 @@ export class Signature {
     const sized = formsIn(this.state).flatMap(([, own]) =>
       own.kind === "number" ? own.bounds : own.kind === "list" ? own.size.bounds : [],
     );
-    const isQuorum = ({ bounds, readings }: Limit): boolean =>
+    const isQuorum = ({ bounds, readings, operand }: Limit): boolean =>
+      !this.#numbers.some(([name, other]) => name === operand && isWithin(other, form) && isWithin(form, other)) &&
       (bounds.length === 0
         ? form.bounds.length === 0
         : bounds.every((name) => form.bounds.includes(name) || !sized.includes(name))) &&

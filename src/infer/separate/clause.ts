@@ -35,6 +35,10 @@ export const excludes = (clause: Clause, sample: Sample): boolean => clause.coun
 export const hasInnerQuantifier = ({ literals }: Clause): boolean =>
   literals.flatMap(partsOf).some((part) => part.kind === "count" || (part.kind === "some" && !part.isLookup));
 
+/** Whether it speaks of a successor or the like. A chain of such links ends at each small size, but the prover cannot follow it. */
+export const hasLinks = ({ literals }: Clause): boolean =>
+  literals.flatMap(partsOf).some((part) => part.kind === "formula" && part.of !== undefined && part.of.kind !== "count");
+
 export const isAlike = (a: Clause, b: Clause): boolean =>
   a.template === b.template && JSON.stringify(a.literals) === JSON.stringify(b.literals);
 

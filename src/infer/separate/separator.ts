@@ -8,7 +8,7 @@ import { entry } from "../../schema/plain/entry.ts";
 import { type Expression, negated } from "../language/expression.ts";
 import type { Signature } from "../language/signature.ts";
 import { hasRoomForMore, type Template, templatesOf } from "../language/templates.ts";
-import { type Clause, clauseOf, excludes, isAlike } from "./clause.ts";
+import { type Clause, clauseOf, excludes } from "./clause.ts";
 import { type Choice, type DeadEnd, HittingSet, membersIn } from "./hitting-set.ts";
 import type { Sample } from "./sizes.ts";
 import { hasBit, type Row, Table, type Tier } from "./table.ts";
@@ -17,7 +17,7 @@ export interface Sought {
   readonly maxCost: number;
   readonly mayBeDeep: boolean;
   readonly deadEnds: readonly DeadEnd[];
-  readonly banned: readonly Clause[];
+  isBanned(clause: Clause): boolean;
   /** Further counterexamples of the same step. */
   others(): readonly Sample[];
 }
@@ -57,12 +57,12 @@ export class Separator {
   }
 
   /** Once it has a clause, it looks a little further for one that excludes more of the `others`. */
-  separate(state: Sample, { maxCost, mayBeDeep, deadEnds, banned, others }: Sought): Clause | undefined {
+  separate(state: Sample, { maxCost, mayBeDeep, deadEnds, isBanned, others }: Sought): Clause | undefined {
     const start = stepsTaken();
     let best: { clause: Clause; score: number; maxCost: number; maxSteps: number } | undefined;
     const scoreOf = (clause: Clause): number => others().filter((other) => excludes(clause, other)).length;
     const isBetter = (clause: Clause): boolean => 
-      (best === undefined || scoreOf(clause) > best.score) && !banned.some((other) => isAlike(clause, other));
+      (best === undefined || scoreOf(clause) > best.score) && !isBanned(clause);
     for (let cost = 1; cost <= Math.min(maxCost, best?.maxCost ?? maxCost); cost++)
       for (const isDeep of [false, true]) {
         if (isDeep && !(best?.clause.isDeep ?? mayBeDeep)) continue;
