@@ -16,7 +16,11 @@ const BENCHMARKS: readonly (readonly [usage: string, about: string, run: () => P
   ["liveness [PARTICIPANTS…]", "what a liveness property costs", () => import("./liveness.ts")],
   ["composition", "programs on the ADO and over protocols", () => import("./composition.ts")],
   ["effort", "lines and times of models and proofs", () => import("./effort.ts")],
-  ["proofs [repeat|drop|mutants] [MODEL…]", "the bundled proofs", () => import("./proofs.ts")],
+  [
+    "proofs [repeat|drop|mutants|infer] [MODEL…]",
+    "the bundled proofs, and inferred ones",
+    () => import("./proofs.ts"),
+  ],
   [
     "against COMMIT [--rows WORDS] [--pairs N]",
     "this build's speed, beside a commit's",

@@ -1,9 +1,10 @@
 /**
- * Measures the proofs of the bundled protocols: `proofs [repeat | drop | mutants] [protocol…]`.
+ * Measures the proofs of the bundled protocols: `proofs [repeat | drop | mutants | infer] [protocol…]`.
  *
  * - `repeat` proves each ten times without cached answers, and prints the CPU times and whether the obligations were the same.
  * - `drop` leaves out each conjunct in turn, and prints the verdict and the time to it.
  * - `mutants` prints the verdict of each mutant that a search kills.
+ * - `infer` proves each with inferred conjuncts, for each seed in `SEEDS`. By default it takes the models in `inference`.
  */
 
 import { createHash } from "node:crypto";
@@ -19,10 +20,14 @@ import { type Measurement, measure } from "./measure.ts";
 const root = new URL("../../", import.meta.url);
 const [mode = "repeat", ...named] = process.argv.slice(2);
 const catalog = await loadCatalog(undefined, "pinned");
-const protocols =
-  named.length > 0
-    ? named
+const withoutInvariant = readdirSync(new URL("bench/inference", root), { recursive: true, encoding: "utf8" })
+  .filter((file) => file.endsWith(".ts"))
+  .map((file) => join("bench/inference", file));
+const usual =
+  mode === "infer"
+    ? ["two-phase-commit", "paxos", ...withoutInvariant.sort()]
     : catalog.flatMap(({ model, proof, mutant }) => (proof && !mutant ? [model.name] : []));
+const protocols = named.length > 0 ? named : usual;
 const folder = mkdtempSync(join(tmpdir(), "muchado-proofs-"));
 
 /** A proof that fails is measured too: violated, not inductive, vacuous or refused. */
@@ -73,9 +78,19 @@ async function mutants(protocol: string): Promise<void> {
       console.log(`${model.name}: ${(await run(model.name)).verdict}`);
 }
 
+async function infer(protocol: string): Promise<void> {
+  for (const seed of (process.env.SEEDS ?? "1").split(",")) {
+    const words = ["--infer", "--seed", seed, "--workers", "1", "--no-types", "--max-seconds", "300"];
+    const { verdict, conjuncts, cpuSeconds } = await run(protocol, ...words);
+    console.log(
+      `${protocol}, seed ${seed}: ${verdict}, ${conjuncts.length} conjuncts, ${cpuSeconds.toFixed(0)} CPU s`,
+    );
+  }
+}
+
 try {
-  const benchmark = { repeat, drop, mutants }[mode];
-  if (benchmark === undefined) throw new Error(`${mode} is none of repeat, drop and mutants`);
+  const benchmark = { repeat, drop, mutants, infer }[mode];
+  if (benchmark === undefined) throw new Error(`${mode} is none of repeat, drop, mutants and infer`);
   for (const protocol of protocols) await benchmark(protocol);
 } finally {
   rmSync(folder, { recursive: true, force: true });

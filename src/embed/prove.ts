@@ -22,5 +22,7 @@ export async function prove(model: Model | URL | string, options: ProveOptions =
   requireOptions("prove", options, model);
   const { solver, infer, seed, assumeInRange, fresh = false, ...rest } = options;
   const { proofResult } = await import("./check-result.ts");
-  return proofResult(await runOf(model, { ...rest, proving: { solver, infer, seed, assumeInRange }, isFresh: fresh }));
+  return proofResult(
+    await runOf(model, { ...rest, proving: { solver, infer, seed, assumeInRange }, isFresh: fresh }),
+  );
 }

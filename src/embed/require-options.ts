@@ -47,7 +47,15 @@ const RULES: {
   readonly sweep: Rules<SweepOptions>;
 } = {
   check: { ...COMMON, maxStates: whole(1), reduce: text, all: flag, maxDepth: whole(0), maxBytes: whole(1) },
-  prove: { ...COMMON, maxStates: whole(1), solver: text, fresh: flag, infer: flag, seed: whole(0), assumeInRange: flag },
+  prove: {
+    ...COMMON,
+    maxStates: whole(1),
+    solver: text,
+    fresh: flag,
+    infer: flag,
+    seed: whole(0),
+    assumeInRange: flag,
+  },
   sweep: { ...COMMON, bounds: ranges, faults: ranges, reduce: text, maxBytes: whole(1), results: text },
 };
 

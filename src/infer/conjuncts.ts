@@ -28,7 +28,10 @@ export interface Wording {
 
 const MIN_WORDS = 2;
 /** Names for a variable whose own is taken. */
-const [INDICES, ELEMENTS] = [["i", "j", "k", "l", "m"], ["other", "third", "fourth"]];
+const [INDICES, ELEMENTS] = [
+  ["i", "j", "k", "l", "m"],
+  ["other", "third", "fourth"],
+];
 const RESERVED =
   "s range case class default delete do else for if in new null return switch this true false try var void while with let static yield await enum function const".split(
     " ",
@@ -56,9 +59,14 @@ export function conjunctsOf(
     const test = forAll(group[0]!.template.binders, body);
     const name = unusedName(namesFor(test), names);
     names.add(name);
-    const codeWithout = (more: string[]): string => codeOf(test, new Readable(isTyped, [...reserved, ...more]));
+    const codeWithout = (more: string[]): string =>
+      codeOf(test, new Readable(isTyped, [...reserved, ...more]));
     // A variable may be called `node`, unless that hides the function.
-    return { name, clauses: group, code: `(s) => ${codeWithout(codeWithout([]).includes("node(") ? ["node"] : [])}` };
+    return {
+      name,
+      clauses: group,
+      code: `(s) => ${codeWithout(codeWithout([]).includes("node(") ? ["node"] : [])}`,
+    };
   });
 }
 
@@ -159,7 +167,10 @@ class Readable implements Style {
   }
 
   #declare(noun: string, others: readonly string[]): string {
-    const name = unusedName([noun, ...others].filter((name) => /^[a-z_]\w*$/i.test(name)), this.#inScope);
+    const name = unusedName(
+      [noun, ...others].filter((name) => /^[a-z_]\w*$/i.test(name)),
+      this.#inScope,
+    );
     this.#inScope.add(name);
     return name;
   }

@@ -37,7 +37,13 @@ export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): In
     const { signature, separator } = sampling;
     const size = sizeAt(instance, signature, bounds)!;
     sampling.add(size, WIDTH.guess);
-    const sought = { maxCost: MAX_GUESS_COST, mayBeDeep: true, deadEnds: [], isBanned: () => false, others: () => [] };
+    const sought = {
+      maxCost: MAX_GUESS_COST,
+      mayBeDeep: true,
+      deadEnds: [],
+      isBanned: () => false,
+      others: () => [],
+    };
     const clause = separator.separate({ state: trace.first.state, size }, sought);
     const [found] = conjunctsOf(clause ? [clause] : [], { signature, taken: namesOf(instance), isTyped });
     return found && { name: found.name, code: found.code };
@@ -50,7 +56,7 @@ const namesOf = ({ properties }: Instance): string[] => properties.map(([name]) 
 export type Ending =
   | { readonly kind: "inductive" }
   | { readonly kind: "violated"; readonly breach: Breach }
-  | { readonly kind: "stuck"; readonly sample: Sample };
+  | { readonly kind: "stuck"; readonly sample: Sample | undefined };
 
 export class Inference {
   readonly #instance: Instance;
@@ -85,7 +91,7 @@ export class Inference {
       const news = this.#news;
       this.#news = undefined;
       news?.();
-      if (this.#steps > MAX_STEPS.inference) strengthening.giveUp();
+      if (this.#steps > MAX_STEPS.inference) throw new Stuck(strengthening.latest);
       if (strengthening.advance()) return undefined;
       this.#clauses = strengthening.graph.needed;
       return { kind: "inductive" };
@@ -109,8 +115,7 @@ export class Inference {
     this.#news = () => {
       const size = this.#sizeAt(bounds);
       const before = { state: trace.first.state, size };
-      if (this.#clauses.every((clause) => this.#strengthening.graph.has(clause)))
-        this.#strengthening.refute(before, action, step && { state: step.state, size });
+      this.#strengthening.refute(before, action, step && { state: step.state, size });
     };
   }
 
@@ -123,7 +128,10 @@ export class Inference {
   avoid(open: readonly OpenObligation[]): boolean {
     const { graph } = this.#strengthening;
     const goals = ["model" as const, ...this.#clauses];
-    if (this.#proofs.patience === 1 && goals.some((goal) => graph.supportsOf(goal).some(({ isGuess }) => isGuess))) {
+    if (
+      this.#proofs.patience === 1 &&
+      goals.some((goal) => graph.supportsOf(goal).some(({ isGuess }) => isGuess))
+    ) {
       this.#proofs.patience = MORE_PATIENCE;
       graph.reopen(({ isGuess }) => isGuess);
       return true;
@@ -135,7 +143,9 @@ export class Inference {
     const suspects = open.flatMap(({ name }) => this.#suspectsFor(name));
     const avoidsLinks = suspects.some(hasLinks);
     this.#lengths &&= this.#lengths.filter((clause) => !suspects.includes(clause));
-    this.#strengthening.ban((clause) => (avoidsLinks ? hasLinks(clause) : suspects.some((one) => isAlike(clause, one))));
+    this.#strengthening.ban((clause) =>
+      avoidsLinks ? hasLinks(clause) : suspects.some((one) => isAlike(clause, one)),
+    );
     return suspects.length > 0;
   }
 
@@ -158,7 +168,11 @@ export class Inference {
   }
 
   #conjuncts(isTyped: boolean) {
-    return conjunctsOf([...this.#clauses, ...(this.#lengths ?? [])], { signature: this.#sampling.signature, taken: namesOf(this.#instance), isTyped });
+    return conjunctsOf([...this.#clauses, ...(this.#lengths ?? [])], {
+      signature: this.#sampling.signature,
+      taken: namesOf(this.#instance),
+      isTyped,
+    });
   }
 
   /** A size that the prover has come to is sampled and tried from then on. */
@@ -171,7 +185,7 @@ export class Inference {
     return size;
   }
 
-  /** After a failure: keeps the clauses that are inductive at the first sizes without the model's own claims. */
+  /** After a failure: keeps the clauses that are inductive without the model's own claims. */
   keepInductive(): void {
     const [proofs, sizes] = [this.#proofs, this.#sampling.sizes];
     proofs.assumesModel = false;
@@ -189,12 +203,10 @@ export class Inference {
   written(isTyped: boolean, isAlone = false): Written {
     const { signature } = this.#sampling;
     const conjunctsIn = (isTyped: boolean): InferredConjunct[] =>
-      this.#conjuncts(isTyped).map(
-        ({ name, code }) => ({
-          name,
-          code: laidOut(`${name}: ${code}`).join("\n").slice(`${name}: `.length),
-        }),
-      );
+      this.#conjuncts(isTyped).map(({ name, code }) => ({
+        name,
+        code: laidOut(`${name}: ${code}`).join("\n").slice(`${name}: `.length),
+      }));
     const conjuncts = conjunctsIn(isTyped);
     return {
       conjuncts,

@@ -60,8 +60,12 @@ export function functionCode(
   const parameters = [bounds, hints]
     .slice(0, hints.length > 0 ? 2 : Math.sign(bounds.length))
     .map((fields) => {
-      const pattern = fields.map(({ name, code }) => (name === code ? code : `${JSON.stringify(name)}: ${code}`));
-      const type = fields.map(({ name, code, type }) => `${name === code ? name : JSON.stringify(name)}: ${type}`);
+      const pattern = fields.map(({ name, code }) =>
+        name === code ? code : `${JSON.stringify(name)}: ${code}`,
+      );
+      const type = fields.map(
+        ({ name, code, type }) => `${name === code ? name : JSON.stringify(name)}: ${type}`,
+      );
       if (fields.length === 0) return "_";
       return `{ ${pattern.join(", ")} }${isTyped ? `: { ${type.join("; ")} }` : ""}`;
     });

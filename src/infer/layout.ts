@@ -12,7 +12,9 @@ export function laidOut(code: string, indent = ""): string[] {
   const separator = BREAKS.find((one) => outer.includes(one));
   if (separator !== undefined) {
     const isArrow = separator === " => ";
-    const ends = [...outer.matchAll(new RegExp(separator.replaceAll("|", "\\|"), "g"))].map(({ index }) => index);
+    const ends = [...outer.matchAll(new RegExp(separator.replaceAll("|", "\\|"), "g"))].map(
+      ({ index }) => index,
+    );
     const starts = [0, ...ends.map((end) => end + separator.length)];
     return starts.flatMap((start, i) => {
       const lines = laidOut(code.slice(start, ends[i]), isArrow && i > 0 ? indent + INDENT : indent);
@@ -35,7 +37,7 @@ export function laidOut(code: string, indent = ""): string[] {
 function outermost(code: string): string {
   let depth = 0;
   const withoutStrings = code.replaceAll(/"(?:\\.|[^"\\])*"/g, (text) => "#".repeat(text.length));
-  return withoutStrings.replaceAll(/[^]/g, (character) => {
+  return withoutStrings.replaceAll(/./gs, (character) => {
     if (")]}".includes(character)) depth--;
     const shown = depth > 0 ? "#" : character;
     if ("([{".includes(character)) depth++;

@@ -108,7 +108,9 @@ class SmallProof {
         const state = answer.after();
         let others: Sample[] | undefined;
         const more = (random = new Random(clauses.length)): Sample[] =>
-          Array.from({ length: OTHERS }, () => answer.another(random)).flatMap((one) => (one ? { state: one, size } : []));
+          Array.from({ length: OTHERS }, () => answer.another(random)).flatMap((one) =>
+            one ? { state: one, size } : [],
+          );
         return { before, after: state && { state, size }, others: () => (others ??= more()) };
       }
       if (assumed.has(clause)) throw new Error("the circuit and the code of an inferred clause disagree");

@@ -7,22 +7,22 @@
  * else is left is a clause *trusted*, and supported at any cost.
  */
 
-import type { Sought } from "./separate/separator.ts";
-import { entry } from "../schema/plain/entry.ts";
-import { NO_STEP } from "./solver/finite-induction.ts";
 import { withinSteps } from "../prove/logic/work.ts";
+import { entry } from "../schema/plain/entry.ts";
 import { type Duty, type Goal, ProofGraph, type Support } from "./proof-graph.ts";
 import type { Sampling } from "./samples.ts";
-import type { DeadEnd } from "./separate/hitting-set.ts";
 import { type Clause, excludes, hasInnerQuantifier } from "./separate/clause.ts";
+import type { DeadEnd } from "./separate/hitting-set.ts";
+import type { Sought } from "./separate/separator.ts";
 import type { Sample, Size } from "./separate/sizes.ts";
 import type { Counterexample, SmallProofs } from "./small-proofs.ts";
+import { NO_STEP } from "./solver/finite-induction.ts";
 
 /** A state that no clause excludes, and from which a step breaks a claim of the model. */
 export class Stuck extends Error {
-  readonly sample: Sample;
+  readonly sample: Sample | undefined;
 
-  constructor(sample: Sample) {
+  constructor(sample: Sample | undefined) {
     super("no clause excludes a counterexample to induction");
     this.sample = sample;
   }
@@ -39,6 +39,8 @@ const WIDTH = 20;
 export class Strengthening {
   readonly graph = new ProofGraph();
   counterexamples = 0;
+  /** The first state of the latest counterexample to the model's own claims. */
+  latest: Sample | undefined;
   readonly #sampling: Sampling;
   readonly #proofs: SmallProofs;
   readonly #trusted = new Set<Goal>(["model"]);
@@ -46,7 +48,6 @@ export class Strengthening {
   readonly #bans: ((clause: Clause) => boolean)[] = [];
   /** By the number of sizes: the clauses that it has tried to do without. */
   readonly #examined = new Map<number, Set<Clause>>();
-  #latest: Sample | undefined;
 
   constructor(sampling: Sampling, proofs: SmallProofs) {
     this.#sampling = sampling;
@@ -67,9 +68,12 @@ export class Strengthening {
   /** Discharges a duty at some sizes; if there is none, tries to do without a clause. */
   #advanceAt(sizes: readonly Size[]): boolean {
     const { needed } = this.graph;
-    const duty = this.#firstOpen([...needed.toReversed(), "model"], sizes) ?? this.#implication(needed, sizes);
+    const duty =
+      this.#firstOpen([...needed.toReversed(), "model"], sizes) ?? this.#implication(needed, sizes);
     const examined = entry(this.#examined, sizes.length, () => new Set());
-    const spare = needed.toSorted((a, b) => burdenOf(b) - burdenOf(a)).find((clause) => !examined.has(clause));
+    const spare = needed
+      .toSorted((a, b) => burdenOf(b) - burdenOf(a))
+      .find((clause) => !examined.has(clause));
     if (duty !== undefined) this.#discharge(duty);
     else if (spare !== undefined) {
       examined.add(spare);
@@ -90,16 +94,16 @@ export class Strengthening {
     for (const clause of this.graph.clauses.filter(test)) this.graph.remove(clause);
   }
 
-  /** Ends with the latest counterexample to the model's claims.  @throws Stuck */
-  giveUp(): void {
-    if (this.#latest !== undefined) throw new Stuck(this.#latest);
-  }
-
-  /** Takes a counterexample that the prover has found to the needed clauses.  @throws Stuck */
+  /** Takes a counterexample that the prover has found.  @throws Stuck */
   refute(before: Sample, action: string, after: Sample | undefined): void {
     const { graph } = this;
+    // The bans were for a prover that seemed to be at a loss.
+    this.#bans.length = 0;
+    if (graph.needed.some((clause) => excludes(clause, before))) return;
     const goal = graph.needed.find((clause) => after && excludes(clause, after)) ?? "model";
-    const clause = graph.clauses.find((one) => excludes(one, before)) ?? this.#learn(goal, { before, after, others: () => [] });
+    const clause =
+      graph.clauses.find((one) => excludes(one, before)) ??
+      this.#learn(goal, { before, after, others: () => [] });
     if (clause === undefined) return;
     const core = [...new Set([...this.#earlierCore({ goal, action }), clause])];
     graph.close({ goal, size: before.size, action, core, isGuess: true });
@@ -123,12 +127,15 @@ export class Strengthening {
     const { graph } = this;
     if (duty.action === NO_STEP) return this.#imply(duty);
     const { needed, clauses } = graph;
-    const others = clauses.filter((clause) => !needed.includes(clause)).sort((a, b) => burdenOf(a) - burdenOf(b));
+    const others = clauses
+      .filter((clause) => !needed.includes(clause))
+      .sort((a, b) => burdenOf(a) - burdenOf(b));
     const proof = this.#proofs.begin(duty, this.#earlierCore(duty));
     for (const usable = [...needed, ...others]; ; ) {
       const outcome = proof.using(usable);
       if ("core" in outcome) return graph.close(proof.withFewBesides(needed, outcome));
-      const clause = duty.action === undefined ? this.#admit(outcome.after!, false) : this.#learn(duty.goal, outcome);
+      const clause =
+        duty.action === undefined ? this.#giveUp(duty.goal, outcome.after) : this.#learn(duty.goal, outcome);
       if (clause === undefined || clause.isDeep) return;
       usable.push(clause);
     }
@@ -142,8 +149,11 @@ export class Strengthening {
       const outcome = proof.using(usable);
       if ("core" in outcome) return graph.close(proof.withFewBesides([], outcome));
       const clause =
-        this.#separate(outcome, { maxCost: MAX_COST.implying, mayBeDeep: false, deadEnds: this.#openDeadEnds("model") }) ??
-        graph.needed.find((one) => excludes(one, outcome.before));
+        this.#separate(outcome, {
+          maxCost: MAX_COST.implying,
+          mayBeDeep: false,
+          deadEnds: this.#openDeadEnds("model"),
+        }) ?? graph.needed.find((one) => excludes(one, outcome.before));
       if (clause === undefined) return graph.close({ ...duty, core: [], isGuess: false });
       usable.push(clause);
     }
@@ -153,41 +163,56 @@ export class Strengthening {
   #learn(goal: Goal, counterexample: Counterexample): Clause | undefined {
     const [{ graph }, { before, after }] = [this, counterexample];
     const [isTrusted, deadEnds] = [this.#trusted.has(goal), this.#openDeadEnds(goal)];
-    const maxCost = isTrusted ? MAX_COST.trusted : Math.max(MAX_COST.onTrial, goal === "model" || goal.isDeep ? 0 : goal.cost);
+    const maxCost = isTrusted
+      ? MAX_COST.trusted
+      : Math.max(MAX_COST.onTrial, goal === "model" || goal.isDeep ? 0 : goal.cost);
     const sought = { maxCost, mayBeDeep: isTrusted, deadEnds };
     this.counterexamples++;
-    if (goal === "model") this.#latest = before;
-    const onTrial = this.#separate(counterexample, sought);
-    const trusted = onTrial || !isTrusted || deadEnds.length === 0 ? undefined : this.#separate(counterexample, { ...sought, deadEnds: [] });
-    globalThis.inferLog?.(goal, before, onTrial ?? trusted, onTrial === undefined);
-    if (trusted !== undefined) this.#trusted.add(trusted);
-    if (onTrial ?? trusted) return onTrial ?? trusted;
+    if (goal === "model") this.latest = before;
+    let clause = this.#separate(counterexample, sought);
+    if (clause === undefined && isTrusted && deadEnds.length > 0) {
+      clause = this.#separate(counterexample, { ...sought, deadEnds: [] });
+      if (clause !== undefined) this.#trusted.add(clause);
+    }
+    globalThis.inferLog?.(goal, before, clause, clause && this.#trusted.has(clause));
+    if (clause !== undefined) return clause;
     if (goal === "model") throw new Stuck(before);
+    if (isTrusted) return this.#giveUp(goal, after);
     graph.remove(goal);
-    if (isTrusted) return this.#admit(after ?? before, true);
     if (after !== undefined) this.#deadEnds.unshift({ before, after });
     return undefined;
   }
 
   /** Those that begin where all clauses hold, apart from a deep goal that is on trial. */
   #openDeadEnds(goal: Goal): DeadEnd[] {
-    const standing = this.graph.clauses.filter((clause) => clause !== goal || !clause.isDeep || this.#trusted.has(goal));
+    const standing = this.graph.clauses.filter(
+      (clause) => clause !== goal || !clause.isDeep || this.#trusted.has(goal),
+    );
     return this.#deadEnds.filter(({ before }) => !standing.some((clause) => excludes(clause, before)));
   }
 
   /** Adds the cheapest clause against a counterexample to the graph. */
-  #separate({ before, others }: Counterexample, limits: Omit<Sought, "others" | "isBanned">): Clause | undefined {
-    const sought = { ...limits, others, isBanned: (clause: Clause) => this.#bans.some((test) => test(clause)) };
+  #separate(
+    { before, others }: Counterexample,
+    limits: Omit<Sought, "others" | "isBanned">,
+  ): Clause | undefined {
+    const sought = {
+      ...limits,
+      others,
+      isBanned: (clause: Clause) => this.#bans.some((test) => test(clause)),
+    };
     const clause = withinSteps(MAX_STEPS, () => this.#sampling.separator.separate(before, sought));
     if (clause !== undefined) this.graph.add(clause);
     return clause;
   }
 
-  /** Every invariant of our clauses holds in this state, and so in all that follow it. */
-  #admit({ state, size }: Sample, isAssumed: boolean): undefined {
-    const samples = this.#sampling.add(size, WIDTH, state);
+  /** Gives up a goal that fails in a state where every invariant of our clauses holds. That state and what follows it become samples. */
+  #giveUp(goal: Goal, failing: Sample | undefined): undefined {
+    if (goal === "model") throw new Stuck(undefined);
+    this.graph.remove(goal);
+    const samples = failing ? this.#sampling.add(failing.size, WIDTH, failing.state) : [];
     const breach = this.#sampling.firstBreach(samples)?.sample;
-    if (breach !== undefined) throw new Stuck(isAssumed ? (breach.parent ?? breach) : breach);
+    if (breach !== undefined) throw new Stuck(breach.parent ?? this.latest);
     this.removeRefuted(samples);
   }
 
@@ -206,7 +231,9 @@ export class Strengthening {
     const supports: Support[] = [];
     for (const old of users) {
       const kept = old.core.filter((clause) => clause !== spare);
-      const outcome = this.#proofs.begin(old, kept).using(rest.filter((clause) => hasInnerQuantifier(spare) || !hasInnerQuantifier(clause)));
+      const outcome = this.#proofs
+        .begin(old, kept)
+        .using(rest.filter((clause) => hasInnerQuantifier(spare) || !hasInnerQuantifier(clause)));
       if (!("core" in outcome) || (outcome.isGuess && !old.isGuess)) return;
       supports.push(outcome);
     }
@@ -215,4 +242,5 @@ export class Strengthening {
 }
 
 /** What a clause costs the prover. */
-const burdenOf = (clause: Clause): number => clause.cost + (hasInnerQuantifier(clause) ? MAX_COST.trusted : 0);
+const burdenOf = (clause: Clause): number =>
+  clause.cost + (hasInnerQuantifier(clause) ? MAX_COST.trusted : 0);

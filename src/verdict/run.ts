@@ -60,7 +60,7 @@ export function findingsOf(results: readonly PropertyResult[]): Finding[] {
   );
 }
 
-/** The traces of a run, and the bounds that they are of. A counterexample to induction has bounds of its own, and a sweep faults too. */
+/** The traces of a run, and the bounds that they are of. A counterexample to induction has bounds of its own, and a sweep or inference faults too. */
 export function tracesOf({ properties, proof, bounds, faults, expected, sweep }: Run): {
   readonly findings: readonly Finding[];
   readonly bounds: Run["bounds"];
@@ -70,9 +70,12 @@ export function tracesOf({ properties, proof, bounds, faults, expected, sweep }:
   if (counterexample)
     return { findings: [{ ...counterexample, isUnexpected: true }], bounds: counterexample.bounds };
   const findings = findingsOf(properties);
-  if (sweep) return { findings, bounds, faults };
   const isUnexpected = proof !== undefined && expected === "holds";
-  return { findings: isUnexpected ? findings.map((one) => ({ ...one, isUnexpected })) : findings, bounds };
+  return {
+    findings: isUnexpected ? findings.map((one) => ({ ...one, isUnexpected })) : findings,
+    bounds,
+    ...((sweep ?? proof) && { faults }),
+  };
 }
 
 /** The properties left undecided when a search stopped at a violation. Omits the events of refinements. */

@@ -14,7 +14,12 @@ export async function prove(typed: Typed, loadCatalog: LoadCatalog): Promise<num
   const seed = wholeNumber(typed, "seed", { min: 0, max: MAX_SEED });
   if (seed !== undefined && !typed.has("infer"))
     throw new UsageError("--seed is for inference: give --infer as well");
-  const proving = { solver: typed.value("solver"), infer: typed.has("infer"), seed, assumeInRange: typed.has("assume-in-range") };
+  const proving = {
+    solver: typed.value("solver"),
+    infer: typed.has("infer"),
+    seed,
+    assumeInRange: typed.has("assume-in-range"),
+  };
   const options = { ...checkOptions(typed), proving, isFresh: typed.has("fresh"), isSequential: true };
   if (typed.has("watch")) return (await import("./watch.ts")).watch(options, typed, loadCatalog);
   return printRuns(options, (listener) => checkTargets(options, loadCatalog, listener));

@@ -115,8 +115,10 @@ export const TOOLS: readonly Tool[] = [
       },
       "target",
     ),
-    call: ({ infer, assumeInRange, ...request }: CheckRequest & Pick<ProveOptions, "infer" | "assumeInRange">, context) =>
-      checkInTime({ ...request, proving: { infer, assumeInRange } }, context),
+    call: (
+      { infer, assumeInRange, ...request }: CheckRequest & Pick<ProveOptions, "infer" | "assumeInRange">,
+      context,
+    ) => checkInTime({ ...request, proving: { infer, assumeInRange } }, context),
   },
   {
     name: "explain",

@@ -1,7 +1,7 @@
 /** The plain atoms of some terms: comparisons, flags, and whether a set has an element. */
 
 import { compare, constant, type Expression, type Formula, joined, type Variable } from "./expression.ts";
-import { type NumberForm } from "./forms.ts";
+import type { NumberForm } from "./forms.ts";
 import type { Signature } from "./signature.ts";
 import {
   binderOver,
@@ -25,7 +25,6 @@ export const ELEMENT: Variable = { kind: "variable", id: "element", noun: "x" };
 /** A fixed range is compared with so many of its values. */
 const MAX_CONSTANTS = 6;
 const MAX_LOOKUPS = 30;
-
 
 export const limitOf = (formula: Formula): Expression => ({ kind: "formula", formula });
 
@@ -102,7 +101,10 @@ function comparisonsOf(signature: Signature, a: Term, b: Term): Atom[] {
   ];
   const apart = (one: Expression, other: Expression): Atom[] =>
     signature.offsets.flatMap((formula) =>
-      (["===", "<="] as const).map((by) => ({ test: compare(one, by, { kind: "formula", formula, of: other }), isFar: true })),
+      (["===", "<="] as const).map((by) => ({
+        test: compare(one, by, { kind: "formula", formula, of: other }),
+        isFar: true,
+      })),
     );
   const mayBeApart = !isFar && ![a, b].some(({ form }) => signature.isNode(form as NumberForm));
   return mayBeApart ? [...near, ...apart(left, right), ...apart(right, left)] : near;

@@ -4,7 +4,7 @@ import type { AnyNode } from "acorn";
 import { type Instance, systemOf } from "../../model/instance.ts";
 import { type RealFunction, type Reflection, reflect } from "../../prove/code/reflection.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { childrenOf } from "../../schema/plain/function-source.ts";
+import { childrenOf, nodesIn } from "../../schema/plain/function-source.ts";
 import type { Formula } from "./expression.ts";
 import { boundCode, formulaOf, type Probes } from "./formulas.ts";
 
@@ -39,10 +39,12 @@ export function readModelCode(probes: Probes): ModelCode {
 
   for (const [i, own] of functionsAt(first).entries()) {
     const fixedCode = (node: AnyNode): string | undefined => {
-      const [value, name] = [own.valueOf(node), lastName(node)];
+      const [value, name] = [own.outerValue(node), lastName(node)];
       if (typeof value !== "number") return undefined;
       if (first.bounds[name] === value) return probes.free.includes(name) ? boundCode(name) : String(value);
-      const readings = probes.instances.map((instance) => functionsAt(instance)[i]?.valueOf(node) as number);
+      const readings = probes.instances.map(
+        (instance) => functionsAt(instance)[i]?.outerValue(node) as number,
+      );
       const text = probes.fit(readings)?.text;
       return text?.includes(" ") ? `(${text})` : text;
     };
@@ -65,7 +67,13 @@ export function readModelCode(probes: Probes): ModelCode {
     };
     visit(own.syntax, false);
   }
-  return { tests: [...found.tests.values()], functions: [...found.functions.values()], offsets, ordered, hasFirst };
+  return {
+    tests: [...found.tests.values()],
+    functions: [...found.functions.values()],
+    offsets,
+    ordered,
+    hasFirst,
+  };
 }
 
 const OPERATORS = ["+", "-", "*", "/", "%", "<", "<=", ">", ">=", "===", "!=="];
@@ -117,7 +125,7 @@ interface ModelFunction {
   readonly syntax: AnyNode;
   readonly source: string;
   /** What a name, or a chain of fields after one, stands for outside the function. */
-  valueOf(node: AnyNode): unknown;
+  outerValue(node: AnyNode): unknown;
 }
 
 const MAX_DEPTH = 5;
@@ -139,27 +147,25 @@ function functionsOf({ transitions }: Instance): ModelFunction[] {
     const isOfModel = reflection.placeOf(reflection.syntax).isOfModel();
     if (isOfModel) found.push(own);
     // A function of the engine may wrap one of the model.
-    for (const node of nodesOf(own.syntax))
+    for (const node of nodesIn(own.syntax))
       if (node.type === "Identifier")
-        visit(own.valueOf(node), isOfModel ? 2 : Math.max(depth + 1, MAX_DEPTH));
+        visit(own.outerValue(node), isOfModel ? 2 : Math.max(depth + 1, MAX_DEPTH));
   };
   const { init, actions, faults, properties } = systemOf.get(transitions)!;
   visit([{ init }, actions, faults, properties], 0);
   return found;
 }
 
-const nodesOf = (node: AnyNode): AnyNode[] => [node, ...childrenOf(node).flatMap(nodesOf)];
-
 function opened({ syntax, source, scopes }: Reflection): ModelFunction {
-  const patterns = nodesOf(syntax as AnyNode).flatMap((node) =>
+  const patterns = nodesIn(syntax as AnyNode).flatMap((node) =>
     "params" in node ? node.params : node.type === "VariableDeclarator" ? node.id : [],
   );
-  const locals = new Set(patterns.flatMap(nodesOf).map(lastName));
-  const valueOf = (node: AnyNode): unknown => {
+  const locals = new Set(patterns.flatMap(nodesIn).map(lastName));
+  const outerValue = (node: AnyNode): unknown => {
     if (node.type === "MemberExpression" && !node.computed)
-      return Object(valueOf(node.object))[lastName(node)];
+      return Object(outerValue(node.object))[lastName(node)];
     if (node.type !== "Identifier" || locals.has(node.name)) return undefined;
     return scopes.find((scope) => Object.hasOwn(scope, node.name))?.[node.name];
   };
-  return { syntax: syntax as AnyNode, source, valueOf };
+  return { syntax: syntax as AnyNode, source, outerValue };
 }

@@ -114,7 +114,8 @@ function patternGroup(signature: Signature, collection: Collection, terms: reado
   const patterns = patternsIn(collection, terms, (field) => hasOrder(signature, field));
   const conditions = [...new Set(patterns.flat())];
   const places = new Map(conditions.map((condition, i) => [condition, 2 * i]));
-  const patternOf = (conjuncts: readonly number[]): Condition[] => conjuncts.map((place) => conditions[place / 2]!);
+  const patternOf = (conjuncts: readonly number[]): Condition[] =>
+    conjuncts.map((place) => conditions[place / 2]!);
   const fields = fieldsOf(collection).length;
   const some = (equalities: number, isDeep: boolean): Kind => ({
     threshold: 0,
@@ -131,7 +132,8 @@ function patternGroup(signature: Signature, collection: Collection, terms: reado
     isDeep: false,
     mayNegate: true,
     rank: 0,
-    testOf: (conjuncts) => compare({ kind: "count", binder, body: joined("and", patternOf(conjuncts).map(testOf)) }, ">", ONE),
+    testOf: (conjuncts) =>
+      compare({ kind: "count", binder, body: joined("and", patternOf(conjuncts).map(testOf)) }, ">", ONE),
   };
   const kinds = Array.from({ length: MAX_CONJUNCTS + 1 }, (_, equalities) => ({
     shallow: [some(equalities, false), ...(collection.form.isBag && equalities === fields ? [several] : [])],
@@ -140,7 +142,10 @@ function patternGroup(signature: Signature, collection: Collection, terms: reado
   const members = patterns.flatMap((pattern) => {
     const equalities = pattern.filter(({ by }) => by === "===").length;
     const conjuncts = pattern.map((condition) => places.get(condition)!);
-    return kinds[equalities]![equalities < pattern.length ? "deep" : "shallow"].map((kind) => ({ conjuncts, kind }));
+    return kinds[equalities]![equalities < pattern.length ? "deep" : "shallow"].map((kind) => ({
+      conjuncts,
+      kind,
+    }));
   });
   return { binder, tests: conditions.map(testOf), thresholds: [ONE, TWO], members };
 }
@@ -173,7 +178,13 @@ function nodeGroup(
   const tests = [...plain, ...(wide.length <= MAX_VOTER_PATTERNS ? wide : patternsWith(known))];
   // A counter in the state may stand for the number of nodes that pass a test.
   const counted = terms.flatMap(({ expression, form: own, isNullable }) =>
-    own.kind === "number" && own.sort === named.counts && !isNullable && !signature.isNode(own) && expression.kind !== "variable" ? expression : [],
+    own.kind === "number" &&
+    own.sort === named.counts &&
+    !isNullable &&
+    !signature.isNode(own) &&
+    expression.kind !== "variable"
+      ? expression
+      : [],
   );
 
   const passes = (conjuncts: readonly number[]): Expression =>
@@ -181,10 +192,21 @@ function nodeGroup(
       "and",
       conjuncts.map((i) => (i % 2 === 0 ? tests[i / 2]! : negated(tests[(i - 1) / 2]!))),
     );
-  const count = (conjuncts: readonly number[]): Expression => ({ kind: "count", binder, body: passes(conjuncts) });
+  const count = (conjuncts: readonly number[]): Expression => ({
+    kind: "count",
+    binder,
+    body: passes(conjuncts),
+  });
   const thresholds = [...quorums.map(limitOf), ...counted];
   const [singles, pairs] = [1, 2].map((length): Kind[] => [
-    { threshold: 0, cost: length + 2, isDeep: true, mayNegate: false, rank: 0, testOf: (own) => ({ kind: "some", binder, body: passes(own) }) },
+    {
+      threshold: 0,
+      cost: length + 2,
+      isDeep: true,
+      mayNegate: false,
+      rank: 0,
+      testOf: (own) => ({ kind: "some", binder, body: passes(own) }),
+    },
     ...thresholds.map((threshold, i) => ({
       threshold: i + 1,
       cost: length + 1,
@@ -203,7 +225,6 @@ function nodeGroup(
     for (let second = (first | 1) + 1; second < 2 * tests.length; second++) add(pairs!, first, second);
   return { binder, tests, thresholds: [ONE, ...thresholds], members };
 }
-
 
 /** `count >= quorum`; a majority is written as people write it. */
 function reaches(count: Expression, quorum: Expression, { domain }: NamedDomain): Expression {

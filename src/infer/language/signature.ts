@@ -80,7 +80,9 @@ export class Signature {
         ),
       ),
     ].filter((limit) => limit !== undefined);
-    this.offsets = [...new Set([1, ...this.#code.offsets])].slice(0, MAX_OFFSETS).map((by) => formulaOf(`$ + ${by}`, []));
+    this.offsets = [...new Set([1, ...this.#code.offsets])]
+      .slice(0, MAX_OFFSETS)
+      .map((by) => formulaOf(`$ + ${by}`, []));
     this.domains = this.#domains();
     this.hints = hintsOf(probes);
   }
@@ -160,7 +162,8 @@ export class Signature {
       return {
         domain,
         form,
-        noun: prefix ?? "i", counts: numberForm(this.#probes, 0, sizes).sort,
+        noun: prefix ?? "i",
+        counts: numberForm(this.#probes, 0, sizes).sort,
         quorums: hasNodes ? this.#quorums(form, sizes) : undefined,
       };
     });
@@ -171,7 +174,9 @@ export class Signature {
       own.kind === "number" ? own.bounds : own.kind === "list" ? own.size.bounds : [],
     );
     const isQuorum = ({ bounds, readings, operand }: Limit): boolean =>
-      !this.#numbers.some(([name, other]) => name === operand && isWithin(other, form) && isWithin(form, other)) &&
+      !this.#numbers.some(
+        ([name, other]) => name === operand && isWithin(other, form) && isWithin(form, other),
+      ) &&
       (bounds.length === 0
         ? form.bounds.length === 0
         : bounds.every((name) => form.bounds.includes(name) || !sized.includes(name))) &&

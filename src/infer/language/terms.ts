@@ -1,6 +1,14 @@
 /** The terms that some variables give: their fields, and the parts of the state at those. */
 
-import { type Binder, compare, constant, type Expression, partsOf, STATE, type Variable } from "./expression.ts";
+import {
+  type Binder,
+  compare,
+  constant,
+  type Expression,
+  partsOf,
+  STATE,
+  type Variable,
+} from "./expression.ts";
 import {
   type CollectionForm,
   type Form,
@@ -111,7 +119,9 @@ export function termsOf(signature: Signature, binders: readonly TypedBinder[]): 
 
 /** An optional parameter takes `null`, but not the `undefined` of a field that is missing. */
 function isArgument(term: Term, form: Form): boolean {
-  const mayBeMissing = partsOf(term.expression).some((part) => (part.kind === "field" && part.isOptional) || (part.kind === "element" && part.by === "at"));
+  const mayBeMissing = partsOf(term.expression).some(
+    (part) => (part.kind === "field" && part.isOptional) || (part.kind === "element" && part.by === "at"),
+  );
   return form.kind === "option" ? fits({ ...term, isNullable: mayBeMissing }, form.some) : fits(term, form);
 }
 
@@ -161,7 +171,13 @@ function collect(form: Form, from: Reached, indices: readonly Term[], found: Ter
     const items = form.item.kind === "variant" ? form.item.records : [form.item];
     for (const item of items) {
       const tag = item === form.item ? undefined : (item as RecordForm).tag;
-      found.collections.push({ ...from, form, item, noun: tag ?? from.name, tag: items.length > 1 ? tag : undefined });
+      found.collections.push({
+        ...from,
+        form,
+        item,
+        noun: tag ?? from.name,
+        tag: items.length > 1 ? tag : undefined,
+      });
     }
     if (form.kind === "set") return found;
     found.terms.push({ ...from, expression: { kind: "size", of, name: "length" }, form: form.size });

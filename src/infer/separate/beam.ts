@@ -20,13 +20,16 @@ interface Candidate {
 const MAX_DEPTH = 60;
 const MAX_LEVELS_OF_FULL_WIDTH = 30;
 const MAX_FIRST_STATES = 2000;
-const STEPS = { state: 150, successor: 5 };
+const MAX_CHOICES = { state: 100_000, level: 400_000 };
+const STEPS_PER_STATE = 150;
 
-/** @param from where to begin, instead of the first states.  @returns no states if the model is too large to pack */
-export function beam(size: Size, width: number, random: Random, from?: object): Reached[] {
-  const packed = packedStart(size.instance, from);
+/** @param from where to begin, instead of the first states.  @returns no states if the model is too large at this size */
+export function beam(size: Size, wanted: number, random: Random, from?: object): Reached[] {
+  const choices = choicesOf(size.instance);
+  const packed = choices > MAX_CHOICES.state ? undefined : packedStart(size.instance, from);
   if (packed === undefined) return [];
   const { instance } = packed;
+  const width = Math.min(wanted, Math.ceil(MAX_CHOICES.level / choices));
   const [steps, seen, found] = [new EnabledSteps(instance), new Set<number>(), [] as Reached[]];
   let level: Candidate[] = packed.starts.map((words) => ({ words, parent: undefined }));
   for (
@@ -40,7 +43,7 @@ export function beam(size: Size, width: number, random: Random, from?: object): 
       const sample = { state: instance.root.load(words, instance.address), size, parent };
       found.push(sample);
       const count = listed(steps, words);
-      spend(STEPS.state + STEPS.successor * count);
+      spend(STEPS_PER_STATE + choices);
       for (let step = 0; step < count; step++) {
         const after = steps.after.subarray(step * words.length, (step + 1) * words.length);
         if (seen.size === seen.add(hashOf(after)).size) continue;
@@ -56,6 +59,14 @@ export function beam(size: Size, width: number, random: Random, from?: object): 
   }
   return found;
 }
+
+/** About how many bodies run in each state. */
+const choicesOf = ({ transitions }: Instance): number =>
+  transitions
+    .map(({ parameters }) =>
+      parameters.reduce((product, [, { type, within }]) => product * (within ? 1 : (type?.size ?? 1)), 1),
+    )
+    .reduce((sum, own) => sum + own, 1);
 
 function packedStart({ model, bounds, budgets }: Instance, from: object | undefined) {
   const unlimited = Object.entries(model.bounds).map(([name, bound]) => [

@@ -29,7 +29,8 @@ export function clauseOf(parts: Omit<Clause, "test" | "counterexampleIn">, gener
   };
 }
 
-export const excludes = (clause: Clause, sample: Sample): boolean => clause.counterexampleIn(sample) !== undefined;
+export const excludes = (clause: Clause, sample: Sample): boolean =>
+  clause.counterexampleIn(sample) !== undefined;
 
 /** Whether it asserts that something exists, which the prover has to find. An element with given fields is no such thing. */
 export const hasInnerQuantifier = ({ literals }: Clause): boolean =>
@@ -37,7 +38,9 @@ export const hasInnerQuantifier = ({ literals }: Clause): boolean =>
 
 /** Whether it speaks of a successor or the like. A chain of such links ends at each small size, but the prover cannot follow it. */
 export const hasLinks = ({ literals }: Clause): boolean =>
-  literals.flatMap(partsOf).some((part) => part.kind === "formula" && part.of !== undefined && part.of.kind !== "count");
+  literals
+    .flatMap(partsOf)
+    .some((part) => part.kind === "formula" && part.of !== undefined && part.of.kind !== "count");
 
 export const isAlike = (a: Clause, b: Clause): boolean =>
   a.template === b.template && JSON.stringify(a.literals) === JSON.stringify(b.literals);
@@ -50,8 +53,20 @@ export function lengthClauses(signature: Signature, templates: readonly Template
       const limit = form.kind === "number" && form.bounds.length > 0 ? form.high : undefined;
       const isOwn = !isFar && template.binders.every(({ variable }) => mentions(expression, variable));
       const indices = partsOf(expression).filter(({ kind }) => kind === "element");
-      if (expression.kind !== "size" || !limit || !isOwn || indices.length > template.binders.length || clauses.has(form)) continue;
-      const parts = { template, literals: [compare(expression, "<=", limitOf(limit))], cost: template.cost, isDeep: false };
+      if (
+        expression.kind !== "size" ||
+        !limit ||
+        !isOwn ||
+        indices.length > template.binders.length ||
+        clauses.has(form)
+      )
+        continue;
+      const parts = {
+        template,
+        literals: [compare(expression, "<=", limitOf(limit))],
+        cost: template.cost,
+        isDeep: false,
+      };
       clauses.set(form, clauseOf(parts, new Generator(template.binders, namesIn(signature))));
     }
   return [...clauses.values()];

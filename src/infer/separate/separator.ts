@@ -61,7 +61,7 @@ export class Separator {
     const start = stepsTaken();
     let best: { clause: Clause; score: number; maxCost: number; maxSteps: number } | undefined;
     const scoreOf = (clause: Clause): number => others().filter((other) => excludes(clause, other)).length;
-    const isBetter = (clause: Clause): boolean => 
+    const isBetter = (clause: Clause): boolean =>
       (best === undefined || scoreOf(clause) > best.score) && !isBanned(clause);
     for (let cost = 1; cost <= Math.min(maxCost, best?.maxCost ?? maxCost); cost++)
       for (const isDeep of [false, true]) {
@@ -95,7 +95,12 @@ export class Separator {
     }
   }
 
-  #clauseAgainst(bad: Row, family: Family, deadEnds: readonly DeadEnd[], isWanted: (clause: Clause) => boolean): Clause | undefined {
+  #clauseAgainst(
+    bad: Row,
+    family: Family,
+    deadEnds: readonly DeadEnd[],
+    isWanted: (clause: Clause) => boolean,
+  ): Clause | undefined {
     const { table, tier, hasFarAtoms } = family;
     const allowed = hasFarAtoms ? table.all : table.near;
     const members = tier && falseMembers(table, tier, bad);
@@ -186,5 +191,7 @@ function literalsOf(table: Table, bad: Row, { atoms, members }: Choice): Express
   return [...plain, falseIn(bits, member, kind.testOf(conjuncts))];
 }
 
-const clauseIn = ({ table: { template, generator }, tier, cost }: Family, literals: readonly Expression[]): Clause =>
-  clauseOf({ template, literals, cost, isDeep: tier?.isDeep === true }, generator);
+const clauseIn = (
+  { table: { template, generator }, tier, cost }: Family,
+  literals: readonly Expression[],
+): Clause => clauseOf({ template, literals, cost, isDeep: tier?.isDeep === true }, generator);

@@ -1,9 +1,9 @@
 /** The small sizes at which states are sampled and induction is tried. */
 
-import { show } from "../../schema/drafts/errors.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { type Instance, instantiateUnpacked, systemOf } from "../../model/instance.ts";
 import { draftOf } from "../../model/plain.ts";
+import { show } from "../../schema/drafts/errors.ts";
 import { distinct } from "../../schema/plain/same.ts";
 import { formsIn } from "../language/forms.ts";
 import { boundCode } from "../language/formulas.ts";
@@ -54,7 +54,9 @@ export function sizeAt(
     (state: object, ...given: unknown[]) => {
       const value = hint.value(draftOf(instance, { state }), ...given);
       if (hint.is !== undefined || typeof value === "boolean") return value;
-      throw new TypeError(`hint ${name} answers ${show(value)}: let it answer true or false, or name its type in \`is\``);
+      throw new TypeError(
+        `hint ${name} answers ${show(value)}: let it answer true or false, or name its type in \`is\``,
+      );
     },
   ]);
   const values = [

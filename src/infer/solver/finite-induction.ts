@@ -1,7 +1,7 @@
 /** Induction at one small size, as questions about a circuit. The prover translates the model's steps and properties. */
 
-import type { Random } from "../../prove/check/random.ts";
 import { type Instance, systemOf } from "../../model/instance.ts";
+import type { Random } from "../../prove/check/random.ts";
 import { and, not as negation, or } from "../../prove/logic/formulas.ts";
 import { asState } from "../../prove/stages/plain-state.ts";
 import type { Store } from "../../prove/state/store.ts";
@@ -62,7 +62,8 @@ export class FiniteInduction {
     this.#isRoomChecked = unlimited.length === 0;
     this.#system = new SymbolicSystem(instance.model, {
       fixed: { ...fixed, ...instance.bounds },
-      slots: SLOTS, hasFlags: true,
+      slots: SLOTS,
+      hasFlags: true,
     });
     this.#obligations = new Obligations(this.#system, claimsOf(this.#system, properties), proof);
     // The inputs of the state come first, so that they keep their defaults before those of the parameters do.
@@ -94,7 +95,13 @@ export class FiniteInduction {
         const answer = question.ask(wires, conflicts);
         if (answer === "unsat") return { core: clauses.filter((_, i) => question.isInCore(wires[i]!)) };
         const state = answer === "sat" ? read(before) : undefined;
-        return state && { before: state, after: () => read(after), another: (random) => (question.vary(wires, random) ? read(before) : undefined) };
+        return (
+          state && {
+            before: state,
+            after: () => read(after),
+            another: (random) => (question.vary(wires, random) ? read(before) : undefined),
+          }
+        );
       },
     };
   }
@@ -108,7 +115,10 @@ export class FiniteInduction {
 
   #failure(action: string | undefined): Wire {
     const obligations = this.#obligations;
-    const all = action === NO_STEP ? obligations.properties.flatMap((claim) => obligations.ofImplication(claim)) : obligations.ofStep(action, []);
+    const all =
+      action === NO_STEP
+        ? obligations.properties.flatMap((claim) => obligations.ofImplication(claim))
+        : obligations.ofStep(action, []);
     const open = all.filter(({ isEvident }) => !isEvident);
     const limits = all
       .flatMap(({ hazards }) => hazards)

@@ -41,15 +41,22 @@ export class Question {
 
   /** After `sat`: looks for another solution, in which some inputs are not at their defaults.  @returns whether it has one */
   vary(wires: readonly Wire[], random: Random): boolean {
-    return this.#solve(wires, SIMPLIFYING, (wire) => (random.oneIn(VARIED_INPUTS) ? not(wire) : wire)) === "sat";
+    return (
+      this.#solve(wires, SIMPLIFYING, (wire) => (random.oneIn(VARIED_INPUTS) ? not(wire) : wire)) === "sat"
+    );
   }
 
   /** @param wish gives the wire that should be on, for the default of an input */
   #solve(wires: readonly Wire[], conflicts: number, wish?: (wire: Wire) => Wire): Answer {
     const assumptions = wires.map((wire) => this.#literal(wire));
     const inputs = this.#circuit.defaults.filter((wire) => this.#literals.has(wire >> 1));
-    const answer = this.#solver.solve(assumptions, conflicts, wish && inputs.map((wire) => this.#named(wish(wire))));
-    if (answer === "sat") this.#solution = new Map(inputs.map((wire) => [wire >> 1, !this.#solver.isTrue(this.#named(wire))]));
+    const answer = this.#solver.solve(
+      assumptions,
+      conflicts,
+      wish && inputs.map((wire) => this.#named(wish(wire))),
+    );
+    if (answer === "sat")
+      this.#solution = new Map(inputs.map((wire) => [wire >> 1, !this.#solver.isTrue(this.#named(wire))]));
     return answer;
   }
 

@@ -27,7 +27,10 @@ function randomClauses(random: Random, count: number): Clause[] {
   return Array.from({ length: count }, () => {
     const { template, generator, atoms, quantified } = random.pick(tables);
     const { kind, conjuncts } = random.pick(quantified.members);
-    const tests = [random.pick(atoms).test, random.oneIn(2) ? kind.testOf(conjuncts) : random.pick(atoms).test];
+    const tests = [
+      random.pick(atoms).test,
+      random.oneIn(2) ? kind.testOf(conjuncts) : random.pick(atoms).test,
+    ];
     const literals = tests.map((one) => (random.oneIn(2) ? negated(one) : one));
     return clauseOf({ template, literals, cost: 0, isDeep: false }, generator);
   });
@@ -38,7 +41,9 @@ describe("the signature of a model", () => {
     const [nodes, terms] = signature.domains;
     expect([nodes!.domain.count.text, terms!.domain.high.text]).toEqual(["nodes", "terms"]);
     expect(nodes!.quorums!.map(({ text }) => text)).toEqual(["Math.floor(2 * nodes / 3) + 1"]);
-    const functions = signature.functionsOn(terms!.form).map(({ formula, form }) => [formula.text, form.sort]);
+    const functions = signature
+      .functionsOn(terms!.form)
+      .map(({ formula, form }) => [formula.text, form.sort]);
     expect(functions).toEqual([["($ - 1) % nodes", nodes!.form.sort]]);
     expect(signature.isOrdered(nodes!.form)).toBe(true);
   });

@@ -4,7 +4,8 @@ import { modelFrom } from "../../prove/test/fixtures/random-program.ts";
 import { OPTIONS } from "../../prove/test/fixtures/solver.ts";
 import { evenSteps, LATE_DEFECT, LENGTHS, RING } from "./fixtures/models.ts";
 
-const inferred = (source: string, options = {}) => prove(modelFrom(source), { ...OPTIONS, infer: true, ...options });
+const inferred = (source: string, options = {}) =>
+  prove(modelFrom(source), { ...OPTIONS, infer: true, ...options });
 
 describe("inference", () => {
   test("proves a ring of channels, and a seed always gives the same conjuncts", async () => {
@@ -21,8 +22,12 @@ describe("inference", () => {
       counterexample: { obligation: "look keeps even" },
       inferred: { areProved: true },
     });
-    expect(String(stuck)).toMatch(/Inference found nothing[\s\S]*proved by themselves:[\s\S]*s.steps >= s.copy/);
-    const hinted = await inferred(evenSteps("isEven: { of: [range(0, 4 * nodes)], value: (_, n) => n % 2 === 0 }"));
+    expect(String(stuck)).toMatch(
+      /Inference found nothing[\s\S]*proved by themselves:[\s\S]*s.steps >= s.copy/,
+    );
+    const hinted = await inferred(
+      evenSteps("isEven: { of: [range(0, 4 * nodes)], value: (_, n) => n % 2 === 0 }"),
+    );
     expect(hinted.verdict).toBe("proved");
     expect(String(hinted)).toContain("isEven(s, s.steps)");
   });

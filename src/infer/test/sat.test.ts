@@ -36,14 +36,20 @@ describe("the SAT solver", () => {
           const units = (answer === "sat" ? assumptions : [...solver.core]).map((literal) => [literal]);
           expect(assumptions).toEqual(expect.arrayContaining(units.flat()));
           if (answer === "unsat") expect(isSatisfiable([...added, ...units])).toBe(false);
-          else expect([...added, ...units].every((clause) => clause.some((one) => solver.isTrue(one)))).toBe(true);
+          else
+            expect([...added, ...units].every((clause) => clause.some((one) => solver.isTrue(one)))).toBe(
+              true,
+            );
         }
       }),
     );
   });
 
   test("gives up after its conflicts, and with more finds that seven pigeons need seven holes", () => {
-    const [pigeons, holes] = [[0, 1, 2, 3, 4, 5, 6], [0, 1, 2, 3, 4, 5]];
+    const [pigeons, holes] = [
+      [0, 1, 2, 3, 4, 5, 6],
+      [0, 1, 2, 3, 4, 5],
+    ];
     const solver = solverFor(pigeons.length * holes.length);
     const sits = (pigeon: number, hole: number): number => 2 * (pigeon * holes.length + hole);
     for (const pigeon of pigeons) {
@@ -64,7 +70,13 @@ describe("a question about a circuit", () => {
     const question = new Question(circuit);
     question.require(circuit.related(counted, circuit.count(inputs), (a, b) => a === b));
     expect(question.ask([counted.get(3)!], Infinity)).toBe("sat");
-    expect([free.get(0)!, ...inputs].map((wire) => question.isOn(wire))).toEqual([true, false, true, true, true]);
+    expect([free.get(0)!, ...inputs].map((wire) => question.isOn(wire))).toEqual([
+      true,
+      false,
+      true,
+      true,
+      true,
+    ]);
     expect(question.ask([free.get(1)!, counted.get(4)!, not(inputs[0]!)], Infinity)).toBe("unsat");
     expect([free.get(1)!, counted.get(4)!].map((wire) => question.isInCore(wire))).toEqual([false, true]);
   });

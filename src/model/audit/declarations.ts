@@ -1,9 +1,9 @@
 /** Validates the declarations of a model at run time, because it may not have been type-checked. */
 
-import { Scalar } from "../../schema/drafts/type.ts";
 import { requireFlag, requireNamed, requireSpelling, suggestionFor } from "../../schema/arguments.ts";
 import { requireArity, requireNoAction } from "../../schema/drafts/callbacks.ts";
 import { kindOf, noField } from "../../schema/drafts/errors.ts";
+import { Scalar } from "../../schema/drafts/type.ts";
 import { declarationOf } from "../declared.ts";
 import type { Action, Bound, Fault, Model, System } from "../model.ts";
 import type { Property, Specification } from "../property.ts";
@@ -172,10 +172,23 @@ function checkHints(model: string, { hints = {} }: System<unknown>): void {
   for (const [name, hint] of Object.entries(requireNamed(`${model}: its hints`, hints))) {
     const { of = [], is, value } = Object(hint) as typeof hint;
     if (!/^[a-z_]\w*$/i.test(name)) refuse(model, `hint ${name} needs a name that a variable can have`);
-    if (typeof value !== "function" || !Array.isArray(of) || ![...of, ...(is ? [is] : [])].every((type) => type instanceof Scalar))
-      refuse(model, `hint ${name} needs types and a function: write ${name}: { of: [ballot], value: (s, ballot) => … }`);
+    if (
+      typeof value !== "function" ||
+      !Array.isArray(of) ||
+      ![...of, ...(is ? [is] : [])].every((type) => type instanceof Scalar)
+    )
+      refuse(
+        model,
+        `hint ${name} needs types and a function: write ${name}: { of: [ballot], value: (s, ballot) => … }`,
+      );
     requireKnown(model, `hint ${name}`, hint, ["of", "is", "value"]);
-    requireArity(value, 1 + of.length, `${model}: hint ${name}`, "the state and a value for each type in of", name);
+    requireArity(
+      value,
+      1 + of.length,
+      `${model}: hint ${name}`,
+      "the state and a value for each type in of",
+      name,
+    );
   }
 }
 

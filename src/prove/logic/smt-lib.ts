@@ -1,10 +1,10 @@
 /** Writes queries in SMT-LIB 2.6, and reads the values in an answer. Equal queries give equal texts in every run. */
 
-import { substitution } from "./quantifiers.ts";
 import type { Literal } from "./data.ts";
 import { not } from "./formulas.ts";
 import { markedTrigger, marksFor } from "./marks.ts";
 import { bitsFor, INTEGERS, type Numbers } from "./numerals.ts";
+import { substitution } from "./quantifiers.ts";
 import { anchor } from "./sizes.ts";
 import { type Fact, type FunctionSymbol, type Sort, subterms, type Term } from "./term.ts";
 
@@ -68,7 +68,9 @@ export function writeQuery(
 ): Query {
   const { level = 0, mayUseBits, hasMarks } = options;
   const stated = [...theoryFor([...assertions, ...watched], level).facts, ...assertions];
-  const anchors = subterms(options.unfolds ? [...stated, ...unfolded(assertions)] : stated).filter(({ sort, free }) => sort === "Set" && free.length === 0);
+  const anchors = subterms(options.unfolds ? [...stated, ...unfolded(assertions)] : stated).filter(
+    ({ sort, free }) => sort === "Set" && free.length === 0,
+  );
   const all = [...stated, ...anchors.map(anchor), ...(hasMarks ? marksFor(stated) : [])];
   if (all.some(({ free }) => free.length > 0)) throw new Error("a formula has a free variable");
   const writer = new Writer(
@@ -91,7 +93,8 @@ function unfolded(assertions: readonly Term[]): Term[] {
   return subterms(assertions).flatMap(({ details: { symbol }, operands, free }) =>
     (free.length === 0 ? (symbol?.facts ?? []) : []).flatMap(({ term: fact }) => {
       const trigger = fact.operands.slice(1).find(({ details }) => details.symbol === symbol);
-      const isDefinition = fact.operator === "forall" && trigger?.operands.every((one) => one.operator === "variable");
+      const isDefinition =
+        fact.operator === "forall" && trigger?.operands.every((one) => one.operator === "variable");
       return isDefinition ? substitution(trigger!.operands, operands)(fact.operands[0]!) : [];
     }),
   );

@@ -94,7 +94,10 @@ function stateEverywhere({ indices, keys }: Site, terms: Tuple, fact: Term, more
 const MAX_LISTED = { finite: 32, otherwise: 12 };
 
 /** The possible elements of a set, if they are few. */
-function listedElements({ scalar: { few }, isBag, capacity }: Form & { kind: "set" }, { hasFlags }: SetRoom): readonly Tuple[] | undefined {
+function listedElements(
+  { scalar: { few }, isBag, capacity }: Form & { kind: "set" },
+  { hasFlags }: SetRoom,
+): readonly Tuple[] | undefined {
   const most = MAX_LISTED[execution.isFinite ? "finite" : "otherwise"];
   const areFew = capacity === undefined && few !== undefined && few.length <= most;
   return !isBag && (areFew || hasFlags) ? few : undefined;

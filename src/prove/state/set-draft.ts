@@ -65,7 +65,12 @@ export class SetDraft extends Draft {
     const [copies] = this.leafTerms(all.binders.map((binder) => binder.variable));
     const span = { low: ZERO, high: copies! };
     const guard = and(all.guard, isIn(copy, span));
-    return { ...all, binders: [...all.binders, { variable: copy, span }], guard, order: [...all.order, copy] };
+    return {
+      ...all,
+      binders: [...all.binders, { variable: copy, span }],
+      guard,
+      order: [...all.order, copy],
+    };
   }
 
   override contents(): Collection {

@@ -1,25 +1,25 @@
 /** What follows a proof that has failed: a guess at the missing conjunct or, with `--infer`, a search for all of them. */
 
-import { thrownText } from "../../model/thrown.ts";
-import type { Trace } from "../../trace/trace.ts";
 import { type Ending, guessFor, Inference, type Written } from "../../infer/infer.ts";
 import { modelWith, referenceWith } from "../../infer/invariant-code.ts";
 import { pathTo } from "../../infer/samples.ts";
 import type { Sample } from "../../infer/separate/sizes.ts";
 import { chosenProperties } from "../../model/chosen-properties.ts";
-import { type Instance, instanceAt, instantiate, SPENT } from "../../model/instance.ts";
+import { instanceAt, instantiate, SPENT } from "../../model/instance.ts";
+import { thrownText } from "../../model/thrown.ts";
 import type { Pace } from "../../prove/stages/pace.ts";
 import { PlainInduction } from "../../prove/stages/plain-induction.ts";
 import { asState } from "../../prove/stages/plain-state.ts";
 import { describePath } from "../../trace/describe-path.ts";
+import type { Trace } from "../../trace/trace.ts";
 import { blankProof, type InductionCounterexample, type Proof } from "../../verdict/proof.ts";
-import { type Limit, type Run, findingsOf } from "../../verdict/run.ts";
+import { findingsOf, type Limit, type Run } from "../../verdict/run.ts";
 import { extensionOf } from "../files/extension.ts";
 import type { Plan } from "../plan/plan-model.ts";
 import { concluded, paceOf } from "./induction.ts";
 import type { RunContext } from "./run-context.ts";
 
-/** How often the prover is asked. */
+/** How often inference begins again, after an answer of the prover. */
 const MAX_ROUNDS = 10;
 /** How often other conjuncts are sought, before the prover tries hard with the best. */
 const MAX_UNDECIDED = 3;
@@ -37,7 +37,9 @@ export async function withGuess(run: Run, context: RunContext): Promise<Run> {
     return { ...run, proof: { ...run.proof!, ...(guess && { guess }) }, seconds: context.seconds };
   } catch (error) {
     // The verdict stands without a guess.
-    return ending.aborted ? run : { ...run, warnings: [...(run.warnings ?? []), `no guess: ${thrownText(error)}`] };
+    return ending.aborted
+      ? run
+      : { ...run, warnings: [...(run.warnings ?? []), `no guess: ${thrownText(error)}`] };
   }
 }
 
@@ -56,12 +58,20 @@ export async function inferAndProve(
   }
 }
 
+/** Some conjuncts, and how far the prover has come with them. */
+interface Try {
+  readonly written: Written;
+  readonly run: Run;
+}
+
 /** Inference and the prover take turns. */
 class Rounds {
   readonly #failed: Run;
   readonly #context: RunContext;
   readonly #prove: (plan: Plan) => Promise<Run>;
   readonly #pace: Pace;
+  /** By their code, the conjuncts that the prover has tried in haste. */
+  readonly #tried = new Map<string, Run>();
 
   constructor(failed: Run, context: RunContext, prove: (plan: Plan) => Promise<Run>) {
     this.#failed = failed;
@@ -72,31 +82,43 @@ class Rounds {
 
   async run(): Promise<Run> {
     const { plan } = this.#context;
-    const inference = await this.#pace.run(
-      () => new Inference(plan.instance, this.#failed.proof!, plan.proof!.inference!.seed),
-    );
-    /** The conjuncts with which the prover has left the fewest obligations open. */
-    let best: { readonly written: Written; readonly open: number } | undefined;
-    let last = { run: this.#failed, code: inference.written(false).addition.code };
-    for (let [rounds, undecided] = [0, 0]; rounds < MAX_ROUNDS; rounds++) {
+    const begin = () => new Inference(plan.instance, this.#failed.proof!, plan.proof!.inference!.seed);
+    const inference = await this.#pace.run(begin);
+    let undecided: Try[] = [];
+    for (let round = 0; round < MAX_ROUNDS; round++) {
       const ending = await this.#search(inference);
       if (ending.kind === "violated") return this.#violated(ending);
-      if (ending.kind === "stuck" && best === undefined) return this.#stuck(inference, ending.sample);
-      if (ending.kind === "stuck") break;
-      const written = inference.written(isTyped(plan));
-      const { code } = written.addition;
-      if (code !== last.code) last = { code, run: await this.#prove(planWith(plan, written, { isHasty: true })) };
-      const { run } = last;
-      if (process.env.V) console.log(this.#context.seconds, code, run.proof!.verdict, run.proof!.open);
-      if (this.#tellRefutation(inference, run)) continue;
-      const { verdict, open } = run.proof!;
-      if (verdict !== "unknown" || run.failure !== null || run.limit !== null) return withInferred(run, written);
-      if (open.length < (best?.open ?? Infinity)) best = { written, open: open.length };
-      if (++undecided > MAX_UNDECIDED || !inference.avoid(open)) break;
+      if (ending.kind === "stuck" && undecided.length === 0) return this.#stuck(inference, ending.sample);
+      let last = ending.kind === "stuck" ? undefined : await this.#inHaste(inference.written(isTyped(plan)));
+      if (last === undefined || isUndecided(last.run)) {
+        if (last && undecided.push(last) <= MAX_UNDECIDED && inference.avoid(last.run.proof!.open)) continue;
+        last = await this.#thoroughly(undecided);
+        undecided = [];
+      }
+      if (!this.#tellRefutation(inference, last.run)) return withInferred(last.run, last.written);
     }
-    if (best === undefined || best.written.conjuncts.length === 0) return this.#failed;
-    const run = await this.#prove(planWith(plan, best.written));
-    return run.proof!.counterexample === null && this.#ownViolation(run) === undefined ? withInferred(run, best.written) : this.#failed;
+    return this.#stuck(inference, undefined);
+  }
+
+  async #inHaste(written: Written): Promise<Try> {
+    const { code } = written.addition;
+    if (written.conjuncts.length === 0) return { written, run: this.#failed };
+    const run =
+      this.#tried.get(code) ?? (await this.#prove(planWith(this.#context.plan, written, { isHasty: true })));
+    this.#tried.set(code, run);
+    if (process.env.V) console.log(this.#context.seconds, code, run.proof!.verdict, run.proof!.open);
+    return { written, run };
+  }
+
+  /** Takes the conjuncts that have left the fewest obligations open. */
+  async #thoroughly(undecided: readonly Try[]): Promise<Try> {
+    const { written, run } = undecided.toSorted(
+      (a, b) => a.run.proof!.open.length - b.run.proof!.open.length,
+    )[0]!;
+    return {
+      written,
+      run: run === this.#failed ? run : await this.#prove(planWith(this.#context.plan, written)),
+    };
   }
 
   /** @returns whether the prover has refuted the inferred conjuncts */
@@ -144,12 +166,12 @@ class Rounds {
   }
 
   /** Proves what can be proved, and shows the state that is left. */
-  async #stuck(inference: Inference, sample: Sample): Promise<Run> {
+  async #stuck(inference: Inference, sample: Sample | undefined): Promise<Run> {
     const { plan } = this.#context;
     await this.#pace.run(() => inference.keepInductive());
     const written = inference.written(isTyped(plan), true);
     const alone = written.conjuncts.length === 0 ? undefined : await this.#prove(planWith(plan, written));
-    const counterexample = await this.#pace.run(() => counterexampleFrom(sample, plan));
+    const counterexample = sample && (await this.#pace.run(() => counterexampleFrom(sample, plan)));
     const proof = {
       ...this.#failed.proof!,
       ...(counterexample && { verdict: "not inductive" as const, counterexample, open: [] }),
@@ -159,7 +181,14 @@ class Rounds {
   }
 }
 
-function withInferred(run: Run, { conjuncts, module }: Written, areProved = run.proof!.verdict === "proved"): Run {
+const isUndecided = ({ proof, failure, limit }: Run): boolean =>
+  proof!.verdict === "unknown" && failure === null && limit === null;
+
+function withInferred(
+  run: Run,
+  { conjuncts, module }: Written,
+  areProved = run.proof!.verdict === "proved",
+): Run {
   if (run.proof!.verdict === "violated") return run;
   // The proof keeps its identity, by which its queries are found.
   const proof = Object.assign(run.proof!, { inferred: { conjuncts, areProved } });
@@ -178,12 +207,17 @@ function planWith(plan: Plan, { addition }: Written, { isHasty = false } = {}): 
     instance,
     ...(plan.reference && { reference: referenceWith(plan.reference, addition) }),
     properties: chosenProperties(instance, [...properties, ...instance.conjuncts]),
-    proof: { ...proof, scope: { ...proof.scope, properties, conjuncts: instance.conjuncts }, isInner: true, isHasty },
+    proof: {
+      ...proof,
+      scope: { ...proof.scope, properties, conjuncts: instance.conjuncts },
+      isInner: true,
+      isHasty,
+    },
   };
 }
 
 function counterexampleFrom({ state, size }: Sample, plan: Plan): InductionCounterexample | undefined {
-  const instance: Instance = instanceAt(plan.instance, size.instance.bounds);
+  const instance = instanceAt(plan.instance, size.instance.bounds);
   const { [SPENT]: _, ...fields } = state as { [SPENT]?: object };
   const [plain, own] = [new PlainInduction(instance, plan.proof!.scope), asState(instance.root, fields)];
   for (const { name } of own ? instance.transitions : []) {
