@@ -32,10 +32,7 @@ const [INDICES, ELEMENTS] = [
   ["i", "j", "k", "l", "m"],
   ["other", "third", "fourth"],
 ];
-const RESERVED =
-  "s range case class default delete do else for if in new null return switch this true false try var void while with let static yield await enum function const".split(
-    " ",
-  );
+const RESERVED = ["s", "range", "Math", "await"];
 
 /** A deep clause stays alone, since the solver does better if it can leave that out. */
 export function conjunctsOf(
@@ -45,7 +42,7 @@ export function conjunctsOf(
   const groups = new Map<unknown, Clause[]>();
   for (const clause of clauses.toSorted((a, b) => a.cost - b.cost))
     entry(groups, clause.isDeep ? clause : clause.template, () => []).push(clause);
-  const names = new Set(taken);
+  const names = new Set([...taken, ...Object.getOwnPropertyNames(Object.prototype)]);
   const reserved = [
     ...RESERVED,
     ...signature.free.map(boundCode),
@@ -70,19 +67,13 @@ export function conjunctsOf(
   });
 }
 
-/** `promiseBallot`, `promiseBallotAccepted`, … from the fields that a test reads. */
+/** `promiseBallot`, `promiseBallotAccepted`, … from the innermost fields that a test reads. */
 function namesFor(test: Expression): string[] {
   const parts = partsOf(test);
-  const outer = new Set(
-    parts.flatMap((part) => (part.kind === "field" || part.kind === "element" ? part.of : [])),
-  );
-  const words = parts.flatMap((part) =>
-    part.kind === "field" && !outer.has(part) ? part.name : part.kind === "hint" ? part.name : [],
-  );
-  const arrays = parts.flatMap((part) =>
-    part.kind === "element" && part.of.kind === "field" && !outer.has(part) ? part.of.name : [],
-  );
-  const distinct = [...new Set([...words, ...arrays])];
+  const fieldOf = (part: Expression): Expression => (part.kind === "element" ? fieldOf(part.of) : part);
+  const containers = new Set(parts.flatMap((part) => (part.kind === "field" ? fieldOf(part.of) : [])));
+  const named = parts.filter((part) => part.kind === "field" || part.kind === "hint");
+  const distinct = [...new Set(named.flatMap((part) => (containers.has(part) ? [] : part.name)))];
   const joinedWords = (count: number): string =>
     distinct.slice(0, count).reduce((name, word) => name + word[0]!.toUpperCase() + word.slice(1));
   return distinct.length === 0 ? ["inferred"] : [MIN_WORDS, MIN_WORDS + 1].map(joinedWords);
@@ -168,11 +159,20 @@ class Readable implements Style {
 
   #declare(noun: string, others: readonly string[]): string {
     const name = unusedName(
-      [noun, ...others].filter((name) => /^[a-z_]\w*$/i.test(name)),
+      [noun, ...others].filter(isVariable),
       this.#inScope,
     );
     this.#inScope.add(name);
     return name;
+  }
+}
+
+/** A field may be called `new`, and a node's prefix may be anything. */
+function isVariable(name: string): boolean {
+  try {
+    return /^\w+$/.test(name) && Boolean(new Function(name, '"use strict"'));
+  } catch {
+    return false;
   }
 }
 

@@ -27,7 +27,7 @@ const MAX_STEPS = { guess: 25e6, inference: 2e9 };
 const MAX_GUESS_COST = 6;
 /** Before it begins, inference looks for a violation in one of so many samples. */
 const EARLY_SHARE = 16;
-const MORE_PATIENCE = 10;
+const MORE_PATIENCE = 4;
 
 /** The simplest conjunct that holds in some sampled states, and excludes the first state of a proof's counterexample. */
 export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): InferredConjunct | undefined {
@@ -82,6 +82,10 @@ export class Inference {
     return this.#strengthening.counterexamples;
   }
 
+  get samples(): number {
+    return this.#sampling.reachable.length;
+  }
+
   /** Does a part of the work.  @returns how it has ended, if it has */
   advance(): Ending | undefined {
     const [{ reachable }, strengthening, start] = [this.#sampling, this.#strengthening, stepsTaken()];
@@ -126,19 +130,16 @@ export class Inference {
 
   /** Takes in that the prover can decide neither way about some obligations.  @returns whether there is another way to try */
   avoid(open: readonly OpenObligation[]): boolean {
-    const { graph } = this.#strengthening;
-    const goals = ["model" as const, ...this.#clauses];
-    if (
-      this.#proofs.patience === 1 &&
-      goals.some((goal) => graph.supportsOf(goal).some(({ isGuess }) => isGuess))
-    ) {
-      this.#proofs.patience = MORE_PATIENCE;
-      graph.reopen(({ isGuess }) => isGuess);
-      return true;
-    }
     if (this.#lengths === undefined && open.some(({ name }) => name.endsWith(" without an error"))) {
       this.#lengths = lengthClauses(this.#sampling.signature, this.#sampling.separator.templates);
       if (this.#lengths.length > 0) return true;
+    }
+    // The obligations may be false, at a larger size or where the solver has given up.
+    if (this.#proofs.patience === 1) {
+      this.#proofs.patience = MORE_PATIENCE;
+      this.#strengthening.graph.reopen(({ isGuess }) => isGuess);
+      this.#sampling.sizes.push(...this.#sampling.larger);
+      return true;
     }
     const suspects = open.flatMap(({ name }) => this.#suspectsFor(name));
     const avoidsLinks = suspects.some(hasLinks);

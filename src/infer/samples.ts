@@ -29,6 +29,8 @@ export class Sampling {
   readonly separator: Separator;
   /** Where induction is tried. */
   readonly sizes: Size[];
+  /** Further sizes that are sampled. */
+  readonly larger: Size[];
   readonly reachable: Reached[];
   readonly #scope: ProofScope;
   readonly #random: Random;
@@ -40,6 +42,7 @@ export class Sampling {
     this.#random = new Random(seed);
     const { tried, larger } = sizesFor(instance, this.signature);
     this.sizes = tried;
+    this.larger = larger;
     this.reachable = [...tried, ...larger].flatMap((size, i) =>
       beam(size, i < 2 ? FAVOUR * width : width, this.#random),
     );

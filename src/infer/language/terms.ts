@@ -175,7 +175,7 @@ function collect(form: Form, from: Reached, indices: readonly Term[], found: Ter
         ...from,
         form,
         item,
-        noun: tag ?? from.name,
+        noun: tag ?? (form.kind === "list" && !from.name.endsWith("s") ? "item" : from.name),
         tag: items.length > 1 ? tag : undefined,
       });
     }

@@ -5,7 +5,7 @@
 
 import { spend, stepsTaken } from "../../prove/logic/work.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { type Expression, negated } from "../language/expression.ts";
+import { type Expression, mentions, negated } from "../language/expression.ts";
 import type { Signature } from "../language/signature.ts";
 import { hasRoomForMore, type Template, templatesOf } from "../language/templates.ts";
 import { type Clause, clauseOf, excludes } from "./clause.ts";
@@ -62,7 +62,7 @@ export class Separator {
     let best: { clause: Clause; score: number; maxCost: number; maxSteps: number } | undefined;
     const scoreOf = (clause: Clause): number => others().filter((other) => excludes(clause, other)).length;
     const isBetter = (clause: Clause): boolean =>
-      (best === undefined || scoreOf(clause) > best.score) && !isBanned(clause);
+      (best === undefined || scoreOf(clause) > best.score) && !isBanned(clause) && usesAllVariables(clause);
     for (let cost = 1; cost <= Math.min(maxCost, best?.maxCost ?? maxCost); cost++)
       for (const isDeep of [false, true]) {
         if (isDeep && !(best?.clause.isDeep ?? mayBeDeep)) continue;
@@ -154,6 +154,10 @@ const STEPS_PER_SAMPLE = 50;
 
 const leadsOut = (clause: Clause, { before, after }: DeadEnd): boolean =>
   excludes(clause, after) && !excludes(clause, before);
+
+/** Otherwise a cheaper clause says the same, which was ruled out. */
+const usesAllVariables = ({ template, test }: Clause): boolean =>
+  template.binders.every(({ variable, over }) => over.kind !== "domain" || mentions(test, variable));
 
 function badRows({ table, tier }: Family, state: Sample): Iterable<Row> {
   const rows = table.rowsOf(state);

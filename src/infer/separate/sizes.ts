@@ -70,8 +70,8 @@ export function sizeAt(
 }
 
 /**
- * Small sizes mislead: with three or four nodes all majorities nearly agree, and two ballots have none between them.
- * @returns sizes to try induction at, the most telling first; and larger ones, which are only sampled
+ * Small sizes mislead: two nodes are each other's neighbours, with three or four all majorities nearly agree, and two ballots have none between them.
+ * @returns sizes to try induction at, the most telling first; and larger ones, which are only sampled unless the prover fails
  */
 export function sizesFor(instance: Instance, signature: Signature): { tried: Size[]; larger: Size[] } {
   const { free, domains } = signature;
@@ -86,8 +86,10 @@ export function sizesFor(instance: Instance, signature: Signature): { tried: Siz
     ),
   });
   const ofNodes = domains.flatMap(({ form, quorums }) => (quorums ? form.bounds : []));
+  const indices = formsIn(signature.state).flatMap(([, form]) => (form.kind === "array" ? form.index.bounds : []));
+  const main = domains.flatMap(({ domain, quorums }) => (quorums ? indices.filter((name) => name === domain.count.text) : []));
   const lowered = changed(instance.bounds, ofNodes, (value) => Math.min(value, FIRST_VALUE));
-  const first = sizeAt(instance, signature, lowered) ? lowered : instance.bounds;
+  const first = [changed(lowered, main, () => FIRST_VALUE), lowered].find((bounds) => sizeAt(instance, signature, bounds)) ?? instance.bounds;
   const raised = (names: readonly string[], by: number): Assignments[] =>
     names.map((name) => changed(first, [name], (value) => value + by));
   const numbers = formsIn(signature.state).flatMap(([, form]) =>

@@ -8,7 +8,7 @@ const inferred = (source: string, options = {}) =>
   prove(modelFrom(source), { ...OPTIONS, infer: true, ...options });
 
 describe("inference", () => {
-  test("proves a ring of channels, and a seed always gives the same conjuncts", async () => {
+  test("proves a ring with a token, and a seed always gives the same conjuncts", async () => {
     const [first, second] = [await inferred(RING, { seed: 3 }), await inferred(RING, { seed: 3 })];
     expect(first).toMatchObject({ verdict: "proved", inferred: { areProved: true } });
     expect(first.conjuncts).toEqual(first.inferred!.conjuncts.map(({ name }) => name));

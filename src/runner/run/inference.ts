@@ -22,7 +22,7 @@ import type { RunContext } from "./run-context.ts";
 /** How often inference begins again, after an answer of the prover. */
 const MAX_ROUNDS = 10;
 /** How often other conjuncts are sought, before the prover tries hard with the best. */
-const MAX_UNDECIDED = 3;
+const MAX_UNDECIDED = 4;
 
 /** The inferred conjuncts behind each proof, for `--out`. */
 export const modules = new WeakMap<Proof, Written["module"]>();
@@ -87,7 +87,7 @@ class Rounds {
     let undecided: Try[] = [];
     for (let round = 0; round < MAX_ROUNDS; round++) {
       const ending = await this.#search(inference);
-      if (ending.kind === "violated") return this.#violated(ending);
+      if (ending.kind === "violated") return this.#violated(ending, inference.samples);
       if (ending.kind === "stuck" && undecided.length === 0) return this.#stuck(inference, ending.sample);
       let last = ending.kind === "stuck" ? undefined : await this.#inHaste(inference.written(isTyped(plan)));
       if (last === undefined || isUndecided(last.run)) {
@@ -144,7 +144,7 @@ class Rounds {
     }
   }
 
-  #violated({ breach: { sample, name, property, why } }: Ending & { kind: "violated" }): Run {
+  #violated({ breach: { sample, name, property, why } }: Ending & { kind: "violated" }, samples: number): Run {
     const { instance } = sample.size;
     const trace = describePath(instance, pathTo(sample), property);
     const counterexample = {
@@ -162,7 +162,8 @@ class Rounds {
       verdict: "violated",
       counterexample,
     } as const;
-    return { ...concluded(this.#failed, proof), faults: instance.budgets };
+    const figures = { states: samples, transitions: samples, depth: trace.steps.length };
+    return { ...concluded(this.#failed, proof), ...figures, faults: instance.budgets };
   }
 
   /** Proves what can be proved, and shows the state that is left. */

@@ -58,18 +58,11 @@ describe("muchado prove", () => {
     expect(again.stdout).not.toContain("warning");
   });
 
-  test.runIf(isDue(2))(
-    "infers nothing false for a defect that needs seven nodes, and shows its run",
-    async () => {
-      const quorum = "Math.min(3, Math.floor(nodes / 2) + 1) + (nodes === 6 ? 1 : 0)";
-      const { exitCode, violation } = await proof(
-        project(election({ quorum, conjuncts: {} })),
-        "election.js",
-        "--infer",
-      );
-      expect([exitCode, violation.name, violation.bounds]).toEqual([1, "single", { nodes: 7 }]);
-    },
-  );
+  test.runIf(isDue(2))("infers no proof for a defect that needs seven nodes", async () => {
+    const rest = "usurp: action({ at: server }, (s, { at }) => nodes > 6 && void s.leaders.add(at)),";
+    const { exitCode, violation } = await proof(project(election({ rest, conjuncts: {} })), "election.js", "--infer");
+    expect([exitCode, violation.name, violation.bounds]).toEqual([1, "single", { nodes: 7 }]);
+  });
 
   test.runIf(isDue(1))("does not prove a defect that needs seven nodes, which a check misses", async () => {
     const here = project(
