@@ -201,6 +201,8 @@ const iteratorOver = (list: List, make: (list: List) => List): Value =>
 
 /** Gives an array new items.  @returns the array */
 function refilled(list: List, items: List): List {
+  // A frozen array throws only if an item moves.
+  hazard("limit", literal(list.isStored), "a value from the state cannot be changed in place");
   list.overwrite(items);
   return list;
 }

@@ -1,6 +1,7 @@
 /** The variables of a loop whose values a formula can spell out: counters, the last of some assignments, and growing sequences. */
 
-import { and, equals, ite, not, or } from "../logic/formulas.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { and, conjunctsOf, equals, ite, not, or } from "../logic/formulas.ts";
 import type { Handed } from "../logic/loop.ts";
 import { assuming, substitution } from "../logic/quantifiers.ts";
 import { theoryIfAny } from "../logic/sequences.ts";
@@ -47,6 +48,24 @@ const courseOver = (items: Segment, over: (some: Segment) => Term): Course => ({
 
 const passing = (segment: Segment, test: Term): Segment => ({ ...segment, guard: and(segment.guard, test) });
 
+/** A term for the iterations that do not exit. A condition loses the conjuncts that only say that. */
+function goingOn(term: Term, exit: Term): Term {
+  const needed = (condition: Term): Term =>
+    conjunctsOf(condition).reduce((kept, part) => {
+      const others = and(...conjunctsOf(kept).filter((one) => one !== part));
+      return and(others, not(part), not(exit)) === FALSE ? others : kept;
+    }, condition);
+  const results = new Map<Term, Term>();
+  const pruned = (one: Term): Term => entry(results, one, () => prune(one));
+  const prune = (one: Term): Term => {
+    const [first, yes, no] = one.operands as [Term, Term, Term];
+    if (one.operator === "ite") return ite(needed(first), pruned(yes), pruned(no));
+    if (one.operator === "not") return not(pruned(first));
+    return one.operator === "and" ? needed(and(...one.operands.map(pruned))) : one;
+  };
+  return exit === FALSE ? term : pruned(assuming(not(exit))(term));
+}
+
 /** A number to which some items add a constant. */
 export const counterOf = (part: Handed, context: Context): Course | undefined =>
   part.before.sort === "Int" ? (steady(part, context) ?? counted(part, context)) : undefined;
@@ -60,7 +79,7 @@ function steady({ before, after, initial }: Handed, { segment, exit }: Context):
   for (const step of [1, -1]) {
     const during = plus(initial, times(rank, step));
     const guess = substitution([before], [during]);
-    if (assuming(not(guess(exit)))(guess(after)) === shifted(during, step))
+    if (goingOn(guess(after), guess(exit)) === shifted(during, step))
       return { during, atEnd: plus(initial, times(lengthOf(span), step)) };
   }
   return undefined;
@@ -68,7 +87,7 @@ function steady({ before, after, initial }: Handed, { segment, exit }: Context):
 
 /** It ends as the size of a set. */
 function counted({ before, after, initial }: Handed, { segment, exit, open }: Context): Course | undefined {
-  const change = changeOf(assuming(not(exit))(after), before);
+  const change = changeOf(goingOn(after, exit), before);
   const steps = change.mentions(open) ? undefined : valuesOf(change)?.filter((value) => value !== ZERO);
   if (steps?.length !== 1) return undefined;
   return courseOver(passing(segment, equals(change, steps[0]!)), (some) =>
@@ -90,7 +109,7 @@ function changeOf(after: Term, before: Term): Term {
 /** A term that iterations overwrite or append to, without looking at any open variable. */
 export function blindOf({ before, after, initial }: Handed, context: Context): Course | undefined {
   const { segment, exit, open } = context;
-  const next = assuming(not(exit))(after);
+  const next = goingOn(after, exit);
   if (next === before) return { during: initial, atEnd: initial };
   const { when, value } = overwriting(next, before);
   if (!when.mentions(open) && !value.mentions(open))

@@ -13,6 +13,7 @@ import { forall, solve, substitution } from "../logic/quantifiers.ts";
 import { theoryIfAny } from "../logic/sequences.ts";
 import { isIn } from "../logic/sizes.ts";
 import {
+  FALSE,
   type Lemma,
   type Sort,
   subterms,
@@ -96,7 +97,11 @@ class Recurrence {
     const first = firstIn({ ...segment, guard: exits });
     for (const stage of [whole, partial]) {
       const hasExited = first(and(exits, stage.items.guard));
-      const facts = and(...this.#origins(stage));
+      const origin = this.#ofVariables(stage);
+      // The solver only intersects sets that a query names outside of quantifiers, so it gets the item of the exit too.
+      const isNamed = stage === partial && exit !== FALSE && this.#parameters.length === 0;
+      const atExit = isNamed ? substitution(place, this.#binders.map(first))(origin) : TRUE;
+      const facts = and(this.#always(stage, origin), atExit, ...this.#ofItems(stage));
       // One symbol has the lemmas, and its facts are those of the others too.
       for (const { symbol } of stage.symbols) symbol.state(facts);
       stage.symbols[0]!.symbol.lemmas.push(
@@ -149,8 +154,8 @@ class Recurrence {
     return forall([...this.#parameters, ...place], fact, triggers);
   }
 
-  /** Where all variables together come from, each by itself, and each item of a sequence. */
-  #origins(stage: Stage): Term[] {
+  /** Where all variables together come from, and each by itself. */
+  #ofVariables(stage: Stage): Term {
     const { parts } = this.#given;
     const variables = [...new Set(parts.map(({ owner }) => owner))].map((owner) =>
       parts.filter((part) => part.owner === owner),
@@ -158,7 +163,12 @@ class Recurrence {
     const ofVariables = [parts, ...(variables.length > 1 ? variables : [])].map((chosen) =>
       this.#origin(stage, (terms) => terms.filter((_, i) => chosen.includes(parts[i]!))),
     );
-    const ofItems = stage.values.flatMap((sequence, i) => {
+    return and(...ofVariables);
+  }
+
+  /** Where each item of a sequence comes from. */
+  #ofItems(stage: Stage): Term[] {
+    return stage.values.flatMap((sequence, i) => {
       const [theory, position] = [theoryIfAny(sequence), variable("Int")];
       if (theory === undefined || theory.sorts.length === 0) return [];
       const isThere = (whole: Term): Term => isIn(position, { low: ZERO, high: theory.length(whole) });
@@ -170,7 +180,6 @@ class Recurrence {
       const triggers = theory.at(sequence, position).map((term) => [term]);
       return [forall([...this.#parameters, ...place], origin, triggers)];
     });
-    return [this.#always(stage, and(...ofVariables)), ...ofItems];
   }
 
   /** That what `pick` shows of the values is as at first, or what some iteration has made of something else. */

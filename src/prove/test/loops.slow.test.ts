@@ -165,6 +165,11 @@ const LOOPS: { readonly [name: string]: readonly [string, string] } = {
     "const from = (n) => s.votes.vote.values().filter((m) => m.n === n).map((m) => m.from); if ([0, 1].some((n) => 2 * new Set(from(n)).size <= nodes)) return;",
     "from(0).some((one) => from(1).includes(one))",
   ],
+  "two values that have a majority": [
+    `if (s.votes.vote.some((m) => m.n !== s.cells.get(m.from))) return; let chosen = null;
+    for (const n of a) { if (2 * s.votes.vote.count((m) => m.n === n) <= nodes) continue; if (chosen !== null && chosen !== n) throw new Error("two"); chosen = n; }`,
+    "true",
+  ],
   "a sum": ["let sum = 0; for (const e of a) sum += e;", "sum >= 0 && (a.length !== 1 || sum === a[0])"],
 };
 
