@@ -31,6 +31,8 @@ export interface Course {
   readonly during: Term;
   /** After the last item. */
   readonly atEnd: Term;
+  /** Before the iteration that exits, if there is a simpler term for that than `during`. */
+  readonly atExit?: Term;
 }
 
 export interface Context {

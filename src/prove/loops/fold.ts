@@ -14,6 +14,8 @@ export interface Fold {
   readonly during: Substitution;
   /** Replaces them with their values after the last item, if the loop does not exit. */
   readonly atEnd: Substitution;
+  /** Like `during`, if that item is the one that exits. */
+  readonly atExit: Substitution;
 }
 
 /** Some parts have their course, and the others no longer mention those. */
@@ -44,17 +46,16 @@ export function fold(items: Segment, pass: Pass): Fold {
   const courses = all.map(
     (part) => known.get(part.before) ?? rest[open.findIndex(({ before }) => before === part.before)]!,
   );
-  const variables = all.map(({ before }) => before);
+  const by = (pick: (course: Course) => Term): Substitution =>
+    substitution(
+      all.map(({ before }) => before),
+      courses.map(pick),
+    );
   return {
     loop: new Loop(asFamily(segment), pass.exit.when, all),
-    during: substitution(
-      variables,
-      courses.map(({ during }) => during),
-    ),
-    atEnd: substitution(
-      variables,
-      courses.map(({ atEnd }) => atEnd),
-    ),
+    during: by(({ during }) => during),
+    atEnd: by(({ atEnd }) => atEnd),
+    atExit: by(({ atExit, during }) => atExit ?? during),
   };
 }
 

@@ -127,9 +127,9 @@ function summarize(
   execution.probes.push({ kind: "loop", when: execution.path, loop: folded.loop, probes: pass.probes });
   Journal.current?.reads.push(...pass.reads);
   repeatEffects(segment, pass, ending, tables);
-  const final = (one: Term): Term => ite(ending.when, ending.at(folded.during(one)), folded.atEnd(one));
+  const atExit: Substitution = (term) => ending.at(folded.atExit(term));
+  const final = (one: Term): Term => ite(ending.when, atExit(one), folded.atEnd(one));
   for (const { cell, shape, variables } of pass.carried) cell.assign(shape.inflate(variables.map(final)));
-  const atExit: Substitution = (term) => ending.at(folded.during(term));
   where(ending.when, () => leave(pass, atExit), undefined);
   for (const write of pass.writes) write.finish?.();
   const value = where(ending.when, () => replaced(pass.exit.value, atExit), NEVER);

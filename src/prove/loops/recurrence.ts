@@ -13,7 +13,6 @@ import { forall, solve, substitution } from "../logic/quantifiers.ts";
 import { theoryIfAny } from "../logic/sequences.ts";
 import { isIn } from "../logic/sizes.ts";
 import {
-  FALSE,
   type Lemma,
   type Sort,
   subterms,
@@ -43,6 +42,7 @@ export function recurrence(segment: Segment, parts: readonly Part[], exit: Term)
   );
   return parts.map((_, i) => ({
     atEnd: symbols[i]!.of(),
+    atExit: symbols[i]!.of(),
     during: symbols[parts.length + i]!.of(...variablesOf(segment)),
   }));
 }
@@ -95,19 +95,22 @@ class Recurrence {
     const { segment, exit } = this.#given;
     const exits = and(segment.guard, this.#with(partial, exit));
     const first = firstIn({ ...segment, guard: exits });
+    const isAtExit = allEqual(
+      whole.values,
+      partial.values.map(substitution(place, this.#binders.map(first))),
+    );
+    for (const { symbol } of partial.symbols)
+      symbol.state(this.#always(whole, implies(first(exits), isAtExit)));
     for (const stage of [whole, partial]) {
       const hasExited = first(and(exits, stage.items.guard));
-      const origin = this.#ofVariables(stage);
-      // The solver only intersects sets that a query names outside of quantifiers, so it gets the item of the exit too.
-      const isNamed = stage === partial && exit !== FALSE && this.#parameters.length === 0;
-      const atExit = isNamed ? substitution(place, this.#binders.map(first))(origin) : TRUE;
-      const facts = and(this.#always(stage, origin), atExit, ...this.#ofItems(stage));
+      const isPassed = or(not(hasExited), precedes(segment.order, segment.order.map(first)));
+      const facts = and(this.#always(stage, this.#ofVariables(stage)), ...this.#ofItems(stage));
       // One symbol has the lemmas, and its facts are those of the others too.
       for (const { symbol } of stage.symbols) symbol.state(facts);
       stage.symbols[0]!.symbol.lemmas.push(
         {
           goal: this.#absorbs(),
-          fact: this.#always(stage, or(hasExited, this.#isSettled(stage))),
+          fact: this.#always(stage, this.#isSettled(stage, isPassed)),
           otherwise: and(
             this.#always(stage, or(hasExited, this.#unfolded(stage, stage === whole ? partial : inner))),
             stage === whole ? TRUE : this.#always(stage, allEqual(partial.values, inner.values)),
@@ -215,9 +218,9 @@ class Recurrence {
     return and(not(this.#given.exit), ...isSame);
   }
 
-  /** That no item changes the values. The solver has nothing to match an item by that only an equation picks, so it gets that too. */
-  #isSettled({ items, values }: Stage): Term {
-    const isSettled = implies(items.guard, this.#isStable);
+  /** That no passed item changes the values. The solver has nothing to match an item by that only an equation picks, so it gets that too. */
+  #isSettled({ items, values }: Stage, isPassed: Term): Term {
+    const isSettled = implies(and(items.guard, isPassed), this.#isStable);
     const known = [...this.#parameters, ...this.#binders, ...this.#before];
     const picked = subterms([isSettled])
       .filter(
