@@ -91,6 +91,8 @@ export function repeatEffects(segment: Segment, pass: Pass, ending: Ending, trac
     const segments = all
       .map((one) => ({ ...one, when: given(one.when, goesOn) }))
       .filter(({ when }) => when !== FALSE);
+    // This refuses a function or a type that belongs to one iteration.
+    for (const { item } of segments) termsOf(item);
     if (segments.length > 0)
       end.append(variants.map(({ when, items }) => narrowed({ ...nested(items, segments), when })));
   }

@@ -1,10 +1,10 @@
 /** `new Array(length)`. Most methods skip its holes, so it must be filled first: with `fill`, or item by item. */
 
 import { type Term, ZERO } from "../../logic/term.ts";
+import { assignItem, withoutHoles } from "../../loops/item-writes.ts";
 import { instanceOf, methods } from "../../values/built-in.ts";
 import type { Callable } from "../../values/callable.ts";
 import { noteExtent } from "../../values/execution.ts";
-import { assignItem, withoutHoles } from "../../values/item-writes.ts";
 import { asRead, HOLE, List, type Listed } from "../../values/list.ts";
 import { interval } from "../../values/segment.ts";
 import { SingleUse } from "../../values/single-use.ts";

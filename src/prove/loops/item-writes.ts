@@ -4,14 +4,14 @@ import { and, atMost, below, conjunctsOf, equals, greatest, least, not } from ".
 import { exists, solve, substitution } from "../logic/quantifiers.ts";
 import { linear, minus, plus, shifted } from "../logic/sums.ts";
 import { FALSE, literal, type Term, TRUE, ZERO } from "../logic/term.ts";
-import { POSITION } from "./changing-items.ts";
-import { execution, hazard } from "./execution.ts";
-import type { Write } from "./journal.ts";
-import { HOLE, List } from "./list.ts";
-import { lastIn } from "./portions.ts";
-import { family, type Segment, single } from "./segment.ts";
-import { allItems } from "./shapes.ts";
-import { holdsOf, merge, replaced, termsOf, type Value, without } from "./value.ts";
+import { POSITION } from "../values/changing-items.ts";
+import { execution, hazard } from "../values/execution.ts";
+import type { Write } from "../values/journal.ts";
+import { HOLE, List } from "../values/list.ts";
+import { lastIn } from "../values/portions.ts";
+import { family, type Segment, single } from "../values/segment.ts";
+import { allItems } from "../values/shapes.ts";
+import { holdsOf, merge, replaced, termsOf, type Value, without } from "../values/value.ts";
 
 const LEAVES_HOLE =
   "a proof cannot assign before the start of an array, or leave a hole in it: fill it first";
