@@ -2,6 +2,7 @@
 
 import { entry } from "../../schema/plain/entry.ts";
 import { and, atMost, conjunctsOf, equals, ite, not } from "./formulas.ts";
+import { numbersOf } from "./names.ts";
 import { linear, minus, modulo, quotient, sum, times } from "./sums.ts";
 import { FALSE, make, type Sort, subterms, type Term, TRUE, variable } from "./term.ts";
 
@@ -123,6 +124,10 @@ function valueIn(equation: Term, unknown: Term): Term | undefined {
   if (equation.operator === "not" && equation.operands[0] === unknown) return FALSE;
   if (equation.operator !== "=") return undefined;
   const [left, right] = equation.operands as [Term, Term];
+  for (const implied of [...numbersOf(left, right), ...numbersOf(right, left)]) {
+    const number = valueIn(implied, unknown);
+    if (number !== undefined) return number;
+  }
   if (left.sort !== unknown.sort) return undefined;
   let value = left === unknown ? right : right === unknown ? left : undefined;
   if (value === undefined && unknown.sort === "Int") {

@@ -43,6 +43,7 @@ export class Sequences {
     this.sorts = sorts;
     this.empty = empty.of();
     this.#length = new FunctionSymbol("length", [sort], "Int", (_, whole) => itemsIn(whole).length);
+    this.#length.isLength = true;
     this.#parts = sorts.map((part, i) => {
       const meaning = (_: World, whole: Datum, at: Datum) =>
         itemsIn(whole)[at as number]?.[i] ?? blankDatum(part);

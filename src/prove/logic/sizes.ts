@@ -21,7 +21,10 @@ export interface Span {
 }
 
 export const isIn = (term: Term, { low, high }: Span): Term => and(atMost(low, term), below(term, high));
-export const lengthOf = ({ low, high }: Span): Term => greatest(minus(high, low), ZERO);
+export function lengthOf({ low, high }: Span): Term {
+  const length = minus(high, low);
+  return length.details.symbol?.isLength ? length : greatest(length, ZERO);
+}
 
 /** The levels of facts: for quorums, for exact counts, for what three sets share, and for all pairs of sets. */
 export const LEVELS = { quorums: 0, counts: 1, overlaps: 2, pairs: 3 } as const;

@@ -3,6 +3,7 @@
 import type { Literal } from "./data.ts";
 import { not } from "./formulas.ts";
 import { markedTrigger, marksFor } from "./marks.ts";
+import { readingsIn } from "./names.ts";
 import { bitsFor, INTEGERS, type Numbers } from "./numerals.ts";
 import { anchor } from "./sizes.ts";
 import { type Fact, type FunctionSymbol, type Sort, subterms, type Term } from "./term.ts";
@@ -66,7 +67,12 @@ export function writeQuery(
   const { level = 0, mayUseBits, hasMarks } = options;
   const stated = [...theoryFor([...assertions, ...watched], level).facts, ...assertions];
   const anchors = subterms(stated).filter(({ sort, free }) => sort === "Set" && free.length === 0);
-  const all = [...stated, ...anchors.map(anchor), ...(hasMarks ? marksFor(stated) : [])];
+  const all = [
+    ...stated,
+    ...anchors.map(anchor),
+    ...readingsIn(stated),
+    ...(hasMarks ? marksFor(stated) : []),
+  ];
   if (all.some(({ free }) => free.length > 0)) throw new Error("a formula has a free variable");
   const writer = new Writer(
     [...all, ...watched],

@@ -68,6 +68,8 @@ export class FunctionSymbol {
   isDefined = false;
   /** Whether it stands for a bound of the model. */
   isBound = false;
+  /** Whether it is the length of a sequence, and so never negative. */
+  isLength = false;
   /** If it stands for an operator of arithmetic: writes it for a person. */
   print: ((operands: readonly Term[]) => string) | undefined;
   readonly name: string;

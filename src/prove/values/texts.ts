@@ -2,6 +2,7 @@
 
 import { define } from "../logic/definitions.ts";
 import { equals, not } from "../logic/formulas.ts";
+import { declareInverses } from "../logic/names.ts";
 import { forall } from "../logic/quantifiers.ts";
 import { MAX_VALUES, valuesOf } from "../logic/sums.ts";
 import { literal, type Meaning, Term, TRUE, variable } from "../logic/term.ts";
@@ -61,7 +62,17 @@ export function concatenated(parts: readonly Value[]): Value {
     const variables = sorts.map(variable);
     const made = own.of(...variables);
     if (isFilled) own.symbol.state(forall(variables, not(equals(made, literal(""))), [[made]]));
+    const inverses = sorts.every((sort) => sort === "Int") ? declareInverses(own.symbol, textsIn(parts)) : [];
+    for (const [i, inverse] of inverses.entries())
+      own.symbol.state(forall(variables, equals(inverse.of(made), variables[i]!), [[made]]));
     return [own];
   });
   return text!.of(...open);
+}
+
+/** The texts before, between and after the parts that are not constant. */
+function textsIn(parts: readonly Term[]): string[] {
+  const texts = [""];
+  for (const part of parts) texts.push(part.literal === undefined ? "" : `${texts.pop()}${part.literal}`);
+  return texts;
 }

@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { allEqual, and, equals, not } from "../logic/formulas.ts";
+import { exists } from "../logic/quantifiers.ts";
+import { constant, literal, type Term, variable } from "../logic/term.ts";
+import { PLAIN } from "../solver/strategies.ts";
+import { execute } from "../values/execution.ts";
+import { concatenated } from "../values/texts.ts";
+import { withQueries } from "./fixtures/solver.ts";
+
+const [ours, theirs] = ["a", "b"].map((name) => [constant(name, "Int"), constant(name, "Int")]) as [
+  Term[],
+  Term[],
+];
+
+const nameOf = ([first, second]: readonly Term[], between: string): Term =>
+  execute(false, () => concatenated([literal("u("), first, literal(between), second])).result as Term;
+
+const isImpossible = (condition: Term): Promise<boolean> =>
+  withQueries(async (queries) => (await queries.ask([condition], PLAIN)).outcome === "unsat");
+
+test.for([
+  [".", true],
+  ["-", true],
+  ["", false],
+  ["0", false],
+] as const)(
+  "two numbers with %j between them are known to make different names: %s",
+  async ([between, isKnown]) => {
+    const clash = and(equals(nameOf(ours, between), nameOf(theirs, between)), not(allEqual(ours, theirs)));
+    expect(await isImpossible(clash)).toBe(isKnown);
+  },
+);
+
+test("the numbers in a constant name are known", async () => {
+  const [isNamed, isSame] = [
+    equals(nameOf(ours, "."), literal("u(12.-3")),
+    allEqual(ours, [12, -3].map(literal)),
+  ];
+  expect(await isImpossible(and(isNamed, not(isSame)))).toBe(true);
+  expect(await isImpossible(and(isNamed, isSame))).toBe(false);
+});
+
+test("a search for a name among all names needs no quantifier", () => {
+  const any = [variable("Int"), variable("Int")];
+  expect(exists(any, equals(nameOf(any, "."), constant("sought", "Name"))).height).toBe(0);
+});
