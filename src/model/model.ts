@@ -97,7 +97,7 @@ export interface System<D, _Choices = unknown> {
    */
   readonly invariant?: Invariant<D>;
   /**
-   * For a conjunct, a property or an action, what its proof needs: `"voted"` before a step, `"voted'"` after it. The solver
+   * For a conjunct, a property, an action or one obligation, what its proof needs: `"voted"` before a step, `"voted'"` after it. The solver
    * gets only those, which keeps large proofs quick.
    */
   readonly restsOn?: { readonly [claim: string]: readonly string[] };

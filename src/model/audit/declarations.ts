@@ -154,9 +154,13 @@ function checkRestsOn(model: string, { restsOn = {}, invariant = {}, ...rest }: 
   for (const [claim, others] of Object.entries(requireNamed(`${model}: its restsOn`, restsOn))) {
     if (!Array.isArray(others) || others.some((one) => typeof one !== "string"))
       refuse(model, `restsOn.${claim} is no list of names: write ${claim}: ["…", "…"]`);
-    const isAction = Object.hasOwn({ ...rest.actions, ...rest.faults }, claim);
+    const steps = Object.keys({ ...rest.actions, ...rest.faults });
+    const step = steps.find((name) => claim.startsWith(`${name} keeps `));
+    const own = steps.includes(claim)
+      ? []
+      : [step === undefined ? claim : claim.slice(`${step} keeps `.length)];
     const unprimed = others.filter((one) => !conjuncts.some((own) => one === `${own}'`));
-    const stray = [...(isAction ? [] : [claim]), ...unprimed].find((one) => !isClaim(one));
+    const stray = [...own, ...unprimed].find((one) => !isClaim(one));
     if (stray === undefined) continue;
     const advice = stray.endsWith("'")
       ? ": only a conjunct in a list can have a prime"

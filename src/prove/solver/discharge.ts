@@ -51,6 +51,7 @@ async function tryEach(
     const { adds } = strategy;
     if (adds !== undefined && !obligation.hypotheses.some((one) => one[adds] && isOffered(one, strategy)))
       continue;
+    if (strategy.isForLayers && !obligation.hypotheses.some(({ isAside }) => isAside)) continue;
     replies = [await queries.ask(assertionsFor(obligation, strategy), strategy)];
     if (replies[0]!.outcome !== "unsat") continue;
     queries.memory.set(key, strategy.name);

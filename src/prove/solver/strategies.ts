@@ -14,6 +14,8 @@ export interface Strategy extends Effort {
   uses?(hypothesis: Hypothesis, claim: string): boolean;
   /** Hypotheses that it is offered besides the usual ones. It is not tried on an obligation that has none of them. */
   readonly adds?: "isAhead" | "isAside";
+  /** Set if it suits only an obligation whose hypotheses `restsOn` has chosen. */
+  readonly isForLayers?: boolean;
 }
 
 /** Instances of quantifiers lead to more instances, often without end. Up to one depth they are made at once, and up to another at last. */
@@ -24,6 +26,9 @@ const depth = (eager: number, lazy = eager) => ({
 
 /** Its steps take three times as long. */
 const OTHER_ARITHMETIC = { "smt.arith.solver": 6 };
+
+/** The solver takes cases in the order of the formulas. */
+const IN_ORDER = { "smt.case_split": 3, ...depth(5, 8) };
 
 /** In "for all nodes, for all in its set, …" the outer quantifier has no trigger of its own, but the two together have. */
 const PULLED = { "smt.pull_nested_quantifiers": true };
@@ -46,8 +51,11 @@ export const PLAIN: Strategy = { name: "plain", steps: FEW };
 export const FIRST: readonly Strategy[] = [
   { name: "alone", steps: 30_000, uses: ({ name }, claim) => name === claim || name === "" },
   PLAIN,
+  { name: "layer", steps: 2 * FEW, options: { ...OTHER_ARITHMETIC, ...depth(2, 10) }, isForLayers: true },
+  { name: "layer, in order", steps: 2 * FEW, options: IN_ORDER, isForLayers: true },
   { name: "no quorums", steps: 3 * FEW, level: LEVELS.counts, options: depth(5), uses: withoutQuorums },
   { name: "other arithmetic", steps: FEW, options: OTHER_ARITHMETIC },
+  { name: "pulled", steps: FEW, options: { ...PULLED, ...depth(7) } },
   { name: "next state alone", steps: FEW / 3, adds: "isAhead", uses: isAboutNextState },
   { name: "next state", steps: FEW, adds: "isAhead", options: depth(5) },
 ];
@@ -59,14 +67,13 @@ export const QUICK: readonly Strategy[] = [
   { name: "no tree", steps: 3 * FEW, options: depth(3), uses: withoutTree },
   { name: "no quorums, deep", steps: FEW, options: OTHER_ARITHMETIC, uses: withoutQuorums },
   { name: "counts", steps: FEW, level: LEVELS.counts, options: depth(7) },
-  { name: "pulled", steps: FEW, options: { ...PULLED, ...depth(7) } },
   { name: "models", steps: FEW, level: LEVELS.counts, options: { "smt.mbqi": true } },
 ];
 
 export const THOROUGH: readonly Strategy[] = [
   { name: "weighted", steps: MANY, weight: 3, options: depth(9), uses: withoutTree },
   { name: "weighted, shallow", steps: MANY, weight: 5, options: depth(12) },
-  { name: "in order", steps: MANY, level: LEVELS.counts, options: { "smt.case_split": 3, ...depth(5, 8) } },
+  { name: "in order", steps: MANY, level: LEVELS.counts, options: IN_ORDER },
   { name: "models, shallow", steps: MANY, options: { ...depth(5), "smt.mbqi": true }, uses: withAll },
   { name: "overlaps", steps: MANY, level: LEVELS.overlaps, options: depth(7) },
   { name: "pairs", steps: MANY, level: LEVELS.pairs, options: depth(7) },

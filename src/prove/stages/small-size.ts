@@ -130,18 +130,22 @@ export class SmallSize {
     return this.#find(and(fails, isDefined(limits)), steps, (state) => this.plain.from(state, action));
   }
 
-  /** The claims that `restsOn` hides from an obligation, and that are false in a state where it fails without them. */
+  /** Claims that `restsOn` hides from an obligation. It fails in a state that satisfies all others, so it needs one of these. */
   async lackedBy({ name, action }: Obligation, steps: number): Promise<string[]> {
     const { queries, pace } = this.#setting;
     const own = (await pace.run(() => this.#ofStep(action))).find((one) => one.name === name);
     if (own === undefined) return [];
-    const hidden = own.hypotheses.filter(({ isAside, isAhead, isMinor }) => isAside && !isAhead && !isMinor);
-    const { values } = await queries.ask(
-      assertionsFor(own, { name, steps, uses: () => true }),
-      { ...EFFORT, steps },
-      hidden.map(({ term }) => term),
-    );
-    return [...new Set(hidden.flatMap(({ claim }, i) => (values[i] === false ? [claim!.name] : [])))];
+    const assertions = assertionsFor(own, { name, steps, uses: () => true });
+    const fails = async (...more: readonly Term[]): Promise<boolean> =>
+      (await queries.ask([...assertions, ...more], { ...EFFORT, steps })).outcome === "sat";
+    if (!(await fails())) return [];
+    const lacking = new Set<string>();
+    for (const { claim, term, isAside, isAhead, isMinor } of own.hypotheses) {
+      if (!isAside || isAhead || isMinor) continue;
+      if (await fails(term)) assertions.push(term);
+      else lacking.add(claim!.name);
+    }
+    return [...lacking];
   }
 
   /** Whether some state satisfies the hypotheses and enables `action`. */

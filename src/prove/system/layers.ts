@@ -6,22 +6,26 @@ import type { Claim, StateClaim } from "./claims.ts";
 /** The name of a claim about the state after a step. */
 export const primed = (name: string): string => `${name}'`;
 
+/** The name of an obligation. */
+export const keeps = (action: string, claim: string): string => `${action} keeps ${claim}`;
+
 export class Layers {
   readonly #restsOn: ReadonlyMap<string, readonly string[]>;
 
   /** @param claims all that the proof has.  @throws Unprovable for a part of a property that does not exist */
   constructor(restsOn: ReadonlyMap<string, readonly string[]>, claims: readonly Claim[]) {
     this.#restsOn = restsOn;
-    for (const name of [...restsOn].flat(2)) {
+    for (const name of [...restsOn].flat(2).map((one) => one.replace(/^.* keeps /, ""))) {
       const parts = claims.filter(({ owner }) => name.startsWith(`${owner}/`)).map((one) => one.name);
       if (parts.length > 0 && !claims.some((one) => [one.name, primed(one.name)].includes(name)))
         throw new Unprovable(NOWHERE, `restsOn names ${name}, but there are only ${parts.join(", ")}`);
     }
   }
 
-  /** `undefined` if it may rest on anything. */
-  of({ name, owner }: Claim): readonly string[] | undefined {
-    return this.#restsOn.get(name) ?? this.#restsOn.get(owner);
+  /** In any step, or in one of `action`. `undefined` if it may rest on anything. */
+  of({ name, owner }: Claim, action?: string): readonly string[] | undefined {
+    const ofAction = action === undefined ? undefined : this.#restsOn.get(keeps(action, name));
+    return ofAction ?? this.#restsOn.get(name) ?? this.#restsOn.get(owner);
   }
 
   /** The conjuncts and theorems from which a conjunct may follow in any one state, if it names nothing of the state before a step. */
@@ -37,7 +41,11 @@ export class Layers {
    * The conjuncts that some claims assume after a step, and those among the claims, each after all that it assumes there.
    * @throws Unprovable if they assume each other
    */
-  inOrder(claims: readonly Claim[], conjuncts: readonly StateClaim[]): StateClaim[] {
+  inOrder(
+    claims: readonly Claim[],
+    conjuncts: readonly StateClaim[],
+    action: string | undefined,
+  ): StateClaim[] {
     const done = new Set<Claim>();
     const visit = (claim: Claim, way: readonly string[]): void => {
       if (done.has(claim)) return;
@@ -46,7 +54,7 @@ export class Layers {
         throw new Unprovable(NOWHERE, `restsOn goes in a circle through ${circle}: drop one of the primes`);
       }
       for (const other of conjuncts)
-        if (this.of(claim)?.includes(primed(other.name))) visit(other, [...way, claim.name]);
+        if (this.of(claim, action)?.includes(primed(other.name))) visit(other, [...way, claim.name]);
       done.add(claim);
     };
     for (const claim of claims) visit(claim, []);

@@ -17,7 +17,7 @@ import { Fields } from "../values/record.ts";
 import { family } from "../values/segment.ts";
 import { truth } from "../values/value.ts";
 import type { Claim, Claims, StateClaim, StepClaim } from "./claims.ts";
-import { Layers, primed } from "./layers.ts";
+import { keeps, Layers, primed } from "./layers.ts";
 import { withoutOverflows } from "./overflows.ts";
 import type { Formula, Step, SymbolicSystem } from "./symbolic-system.ts";
 
@@ -80,6 +80,9 @@ const hypothesesOf = (claim: StateClaim, { term, hazards }: Formula, name = clai
   { name, claim, term, isCostly: claim.isCostly === true },
   { name, claim, term: seemsDefined(hazards), isMinor: true },
 ];
+
+const isNamed = ({ claim }: Hypothesis, names: readonly string[] = []): boolean =>
+  names.some((name) => name === claim?.name || name === claim?.owner);
 
 /** The errors of a theorem are those of its view, which has an obligation of its own. */
 function formulaOf(claim: StateClaim, state: Store): Formula {
@@ -193,13 +196,13 @@ export class Obligations {
       ? this.hypotheses([]).filter(({ claim }) => claim?.kind === "property" && implied.includes(claim))
       : [];
     const demand = (claim: Claim, formula: Formula): void => {
-      const named = spare.filter((one) => this.#isNamedBy(claim, one));
+      const named = spare.filter((one) => isNamed(one, this.#layers.of(claim, action)));
       const name =
-        action === undefined ? `the first states satisfy ${claim.name}` : `${action} keeps ${claim.name}`;
+        action === undefined ? `the first states satisfy ${claim.name}` : keeps(action, claim.name);
       const own = obligationsFor(name, claim.name, formula, {
         action,
         premise: and(setup.term, isEnabled, assumed),
-        hypotheses: this.#offeredTo(claim, [...hypotheses, ...named]),
+        hypotheses: this.#offeredTo(claim, [...hypotheses, ...named], action),
       });
       // A step keeps what it does not touch.
       const isUntouched = before !== undefined && this.before.some(([, old]) => old === formula);
@@ -226,7 +229,7 @@ export class Obligations {
 
     const [theorems, conjuncts] = [this.#ofKind("theorem"), this.#ofKind("conjunct")];
     const rules = this.#claims.steps.filter(({ owner }) => theorems.some((one) => one.owner === owner));
-    const early = this.#layers.inOrder(rules, conjuncts);
+    const early = this.#layers.inOrder(rules, conjuncts, action);
     early.forEach(establish);
     rules.forEach(demandOfStep);
     for (const claim of theorems) assume(claim, this.#after(claim, after));
@@ -234,7 +237,7 @@ export class Obligations {
       const known = before && consequence(before, after);
       if (known) hypotheses.push({ name: "", ...known });
     }
-    for (const claim of this.#layers.inOrder(conjuncts, conjuncts))
+    for (const claim of this.#layers.inOrder(conjuncts, conjuncts, action))
       if (!early.includes(claim)) establish(claim);
     for (const claim of this.#claims.steps) if (!rules.includes(claim)) demandOfStep(claim);
     for (const claim of this.properties)
@@ -243,19 +246,15 @@ export class Obligations {
   }
 
   /** Marks the hypotheses that only some strategies give to the solver. */
-  #offeredTo(goal: Claim, hypotheses: readonly Hypothesis[]): Hypothesis[] {
-    const named = this.#layers.of(goal);
+  #offeredTo(goal: Claim, hypotheses: readonly Hypothesis[], action?: string): Hypothesis[] {
+    const named = this.#layers.of(goal, action);
     const isProperty = this.properties.some((one) => one === goal);
     return hypotheses.map((one) => {
       const { name, claim } = one;
       if (claim === undefined || claim.owner === goal.owner || named?.includes(name)) return one;
       const isAhead = claim.kind === "conjunct" && name !== claim.name && !isProperty;
-      return { ...one, isAhead, isAside: named !== undefined && !this.#isNamedBy(goal, one) };
+      return { ...one, isAhead, isAside: named !== undefined && !isNamed(one, named) };
     });
-  }
-
-  #isNamedBy(goal: Claim, { claim }: Hypothesis): boolean {
-    return this.#layers.of(goal)?.some((name) => name === claim?.name || name === claim?.owner) ?? false;
   }
 
   #ofKind(kind: StateClaim["kind"]): StateClaim[] {

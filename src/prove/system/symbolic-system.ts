@@ -202,13 +202,13 @@ export class SymbolicSystem {
       const given = new ChosenValues(values, (other) => this.#isParameterOf(body, other));
       after.isWritable = true;
       const answer = where(TRUE, () => call(body, this.draftOfModel(after), given), NEVER);
+      requireContract(answer, before, after);
       const update = field(action, "after");
       if (update !== undefined)
         updateApart(this.#rootOfModel, after, () =>
           where(not(is(answer, FALSE)), () => call(update, this.draft(after), given), NEVER),
         );
       after.isWritable = false;
-      requireContract(answer, before, after);
       return and(execution.path, not(is(answer, FALSE)));
     });
     after.simplify(assuming(formula.term));

@@ -47,9 +47,9 @@ describe("an open obligation", () => {
 
   test("names the conjunct that restsOn hides from it", async () => {
     const { instance, obligation } = lastOf(
-      "a: id, b: id, c: id",
+      "a: id, b: id, c: id, d: id",
       `actions: { act: action({}, (s) => void (s.c = s.b)) }, restsOn: { c: ["a"] },
-        invariant: { a: (s) => s.a === 0, b: (s) => s.b === 0, c: (s) => s.c === 0 }`,
+        invariant: { a: (s) => s.a === 0, b: (s) => s.b === 0, d: (s) => s.d === 1, c: (s) => s.c === 0 }`,
     );
     const lacking = await withQueries((queries) => {
       const setting = { ...settingOf(instance, queries), isRoomChecked: true, mostSteps: Infinity };

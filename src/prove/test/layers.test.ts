@@ -71,6 +71,11 @@ describe("the chain of obligations", () => {
     );
   });
 
+  test("lets one obligation rest on something else than its claim", () => {
+    const chain = chainOf(counters, "move", { a: ["b"], "move keeps a": ["c'"] });
+    expect(hypothesesOf(chain, "a").always).toEqual(["a", "c'"]);
+  });
+
   test("gives the body of an action only what it rests on", () => {
     expect(hypothesesOf(chainOf(counters, "move", { move: ["b"] }), "").always).toEqual(["b"]);
   });
@@ -111,6 +116,8 @@ describe("the chain of obligations", () => {
     [{ d: [] }, "names d, which"],
     [{ a: ["shifts'"] }, "only a conjunct in a list can have a prime"],
     [{ a: ["shifts/pull"] }, "names shifts/pull, but there are only shifts"],
+    [{ "move keeps d": [] }, "names d, which"],
+    [{ "mov keeps a": [] }, "names mov keeps a, which"],
     [{ a: "b" }, "is no list of names"],
   ] as const)("is refused for %j", ([restsOn, message]) => {
     expect(() => chainOf(counters, "move", restsOn as never)).toThrow(message);
