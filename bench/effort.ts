@@ -84,6 +84,15 @@ const invariants = [
   ["cas-paxos", "paxos-family", "5K, shared"],
   ["vertical-paxos", "vertical-paxos", "5K, shared"],
   ["raft", "raft", "–", "raft-history"],
+  [
+    "chain-replication",
+    "chain-order",
+    "2K",
+    "chain-flow",
+    "chain-replication",
+    "chain-words",
+    "chain-history",
+  ],
 ] as const;
 
 async function proofRow([name, file, coq, ...more]: (typeof invariants)[number]): Promise<string> {
@@ -128,9 +137,8 @@ Times are CPU times of all threads, with the package \`z3-solver\` and \`--fresh
 | protocol | free bounds | lines of the invariant | lines of Coq | conjuncts | obligations | time to proof |
 |---|---|---|---|---|---|---|
 ${proofRows.join("\n")}
-| chain-replication | | not proved | 2K | | | |
 
-\`prove\` refuses Chain Replication at a line: it reads positions out of the names of updates. Raft's second file is its history.
+Raft and Chain Replication also have history, in their last files.
 \`npm run bench -- proofs\` repeats each proof ten times; \`proofs drop\` leaves out each conjunct, and
 \`proofs mutants\` tries the mutants.
 `,

@@ -13,6 +13,7 @@ const PROVED = [
   "cas-paxos",
   "vertical-paxos",
   "raft",
+  "chain-replication",
 ];
 
 function withProof(entry: CatalogEntry): CatalogEntry {

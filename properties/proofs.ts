@@ -9,6 +9,7 @@ import {
   type Refines,
   withHistory,
 } from "../src/index.ts";
+import { chainProof } from "./invariants/chain-replication.ts";
 import { synodInvariant } from "./invariants/paxos.ts";
 import { casPaxosInvariant, multiPaxosInvariant, singlePaxosInvariant } from "./invariants/paxos-family.ts";
 import { raftProof } from "./invariants/raft.ts";
@@ -31,6 +32,7 @@ const PROOFS: { readonly [protocol: string]: Addition<Proof> } = {
   "cas-paxos": only(casPaxosInvariant),
   "vertical-paxos": only(verticalInvariant),
   raft: raftProof,
+  "chain-replication": chainProof,
 };
 
 /** The model of that name in the catalog, with the invariant of its protocol.  @param without a conjunct to leave out */

@@ -20,6 +20,7 @@ import {
   node,
   oneOf,
   option,
+  type Position,
   range,
   received,
   record,
@@ -52,16 +53,34 @@ const properRules = {
   masterWaits: ({ isTail, hasLease }: Place) => !(isTail && hasLease),
 };
 export type ChainRules = typeof properRules;
-type ChainBounds = { readonly [bound in "servers" | "epochs" | "updates"]: number };
+export type ChainBounds = { readonly [bound in "servers" | "epochs" | "updates"]: number };
 
-function chainSystem({ servers, epochs, updates }: ChainBounds, rules: ChainRules) {
-  const server = node(servers);
-  const epoch = range(1, epochs);
-  const names = epoch.values().flatMap((e) => Array.from({ length: updates }, (_, i) => `u${e}.${i + 1}`));
-  const root = "u0.0";
-  const positionOf = (update = root) => ({ round: Number(update[1]), index: Number(update[3]) });
-  const update = oneOf(...names);
-  const state = {
+/** What stands before the first update. */
+export const ROOT = "u0.0";
+const nameOf = (round: number, index: number): string => `u${round}.${index}`;
+
+/** An update is named after its position in the tree of the ADO. */
+export function updatesOf({ epochs, updates }: ChainBounds) {
+  const indices = range(1, updates).values();
+  const all = range(1, epochs)
+    .values()
+    .flatMap((round) => indices.map((index) => ({ round, index, name: nameOf(round, index) })));
+  return {
+    type: oneOf(...all.map(({ name }) => name)),
+    positionOf(update = ROOT): Position {
+      const { round, index } = all.find(({ name }) => name === update) ?? { round: 0, index: 0 };
+      return { round, index };
+    },
+    /** The index of the last update of a round that is in a set, or 0. */
+    lastIn: (some: { has(update: string): boolean }, round: number): number =>
+      all.findLast((one) => one.round === round && some.has(one.name))?.index ?? 0,
+  };
+}
+
+function chainState(bounds: ChainBounds) {
+  const { servers, epochs, updates } = bounds;
+  const [server, epoch, update] = [node(servers), range(1, epochs), updatesOf(bounds).type];
+  return {
     /** What the master has handed out: the chains of the epochs up to the latest. */
     latest: epoch,
     chains: array(range(0, epochs), sequence(server, servers)),
@@ -70,39 +89,48 @@ function chainSystem({ servers, epochs, updates }: ChainBounds, rules: ChainRule
       record({
         isDown: flag(),
         epoch: volatile(range(0, epochs)),
-        log: volatile(sequence(update, names.length)),
+        log: volatile(sequence(update, epochs * updates)),
         /** How many of its updates it knows to be at the tail; those after them it may have to send again. */
-        acknowledged: volatile(range(0, names.length)),
+        acknowledged: volatile(range(0, epochs * updates)),
         isWaiting: volatile(flag()),
       }),
     ),
-    links: channels(epoch, server, { forward: { update }, handOff: {} }, names.length + 1),
+    links: channels(epoch, server, { forward: { update }, handOff: {} }, epochs * updates + 1),
     invoked: set(update),
     // History: it is how a state is seen as an ADO. Of the steps, only timeouts depend on it, which change nothing.
-    parents: array(epoch, option(oneOf(root, ...names))),
+    parents: array(epoch, option(oneOf(ROOT, ...update.values()))),
     committed: set(update),
     answered: set(update),
     /** A server whose answer to a read lacked something committed. */
     stale: option(server),
   };
-  type S = State<typeof state>;
+}
+
+export type ChainState = State<ReturnType<typeof chainState>>;
+
+function chainSystem(bounds: ChainBounds, rules: ChainRules) {
+  const { servers, epochs } = bounds;
+  const [server, epoch, state] = [node(servers), range(1, epochs), chainState(bounds)];
+  const { type: update, positionOf, lastIn } = updatesOf(bounds);
+  type S = ChainState;
   const name = (at: number) => server.print(at);
   const chainOf = (s: S, at: number) => s.chains.get(s.servers[at]!.epoch);
-  const successorOf = (s: S, at: number) => chainOf(s, at)[chainOf(s, at).indexOf(at) + 1];
+  const successorOf = (s: S, at: number, epoch = s.servers[at]!.epoch) =>
+    s.chains.get(epoch)[s.chains.get(epoch).indexOf(at) + 1];
   const isNew = (s: S, epoch: number, at: number) => epoch > 1 && !s.chains.get(epoch - 1).includes(at);
   const placeOf = (s: S, at: number): Place => ({
     isHead: chainOf(s, at)[0] === at,
     isTail: chainOf(s, at).at(-1) === at && !s.servers[at]!.isWaiting,
     hasLease: s.servers[at]!.epoch === s.latest,
   });
-  const forward = (s: S, at: number, sent: readonly string[]): void => {
-    const next = successorOf(s, at);
+  const forward = (s: S, at: number, epoch: number, sent: readonly string[]): void => {
+    const next = successorOf(s, at, epoch);
     if (next === undefined) return;
-    for (const update of sent) s.links[s.servers[at]!.epoch]![next]!.send({ type: "forward", update });
+    for (const update of sent) s.links[epoch]![next]!.send({ type: "forward", update });
   };
   const append = (s: S, at: number, update: string): void => {
     s.servers[at]!.log = [...s.servers[at]!.log, update];
-    forward(s, at, [update]);
+    forward(s, at, s.servers[at]!.epoch, [update]);
   };
   /** Notes what a server has committed, and told clients to be, by what it has just done. */
   const note = (s: S, at: number, hasRead = false): void => {
@@ -122,16 +150,19 @@ function chainSystem({ servers, epochs, updates }: ChainBounds, rules: ChainRule
     return true;
   };
   const isUp = (s: S, at: number) => !s.servers[at]!.isDown;
-  const others = (s: S, at: number) => s.chains.get(s.latest).filter((n) => n !== at);
-  const ofRound = (all: readonly string[], round: number) => all.filter((u) => positionOf(u).round === round);
+  const others = (s: S, at: number) => {
+    const chain = s.chains.get(s.latest);
+    const place = chain.indexOf(at);
+    return place < 0 ? chain : [...chain.slice(0, place), ...chain.slice(place + 1)];
+  };
   const view = (s: S) => {
     const entered = epoch.values().filter((round) => s.parents.get(round) !== null);
     const rounds = entered.map((round) => ({
       round,
       owner: s.chains.get(round)[0]!,
       parent: positionOf(s.parents.get(round)!),
-      methods: ofRound(s.invoked.values(), round),
-      committed: positionOf(ofRound(s.committed.values(), round).at(-1)).index || -1,
+      methods: Array.from({ length: lastIn(s.invoked, round) }, (_, i) => nameOf(round, i + 1)),
+      committed: lastIn(s.committed, round) || -1,
     }));
     return { rounds, answers: s.answered.values().map((update) => ({ at: positionOf(update) })) };
   };
@@ -151,16 +182,16 @@ function chainSystem({ servers, epochs, updates }: ChainBounds, rules: ChainRule
           self.isWaiting = rules.newTailWaits;
         }
         self.epoch = epoch;
-        if (placeOf(s, at).isHead) s.parents.set(epoch, self.log.at(-1) ?? root);
-        const next = successorOf(s, at);
+        if (placeOf(s, at).isHead) s.parents.set(epoch, self.log.at(-1) ?? ROOT);
+        const next = successorOf(s, at, epoch);
         const isHandOff = next !== undefined && isNew(s, epoch, next);
-        forward(s, at, isHandOff ? self.log : rules.sendsAgain(self.log, self.acknowledged));
+        forward(s, at, epoch, isHandOff ? self.log : rules.sendsAgain(self.log, self.acknowledged));
         if (isHandOff) s.links[epoch]![next]!.send({ type: "handOff" });
         note(s, at);
       }),
       invoke: action({ at: server, update }, (s, { at, update }) => {
         const { round, index } = positionOf(update);
-        const next = 1 + ofRound(s.invoked.values(), round).length;
+        const next = 1 + lastIn(s.invoked, round);
         if (s.servers[at]!.epoch !== round || !placeOf(s, at).isHead || index !== next) return false;
         s.invoked.add(update);
         append(s, at, update);
@@ -185,7 +216,7 @@ function chainSystem({ servers, epochs, updates }: ChainBounds, rules: ChainRule
       read: action({ at: server }, (s, { at }) => {
         if (!rules.answersReads(placeOf(s, at))) return false;
         note(s, at, true);
-        if (missing(s, at).length > 0) s.stale = at;
+        if (s.committed.some((update) => !s.servers[at]!.log.includes(update))) s.stale = at;
       }),
       add: action({ at: server }, (s, { at }) => isUp(s, at) && handOut(s, [...others(s, at), at])),
       // Whoever waits for a tail that answers, for an answer, for a head, gives up.

@@ -56,7 +56,11 @@ async function isProved(instance: Instance, queries: Queries): Promise<boolean> 
 }
 
 const killed = catalog.flatMap(({ mutant }) =>
-  mutant !== undefined && mutant.survives === undefined && /(-paxos|^raft)$/.test(mutant.of) ? [mutant] : [],
+  mutant !== undefined &&
+  mutant.survives === undefined &&
+  /(-paxos|^raft|^chain-replication)$/.test(mutant.of)
+    ? [mutant]
+    : [],
 );
 
 test.runIf(isLong).for(killed.map(({ model, at }) => [model.name, at] as const))(

@@ -304,7 +304,12 @@ describe("the bundled protocols", () => {
     ["vertical-paxos"],
     ["vertical-paxos", "--bound", "variant=2"],
     ["raft"],
+    ["chain-replication"],
   ];
+  const FREE: { readonly [name: string]: string[] } = {
+    raft: ["servers", "terms", "entries"],
+    "chain-replication": ["servers", "epochs", "updates"],
+  };
 
   test.for(sliceOf(PROOFS, PROOFS.length).map((words) => [words.join(" ")]))(
     "%s is proved",
@@ -314,13 +319,14 @@ describe("the bundled protocols", () => {
         exitCode: 0,
         verdict: "proved",
         uncovered: [],
-        free: expect.arrayContaining(words === "raft" ? ["servers", "terms", "entries"] : ["ballots"]),
+        free: expect.arrayContaining(FREE[words!] ?? ["ballots"]),
       });
     },
   );
 
   const killed = catalog.filter(
-    ({ mutant }) => mutant?.survives === undefined && /(-paxos|^raft)$/.test(mutant?.of ?? ""),
+    ({ mutant }) =>
+      mutant?.survives === undefined && /(-paxos|^raft|^chain-replication)$/.test(mutant?.of ?? ""),
   );
 
   test.for(sliceOf(killed, 16).map(({ model, mutant }) => [model.name, mutant!.at.faults ?? {}] as const))(
