@@ -1,4 +1,8 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { folder, muchado } from "../../cli/test/fixtures/command.ts";
+import { isSameRun } from "../../gate/certificate.ts";
 import { prove } from "../../index.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -26,6 +30,22 @@ describe("the assumption that no range overflows", () => {
     expect(result.assumptions![0]).toMatch(/^no step gives a field a value outside its type: .*count/);
     expect(String(result)).toContain(result.assumptions![0]);
     expect(result.repeat).toContain("assumeInRange: true");
+  });
+
+  test("is in the certificate, which does not stand for the proof without it", async () => {
+    const config = { proofs: [{ target: "counting.js", assumeInRange: true }], certificates: "kept" };
+    const cwd = folder({
+      "counting.js": `import { array, flag, model, node, range, record, set, system } from "muchado"; export default ${counting()}`,
+      "muchado.config.json": JSON.stringify(config),
+    });
+    expect((await muchado(["ci", "--certify"], { cwd })).exitCode).toBe(0);
+    const [file] = readdirSync(join(cwd, "kept"));
+    const certificate = JSON.parse(readFileSync(join(cwd, "kept", file!), "utf8"));
+    expect(certificate).toMatchObject({
+      proof: { assumeInRange: true },
+      assumptions: [expect.stringContaining("count")],
+    });
+    expect(isSameRun(certificate, { ...certificate, proof: { free: certificate.proof.free } })).toBe(false);
   });
 
   test("proves no false property", async () => {
