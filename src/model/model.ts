@@ -99,7 +99,7 @@ export interface System<D, _Choices = unknown> {
   /** Terms that `muchado prove --infer` may use in its conjuncts, besides those that it finds. */
   readonly hints?: Hints<D>;
   /**
-   * For a conjunct, a property or an action, what its proof needs: `"voted"` before a step, `"voted'"` after it. The solver
+   * For a conjunct, a property, an action or one obligation, what its proof needs: `"voted"` before a step, `"voted'"` after it. The solver
    * gets only those, which keeps large proofs quick.
    */
   readonly restsOn?: { readonly [claim: string]: readonly string[] };

@@ -3,6 +3,7 @@
 import type { Literal } from "./data.ts";
 import { not } from "./formulas.ts";
 import { markedTrigger, marksFor } from "./marks.ts";
+import { readingsIn } from "./names.ts";
 import { bitsFor, INTEGERS, type Numbers } from "./numerals.ts";
 import { substitution } from "./quantifiers.ts";
 import { anchor } from "./sizes.ts";
@@ -71,7 +72,12 @@ export function writeQuery(
   const anchors = subterms(options.unfolds ? [...stated, ...unfolded(assertions)] : stated).filter(
     ({ sort, free }) => sort === "Set" && free.length === 0,
   );
-  const all = [...stated, ...anchors.map(anchor), ...(hasMarks ? marksFor(stated) : [])];
+  const all = [
+    ...stated,
+    ...anchors.map(anchor),
+    ...readingsIn(stated),
+    ...(hasMarks ? marksFor(stated) : []),
+  ];
   if (all.some(({ free }) => free.length > 0)) throw new Error("a formula has a free variable");
   const writer = new Writer(
     [...all, ...watched],
