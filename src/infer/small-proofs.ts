@@ -33,8 +33,8 @@ export class SmallProofs {
   assumesModel = true;
   readonly #proof: Proof;
   readonly #first: Size;
-  /** `undefined` for a size that is too large to be written out. */
-  readonly #inductions = new Map<Size, FiniteInduction | undefined>();
+  /** `null` for a size that is too large to be written out. */
+  readonly #inductions = new Map<Size, FiniteInduction | null>();
 
   constructor(proof: Proof, first: Size) {
     this.actions = [...first.instance.transitions.map(({ name }) => name), undefined];
@@ -46,16 +46,16 @@ export class SmallProofs {
   begin(duty: Duty, likely: readonly Clause[]): SmallProof {
     const { goal, size, action } = duty;
     const induction = entry(this.#inductions, size, () =>
-      writtenOut(() => new FiniteInduction(size.instance, this.#proof)),
+      writtenOut(() => new FiniteInduction(size.instance, this.#proof)) ?? null,
     );
     const attempt =
       induction &&
       writtenOut(() =>
         induction.attempt(goal === "model" ? undefined : goal.test, action, this.assumesModel),
       );
-    if (attempt === undefined) this.#inductions.set(size, undefined);
+    if (attempt === undefined) this.#inductions.set(size, null);
     const conflicts = this.patience * CONFLICTS[size === this.#first ? "firstSize" : "others"];
-    return new SmallProof(duty, attempt, action === undefined ? [] : likely, conflicts);
+    return new SmallProof(duty, attempt ?? undefined, action === undefined ? [] : likely, conflicts);
   }
 }
 

@@ -61,8 +61,7 @@ export class Separator {
     const start = stepsTaken();
     let best: { clause: Clause; score: number; maxCost: number; maxSteps: number } | undefined;
     const scoreOf = (clause: Clause): number => others().filter((other) => excludes(clause, other)).length;
-    const isBetter = (clause: Clause): boolean =>
-      (best === undefined || scoreOf(clause) > best.score) && !isBanned(clause) && usesAllVariables(clause);
+    const isBetter = (clause: Clause): boolean => best === undefined || scoreOf(clause) > best.score;
     for (let cost = 1; cost <= Math.min(maxCost, best?.maxCost ?? maxCost); cost++)
       for (const isDeep of [false, true]) {
         if (isDeep && !(best?.clause.isDeep ?? mayBeDeep)) continue;
@@ -70,7 +69,7 @@ export class Separator {
           for (const bad of badRows(family, state)) {
             if (best && (best.score === others().length || stepsTaken() > best.maxSteps)) return best.clause;
             const clause = this.#clauseAgainst(bad, family, deadEnds, isBetter);
-            if (clause === undefined) continue;
+            if (clause === undefined || isBanned(clause) || !usesAllVariables(clause)) continue;
             const maxSteps = stepsTaken() + Math.max(FURTHER_STEPS, stepsTaken() - start);
             best = { maxCost: cost + 1, maxSteps, ...best, clause, score: scoreOf(clause) };
           }

@@ -1,7 +1,9 @@
 /** Turns the prover's terms and values at a small size into wires. */
 
 import type { Literal } from "../../prove/logic/data.ts";
-import type { FunctionSymbol, Term } from "../../prove/logic/term.ts";
+import { opened } from "../../prove/logic/quantifiers.ts";
+import { productOf } from "../language/terms.ts";
+import { type FunctionSymbol, literal, type Term } from "../../prove/logic/term.ts";
 import { refuse } from "../../prove/values/execution.ts";
 import { isListed } from "../../prove/values/list.ts";
 import { Fields } from "../../prove/values/record.ts";
@@ -18,6 +20,7 @@ export type Items = readonly { readonly when: Wire; readonly item: Data }[];
 
 /** What stands for the values of a number that has too many to list, such as the place of a choice. */
 const ANY_NUMBER = Array.from({ length: 128 }, (_, i) => i);
+const MAX_INDICES = 8;
 
 export class TermWires {
   readonly #circuit: Circuit;
@@ -49,7 +52,7 @@ export class TermWires {
     if (!(single instanceof Thing)) return single ? this.#casesOf(single) : always(single);
     const segments = isListed(single) ? single.items().segments : undefined;
     if (segments === undefined || segments.some(({ binders }) => binders.length > 0))
-      return refuse(TOO_LARGE);
+      return refuse("this size is too large to be written out");
     // An array whose indices begin above 0 has gaps before them.
     const present = segments.filter(({ item }) => item !== undefined);
     return always(present.map(({ when, item }) => ({ when: this.wireOf(when), item: this.dataOf(item) })));
@@ -67,6 +70,7 @@ export class TermWires {
       circuit.related(this.#casesOf(operands[0]!), this.#casesOf(operands[1]!), test);
     if (operator === "not") return not(this.wireOf(operands[0]!));
     if (operator === "and") return circuit.and(operands.map((operand) => this.wireOf(operand)));
+    if (operator === "forall") return circuit.and(instancesOf(term).map((one) => this.wireOf(one)));
     if (operator === "=") return related((a, b) => a === b);
     if (operator === "<=") return related((a, b) => a <= b);
     return this.#value(term).get(true) ?? OFF;
@@ -74,7 +78,6 @@ export class TermWires {
 
   #value({ operator, operands, details: { value, factors, symbol } }: Term): Cases<Literal> {
     const circuit = this.#circuit;
-    if (operator === "forall" || operator === "variable") return refuse(TOO_LARGE);
     const all = operands.map((operand) => this.#casesOf(operand));
     const combined = (
       a: Cases<Literal>,
@@ -110,7 +113,7 @@ export class TermWires {
     const isNew = !this.#cells.has(symbol);
     const cells = entry(this.#cells, symbol, () => new Map());
     const values =
-      symbol.range === "Bool" ? [false, true] : (symbol.values?.map(({ literal }) => literal!) ?? ANY_NUMBER);
+      symbol.range === "Bool" ? [false, true] : (symbol.values?.map((one) => one.literal!) ?? ANY_NUMBER);
     const cell = entry(cells, JSON.stringify(keys), () => circuit.choice([...new Set(values)]));
     for (const { term, level } of isNew ? symbol.facts : []) {
       const fact = level === 0 ? this.wireOf(term) : ON;
@@ -120,4 +123,13 @@ export class TermWires {
   }
 }
 
-const TOO_LARGE = "this size is too large to be written out";
+/**
+ * At a small size, only a hazard has a quantifier: that some index of an array was written, say. Indices are small numbers. One
+ * that is missed costs no more than a counterexample, which the prover then finds.
+ */
+function instancesOf(quantifier: Term): Term[] {
+  const bound = quantifier.details.bound!;
+  if (bound.length > 2 || bound.some(({ sort }) => sort !== "Int")) return [];
+  const tuples = productOf(bound.map(() => ANY_NUMBER.slice(0, MAX_INDICES)));
+  return tuples.map((tuple) => opened(quantifier, (_, i) => literal(tuple[i]!)).body);
+}
