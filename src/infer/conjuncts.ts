@@ -158,10 +158,7 @@ class Readable implements Style {
   }
 
   #declare(noun: string, others: readonly string[]): string {
-    const name = unusedName(
-      [noun, ...others].filter(isVariable),
-      this.#inScope,
-    );
+    const name = unusedName([noun, ...others].filter(isVariable), this.#inScope);
     this.#inScope.add(name);
     return name;
   }

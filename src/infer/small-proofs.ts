@@ -45,8 +45,10 @@ export class SmallProofs {
   /** @param likely clauses that will probably be needed */
   begin(duty: Duty, likely: readonly Clause[]): SmallProof {
     const { goal, size, action } = duty;
-    const induction = entry(this.#inductions, size, () =>
-      writtenOut(() => new FiniteInduction(size.instance, this.#proof)) ?? null,
+    const induction = entry(
+      this.#inductions,
+      size,
+      () => writtenOut(() => new FiniteInduction(size.instance, this.#proof)) ?? null,
     );
     const attempt =
       induction &&

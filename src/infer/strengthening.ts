@@ -174,7 +174,6 @@ export class Strengthening {
       clause = this.#separate(counterexample, { ...sought, deadEnds: [] });
       if (clause !== undefined) this.#trusted.add(clause);
     }
-    globalThis.inferLog?.(goal, before, clause, clause && this.#trusted.has(clause));
     if (clause !== undefined) return clause;
     if (goal === "model") throw new Stuck(before);
     if (isTrusted) return this.#giveUp(goal, after);

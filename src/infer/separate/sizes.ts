@@ -86,10 +86,17 @@ export function sizesFor(instance: Instance, signature: Signature): { tried: Siz
     ),
   });
   const ofNodes = domains.flatMap(({ form, quorums }) => (quorums ? form.bounds : []));
-  const indices = formsIn(signature.state).flatMap(([, form]) => (form.kind === "array" ? form.index.bounds : []));
-  const main = domains.flatMap(({ domain, quorums }) => (quorums ? indices.filter((name) => name === domain.count.text) : []));
+  const indices = formsIn(signature.state).flatMap(([, form]) =>
+    form.kind === "array" ? form.index.bounds : [],
+  );
+  const main = domains.flatMap(({ domain, quorums }) =>
+    quorums ? indices.filter((name) => name === domain.count.text) : [],
+  );
   const lowered = changed(instance.bounds, ofNodes, (value) => Math.min(value, FIRST_VALUE));
-  const first = [changed(lowered, main, () => FIRST_VALUE), lowered].find((bounds) => sizeAt(instance, signature, bounds)) ?? instance.bounds;
+  const first =
+    [changed(lowered, main, () => FIRST_VALUE), lowered].find((bounds) =>
+      sizeAt(instance, signature, bounds),
+    ) ?? instance.bounds;
   const raised = (names: readonly string[], by: number): Assignments[] =>
     names.map((name) => changed(first, [name], (value) => value + by));
   const numbers = formsIn(signature.state).flatMap(([, form]) =>

@@ -2,7 +2,6 @@
 
 import type { Literal } from "../../prove/logic/data.ts";
 import { opened } from "../../prove/logic/quantifiers.ts";
-import { productOf } from "../language/terms.ts";
 import { type FunctionSymbol, literal, type Term } from "../../prove/logic/term.ts";
 import { refuse } from "../../prove/values/execution.ts";
 import { isListed } from "../../prove/values/list.ts";
@@ -10,6 +9,7 @@ import { Fields } from "../../prove/values/record.ts";
 import { casesOf, type Single, Thing, type Value } from "../../prove/values/value.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { Primitive } from "../language/expression.ts";
+import { productOf } from "../language/terms.ts";
 import { always, type Cases, type Circuit, not, OFF, ON, truthCases, type Wire } from "./circuit.ts";
 
 /** Plain data, in which each part depends on wires. */

@@ -106,7 +106,6 @@ class Rounds {
     const run =
       this.#tried.get(code) ?? (await this.#prove(planWith(this.#context.plan, written, { isHasty: true })));
     this.#tried.set(code, run);
-    if (process.env.V) console.log(this.#context.seconds, code, run.proof!.verdict, run.proof!.open);
     return { written, run };
   }
 
@@ -144,7 +143,10 @@ class Rounds {
     }
   }
 
-  #violated({ breach: { sample, name, property, why } }: Ending & { kind: "violated" }, samples: number): Run {
+  #violated(
+    { breach: { sample, name, property, why } }: Ending & { kind: "violated" },
+    samples: number,
+  ): Run {
     const { instance } = sample.size;
     const trace = describePath(instance, pathTo(sample), property);
     const counterexample = {

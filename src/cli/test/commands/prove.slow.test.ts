@@ -60,7 +60,11 @@ describe("muchado prove", () => {
 
   test.runIf(isDue(2))("infers no proof for a defect that needs seven nodes", async () => {
     const rest = "usurp: action({ at: server }, (s, { at }) => nodes > 6 && void s.leaders.add(at)),";
-    const { exitCode, violation } = await proof(project(election({ rest, conjuncts: {} })), "election.js", "--infer");
+    const { exitCode, violation } = await proof(
+      project(election({ rest, conjuncts: {} })),
+      "election.js",
+      "--infer",
+    );
     expect([exitCode, violation.name, violation.bounds]).toEqual([1, "single", { nodes: 7 }]);
   });
 

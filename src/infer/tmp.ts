@@ -1,5 +1,0 @@
-declare global {
-  var inferLog: any;
-}
-
-export {};
