@@ -123,7 +123,10 @@ function summarize(
   );
   if (lacking.length > 0) return again({ parameters: [...new Set([...parameters, ...lacking])] });
   const ending = search(segment, pass);
-  for (const hazard of general.hazards) repeatHazard(hazard, segment, folded, ending);
+  // An overflow excuses the hazards after it, and any other may come first in an earlier iteration.
+  const isOverflow = ({ overflows }: Hazard): number => Number(overflows !== undefined);
+  for (const hazard of general.hazards.toSorted((a, b) => isOverflow(a) - isOverflow(b)))
+    repeatHazard(hazard, segment, folded, ending);
   execution.probes.push({ kind: "loop", when: execution.path, loop: folded.loop, probes: pass.probes });
   Journal.current?.reads.push(...pass.reads);
   repeatEffects(segment, pass, ending, tables);

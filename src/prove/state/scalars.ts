@@ -296,15 +296,16 @@ export function sequenceScalar(item: Scalar, most: Value): Scalar {
   };
 }
 
-/** The terms of a value that goes into the state. It is a hazard if the type does not have it. */
-export function taken(scalar: Scalar, given: Value, path: string): Tuple {
+/** The terms of a value that goes into the state, or is only sought there. It is a hazard if the type does not have it. */
+export function taken(scalar: Scalar, given: Value, path: string, { isSought = false } = {}): Tuple {
   const value = contentsOf(given);
   const terms = scalar.shape.flatten(value);
   const isFull = scalar.isFull(terms);
   hazard("room", isFull, `${path} has no room for another item`);
   const [fits, message] = [scalar.shape.fits(value), `${path} gets a value outside its type`];
   hazard("throws", not(fits), message);
-  hazard("throws", and(fits, not(or(isFull, scalar.allows(terms)))), message, { overflows: path });
+  const overflows = isSought ? undefined : path;
+  hazard("throws", and(fits, not(or(isFull, scalar.allows(terms)))), message, { overflows });
   return terms;
 }
 

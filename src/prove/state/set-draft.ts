@@ -33,11 +33,11 @@ export class SetDraft extends Draft {
   }
 
   has(value: Value): Term {
-    return this.#has(this.#taken(value));
+    return this.#has(this.#sought(value));
   }
 
-  #taken(value: Value): Tuple {
-    return taken(this.#form.scalar, value, this.noun);
+  #sought(value: Value): Tuple {
+    return taken(this.#form.scalar, value, this.noun, { isSought: true });
   }
 
   /** The elements whose terms pass a test. */
@@ -65,7 +65,12 @@ export class SetDraft extends Draft {
     const [copies] = this.leafTerms(all.binders.map((binder) => binder.variable));
     const span = { low: ZERO, high: copies! };
     const guard = and(all.guard, isIn(copy, span));
-    return { ...all, binders: [...all.binders, { variable: copy, span }], guard, order: [...all.order, copy] };
+    return {
+      ...all,
+      binders: [...all.binders, { variable: copy, span }],
+      guard,
+      order: [...all.order, copy],
+    };
   }
 
   override contents(): Collection {
@@ -96,7 +101,8 @@ export class SetDraft extends Draft {
   }
 
   add(value: Value): this {
-    const [{ isBag, capacity }, { part, store }, element] = [this.#form, this.position, this.#taken(value)];
+    const [{ scalar, isBag, capacity }, { part, store }] = [this.#form, this.position];
+    const element = taken(scalar, value, this.noun);
     this.#write(element, isBag ? shifted(this.leafTerms(element)[0]!, 1) : TRUE);
     if (part.slots === undefined) return this;
     if (Journal.current !== undefined) refuse("this loop is too long to be written out at a small size");
@@ -111,13 +117,13 @@ export class SetDraft extends Draft {
   }
 
   take(value: Value): void {
-    const element = this.#taken(value);
+    const element = this.#sought(value);
     hazard("throws", not(this.#has(element)), `${this.noun} has no copy of this message`);
     this.#write(element, shifted(this.leafTerms(element)[0]!, -1));
   }
 
   delete(value: Value): Term {
-    const element = this.#taken(value);
+    const element = this.#sought(value);
     const wasThere = this.#has(element);
     this.#write(element, FALSE);
     return wasThere;
@@ -131,7 +137,7 @@ export class SetDraft extends Draft {
     hazard("throws", literal(stray !== undefined), `${stray} is not a field of the elements of ${this.noun}`);
     const sought = [...fields].flatMap(([name, field]): readonly (Term | undefined)[] =>
       pattern.names.includes(name)
-        ? taken(field, pattern.get(name), `${this.noun}.${name}`)
+        ? taken(field, pattern.get(name), `${this.noun}.${name}`, { isSought: true })
         : field.columns.map(() => undefined),
     );
     if (pattern.names.includes("type") && !fields.has("type")) {

@@ -44,4 +44,17 @@ describe("the assumption that no range overflows", () => {
     expect(verdict).toBe("not inductive");
     expect(counterexample!.why).not.toMatch(/(count|last\.index): \d+ is not/);
   });
+
+  test("does not cover a value that is only sought in a set", async () => {
+    const { open } = await prove(modelFrom(counting("if (at > 3) s.done.has(at + 1);")), IN_RANGE);
+    expect(open).toMatchObject([{ name: "finish runs without an error" }]);
+  });
+
+  test("does not cover an error in an earlier iteration", async () => {
+    const loop = `for (const other of id.values()) {
+      s.count = other > 4 ? nodes + 1 : 0;
+      if (other === 4 && nodes > 5) throw new Error("early");
+    }`;
+    expect((await prove(modelFrom(counting(loop)), IN_RANGE)).counterexample!.why).toContain("early");
+  });
 });
