@@ -1,6 +1,7 @@
 /** Adds conjuncts to a model from outside, as the file does that `muchado prove --infer --out` writes. */
 
 import type { Invariant, Model } from "../model/model.ts";
+import { requireNew } from "./with-history.ts";
 
 /**
  * The same model with more conjuncts in its invariant.
@@ -14,6 +15,7 @@ export function withConjuncts<M extends Model>(
     const own = model.system(bounds, budgets);
     const hints = Object.entries(own.hints ?? {}).map(([name, { value }]) => [name, value]);
     const added = conjuncts(bounds as never, Object.fromEntries(hints) as never);
+    requireNew("conjunct", added, Object.keys(own.invariant ?? {}));
     const restsOn = Object.entries(own.restsOn ?? {}).map(([claim, others]) => [
       claim,
       [...others, ...Object.keys(added)],

@@ -79,7 +79,7 @@ export function systemWithHistory<D, F extends Fields>(
   };
 }
 
-function requireNew(what: string, added: object, names: readonly string[]): void {
+export function requireNew(what: string, added: object, names: readonly string[]): void {
   const twice = Object.keys(added).find((name) => names.includes(name));
   if (twice !== undefined)
     throw new TypeError(`the model has a ${what} ${twice} already: rename the new one`);
