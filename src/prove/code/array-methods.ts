@@ -4,6 +4,7 @@ import { and, atMost, greatest, not } from "../logic/formulas.ts";
 import { isIn } from "../logic/sizes.ts";
 import { plus } from "../logic/sums.ts";
 import { FALSE, literal, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
+import { assignItem } from "../loops/item-writes.ts";
 import { iterateAsWritten } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
 import { reduceSequence } from "../loops/recursion.ts";
@@ -11,7 +12,6 @@ import { lookUp, methods } from "../values/built-in.ts";
 import { Callable, call, maySourceBe } from "../values/callable.ts";
 import { identical } from "../values/equality.ts";
 import { forked, hazard, refuse } from "../values/execution.ts";
-import { assignItem } from "../values/item-writes.ts";
 import { Cell } from "../values/journal.ts";
 import { isListed, List } from "../values/list.ts";
 import { join } from "../values/printed.ts";
@@ -201,6 +201,8 @@ const iteratorOver = (list: List, make: (list: List) => List): Value =>
 
 /** Gives an array new items.  @returns the array */
 function refilled(list: List, items: List): List {
+  // A frozen array throws only if an item moves.
+  hazard("limit", literal(list.isStored), "a value from the state cannot be changed in place");
   list.overwrite(items);
   return list;
 }

@@ -42,6 +42,7 @@ export function recurrence(segment: Segment, parts: readonly Part[], exit: Term)
   );
   return parts.map((_, i) => ({
     atEnd: symbols[i]!.of(),
+    atExit: symbols[i]!.of(),
     during: symbols[parts.length + i]!.of(...variablesOf(segment)),
   }));
 }
@@ -94,15 +95,22 @@ class Recurrence {
     const { segment, exit } = this.#given;
     const exits = and(segment.guard, this.#with(partial, exit));
     const first = firstIn({ ...segment, guard: exits });
+    const isAtExit = allEqual(
+      whole.values,
+      partial.values.map(substitution(place, this.#binders.map(first))),
+    );
+    for (const { symbol } of partial.symbols)
+      symbol.state(this.#always(whole, implies(first(exits), isAtExit)));
     for (const stage of [whole, partial]) {
       const hasExited = first(and(exits, stage.items.guard));
-      const facts = and(...this.#origins(stage));
+      const isPassed = or(not(hasExited), precedes(segment.order, segment.order.map(first)));
+      const facts = and(this.#always(stage, this.#ofVariables(stage)), ...this.#ofItems(stage));
       // One symbol has the lemmas, and its facts are those of the others too.
       for (const { symbol } of stage.symbols) symbol.state(facts);
       stage.symbols[0]!.symbol.lemmas.push(
         {
           goal: this.#absorbs(),
-          fact: this.#always(stage, or(hasExited, this.#isSettled(stage))),
+          fact: this.#always(stage, this.#isSettled(stage, isPassed)),
           otherwise: and(
             this.#always(stage, or(hasExited, this.#unfolded(stage, stage === whole ? partial : inner))),
             stage === whole ? TRUE : this.#always(stage, allEqual(partial.values, inner.values)),
@@ -149,8 +157,8 @@ class Recurrence {
     return forall([...this.#parameters, ...place], fact, triggers);
   }
 
-  /** Where all variables together come from, each by itself, and each item of a sequence. */
-  #origins(stage: Stage): Term[] {
+  /** Where all variables together come from, and each by itself. */
+  #ofVariables(stage: Stage): Term {
     const { parts } = this.#given;
     const variables = [...new Set(parts.map(({ owner }) => owner))].map((owner) =>
       parts.filter((part) => part.owner === owner),
@@ -158,7 +166,12 @@ class Recurrence {
     const ofVariables = [parts, ...(variables.length > 1 ? variables : [])].map((chosen) =>
       this.#origin(stage, (terms) => terms.filter((_, i) => chosen.includes(parts[i]!))),
     );
-    const ofItems = stage.values.flatMap((sequence, i) => {
+    return and(...ofVariables);
+  }
+
+  /** Where each item of a sequence comes from. */
+  #ofItems(stage: Stage): Term[] {
+    return stage.values.flatMap((sequence, i) => {
       const [theory, position] = [theoryIfAny(sequence), variable("Int")];
       if (theory === undefined || theory.sorts.length === 0) return [];
       const isThere = (whole: Term): Term => isIn(position, { low: ZERO, high: theory.length(whole) });
@@ -170,7 +183,6 @@ class Recurrence {
       const triggers = theory.at(sequence, position).map((term) => [term]);
       return [forall([...this.#parameters, ...place], origin, triggers)];
     });
-    return [this.#always(stage, and(...ofVariables)), ...ofItems];
   }
 
   /** That what `pick` shows of the values is as at first, or what some iteration has made of something else. */
@@ -206,9 +218,9 @@ class Recurrence {
     return and(not(this.#given.exit), ...isSame);
   }
 
-  /** That no item changes the values. The solver has nothing to match an item by that only an equation picks, so it gets that too. */
-  #isSettled({ items, values }: Stage): Term {
-    const isSettled = implies(items.guard, this.#isStable);
+  /** That no passed item changes the values. The solver has nothing to match an item by that only an equation picks, so it gets that too. */
+  #isSettled({ items, values }: Stage, isPassed: Term): Term {
+    const isSettled = implies(and(items.guard, isPassed), this.#isStable);
     const known = [...this.#parameters, ...this.#binders, ...this.#before];
     const picked = subterms([isSettled])
       .filter(
