@@ -27,7 +27,7 @@ const MAX_STEPS = { guess: 25e6, inference: 2e9 };
 const MAX_GUESS_COST = 6;
 /** Before it begins, inference looks for a violation in one of so many samples. */
 const EARLY_SHARE = 16;
-const MORE_PATIENCE = 10;
+const MORE_PATIENCE = 4;
 
 /** The simplest conjunct that holds in some sampled states, and excludes the first state of a proof's counterexample. */
 export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): InferredConjunct | undefined {
@@ -37,7 +37,13 @@ export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): In
     const { signature, separator } = sampling;
     const size = sizeAt(instance, signature, bounds)!;
     sampling.add(size, WIDTH.guess);
-    const sought = { maxCost: MAX_GUESS_COST, mayBeDeep: true, deadEnds: [], isBanned: () => false, others: () => [] };
+    const sought = {
+      maxCost: MAX_GUESS_COST,
+      mayBeDeep: true,
+      deadEnds: [],
+      isBanned: () => false,
+      others: () => [],
+    };
     const clause = separator.separate({ state: trace.first.state, size }, sought);
     const [found] = conjunctsOf(clause ? [clause] : [], { signature, taken: namesOf(instance), isTyped });
     return found && { name: found.name, code: found.code };
@@ -50,7 +56,7 @@ const namesOf = ({ properties }: Instance): string[] => properties.map(([name]) 
 export type Ending =
   | { readonly kind: "inductive" }
   | { readonly kind: "violated"; readonly breach: Breach }
-  | { readonly kind: "stuck"; readonly sample: Sample };
+  | { readonly kind: "stuck"; readonly sample: Sample | undefined };
 
 export class Inference {
   readonly #instance: Instance;
@@ -76,6 +82,10 @@ export class Inference {
     return this.#strengthening.counterexamples;
   }
 
+  get samples(): number {
+    return this.#sampling.reachable.length;
+  }
+
   /** Does a part of the work.  @returns how it has ended, if it has */
   advance(): Ending | undefined {
     const [{ reachable }, strengthening, start] = [this.#sampling, this.#strengthening, stepsTaken()];
@@ -85,7 +95,7 @@ export class Inference {
       const news = this.#news;
       this.#news = undefined;
       news?.();
-      if (this.#steps > MAX_STEPS.inference) strengthening.giveUp();
+      if (this.#steps > MAX_STEPS.inference) throw new Stuck(strengthening.latest);
       if (strengthening.advance()) return undefined;
       this.#clauses = strengthening.graph.needed;
       return { kind: "inductive" };
@@ -109,8 +119,7 @@ export class Inference {
     this.#news = () => {
       const size = this.#sizeAt(bounds);
       const before = { state: trace.first.state, size };
-      if (this.#clauses.every((clause) => this.#strengthening.graph.has(clause)))
-        this.#strengthening.refute(before, action, step && { state: step.state, size });
+      this.#strengthening.refute(before, action, step && { state: step.state, size });
     };
   }
 
@@ -121,21 +130,23 @@ export class Inference {
 
   /** Takes in that the prover can decide neither way about some obligations.  @returns whether there is another way to try */
   avoid(open: readonly OpenObligation[]): boolean {
-    const { graph } = this.#strengthening;
-    const goals = ["model" as const, ...this.#clauses];
-    if (this.#proofs.patience === 1 && goals.some((goal) => graph.supportsOf(goal).some(({ isGuess }) => isGuess))) {
-      this.#proofs.patience = MORE_PATIENCE;
-      graph.reopen(({ isGuess }) => isGuess);
-      return true;
-    }
     if (this.#lengths === undefined && open.some(({ name }) => name.endsWith(" without an error"))) {
       this.#lengths = lengthClauses(this.#sampling.signature, this.#sampling.separator.templates);
       if (this.#lengths.length > 0) return true;
     }
+    // The obligations may be false, at a larger size or where the solver has given up.
+    if (this.#proofs.patience === 1) {
+      this.#proofs.patience = MORE_PATIENCE;
+      this.#strengthening.graph.reopen(({ isGuess }) => isGuess);
+      this.#sampling.sizes.push(...this.#sampling.larger);
+      return true;
+    }
     const suspects = open.flatMap(({ name }) => this.#suspectsFor(name));
     const avoidsLinks = suspects.some(hasLinks);
     this.#lengths &&= this.#lengths.filter((clause) => !suspects.includes(clause));
-    this.#strengthening.ban((clause) => (avoidsLinks ? hasLinks(clause) : suspects.some((one) => isAlike(clause, one))));
+    this.#strengthening.ban((clause) =>
+      avoidsLinks ? hasLinks(clause) : suspects.some((one) => isAlike(clause, one)),
+    );
     return suspects.length > 0;
   }
 
@@ -158,7 +169,11 @@ export class Inference {
   }
 
   #conjuncts(isTyped: boolean) {
-    return conjunctsOf([...this.#clauses, ...(this.#lengths ?? [])], { signature: this.#sampling.signature, taken: namesOf(this.#instance), isTyped });
+    return conjunctsOf([...this.#clauses, ...(this.#lengths ?? [])], {
+      signature: this.#sampling.signature,
+      taken: namesOf(this.#instance),
+      isTyped,
+    });
   }
 
   /** A size that the prover has come to is sampled and tried from then on. */
@@ -171,7 +186,7 @@ export class Inference {
     return size;
   }
 
-  /** After a failure: keeps the clauses that are inductive at the first sizes without the model's own claims. */
+  /** After a failure: keeps the clauses that are inductive without the model's own claims. */
   keepInductive(): void {
     const [proofs, sizes] = [this.#proofs, this.#sampling.sizes];
     proofs.assumesModel = false;
@@ -189,12 +204,10 @@ export class Inference {
   written(isTyped: boolean, isAlone = false): Written {
     const { signature } = this.#sampling;
     const conjunctsIn = (isTyped: boolean): InferredConjunct[] =>
-      this.#conjuncts(isTyped).map(
-        ({ name, code }) => ({
-          name,
-          code: laidOut(`${name}: ${code}`).join("\n").slice(`${name}: `.length),
-        }),
-      );
+      this.#conjuncts(isTyped).map(({ name, code }) => ({
+        name,
+        code: laidOut(`${name}: ${code}`).join("\n").slice(`${name}: `.length),
+      }));
     const conjuncts = conjunctsIn(isTyped);
     return {
       conjuncts,

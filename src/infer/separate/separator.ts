@@ -5,7 +5,7 @@
 
 import { spend, stepsTaken } from "../../prove/logic/work.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { type Expression, negated } from "../language/expression.ts";
+import { type Expression, mentions, negated } from "../language/expression.ts";
 import type { Signature } from "../language/signature.ts";
 import { hasRoomForMore, type Template, templatesOf } from "../language/templates.ts";
 import { type Clause, clauseOf, excludes } from "./clause.ts";
@@ -61,8 +61,8 @@ export class Separator {
     const start = stepsTaken();
     let best: { clause: Clause; score: number; maxCost: number; maxSteps: number } | undefined;
     const scoreOf = (clause: Clause): number => others().filter((other) => excludes(clause, other)).length;
-    const isBetter = (clause: Clause): boolean => 
-      (best === undefined || scoreOf(clause) > best.score) && !isBanned(clause);
+    const isBetter = (clause: Clause): boolean =>
+      (best === undefined || scoreOf(clause) > best.score) && !isBanned(clause) && usesAllVariables(clause);
     for (let cost = 1; cost <= Math.min(maxCost, best?.maxCost ?? maxCost); cost++)
       for (const isDeep of [false, true]) {
         if (isDeep && !(best?.clause.isDeep ?? mayBeDeep)) continue;
@@ -95,7 +95,12 @@ export class Separator {
     }
   }
 
-  #clauseAgainst(bad: Row, family: Family, deadEnds: readonly DeadEnd[], isWanted: (clause: Clause) => boolean): Clause | undefined {
+  #clauseAgainst(
+    bad: Row,
+    family: Family,
+    deadEnds: readonly DeadEnd[],
+    isWanted: (clause: Clause) => boolean,
+  ): Clause | undefined {
     const { table, tier, hasFarAtoms } = family;
     const allowed = hasFarAtoms ? table.all : table.near;
     const members = tier && falseMembers(table, tier, bad);
@@ -150,6 +155,10 @@ const STEPS_PER_SAMPLE = 50;
 const leadsOut = (clause: Clause, { before, after }: DeadEnd): boolean =>
   excludes(clause, after) && !excludes(clause, before);
 
+/** Otherwise a cheaper clause says the same, which was ruled out. */
+const usesAllVariables = ({ template, test }: Clause): boolean =>
+  template.binders.every(({ variable, over }) => over.kind !== "domain" || mentions(test, variable));
+
 function badRows({ table, tier }: Family, state: Sample): Iterable<Row> {
   const rows = table.rowsOf(state);
   return tier ? rows : new Map(rows.map((row) => [row.plain.join(), row])).values();
@@ -186,5 +195,7 @@ function literalsOf(table: Table, bad: Row, { atoms, members }: Choice): Express
   return [...plain, falseIn(bits, member, kind.testOf(conjuncts))];
 }
 
-const clauseIn = ({ table: { template, generator }, tier, cost }: Family, literals: readonly Expression[]): Clause =>
-  clauseOf({ template, literals, cost, isDeep: tier?.isDeep === true }, generator);
+const clauseIn = (
+  { table: { template, generator }, tier, cost }: Family,
+  literals: readonly Expression[],
+): Clause => clauseOf({ template, literals, cost, isDeep: tier?.isDeep === true }, generator);

@@ -1,9 +1,9 @@
 /** The small sizes at which states are sampled and induction is tried. */
 
-import { show } from "../../schema/drafts/errors.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { type Instance, instantiateUnpacked, systemOf } from "../../model/instance.ts";
 import { draftOf } from "../../model/plain.ts";
+import { show } from "../../schema/drafts/errors.ts";
 import { distinct } from "../../schema/plain/same.ts";
 import { formsIn } from "../language/forms.ts";
 import { boundCode } from "../language/formulas.ts";
@@ -54,7 +54,9 @@ export function sizeAt(
     (state: object, ...given: unknown[]) => {
       const value = hint.value(draftOf(instance, { state }), ...given);
       if (hint.is !== undefined || typeof value === "boolean") return value;
-      throw new TypeError(`hint ${name} answers ${show(value)}: let it answer true or false, or name its type in \`is\``);
+      throw new TypeError(
+        `hint ${name} answers ${show(value)}: let it answer true or false, or name its type in \`is\``,
+      );
     },
   ]);
   const values = [
@@ -68,8 +70,8 @@ export function sizeAt(
 }
 
 /**
- * Small sizes mislead: with three or four nodes all majorities nearly agree, and two ballots have none between them.
- * @returns sizes to try induction at, the most telling first; and larger ones, which are only sampled
+ * Small sizes mislead: two nodes are each other's neighbours, with three or four all majorities nearly agree, and two ballots have none between them.
+ * @returns sizes to try induction at, the most telling first; and larger ones, which are only sampled unless the prover fails
  */
 export function sizesFor(instance: Instance, signature: Signature): { tried: Size[]; larger: Size[] } {
   const { free, domains } = signature;
@@ -84,8 +86,10 @@ export function sizesFor(instance: Instance, signature: Signature): { tried: Siz
     ),
   });
   const ofNodes = domains.flatMap(({ form, quorums }) => (quorums ? form.bounds : []));
+  const indices = formsIn(signature.state).flatMap(([, form]) => (form.kind === "array" ? form.index.bounds : []));
+  const main = domains.flatMap(({ domain, quorums }) => (quorums ? indices.filter((name) => name === domain.count.text) : []));
   const lowered = changed(instance.bounds, ofNodes, (value) => Math.min(value, FIRST_VALUE));
-  const first = sizeAt(instance, signature, lowered) ? lowered : instance.bounds;
+  const first = [changed(lowered, main, () => FIRST_VALUE), lowered].find((bounds) => sizeAt(instance, signature, bounds)) ?? instance.bounds;
   const raised = (names: readonly string[], by: number): Assignments[] =>
     names.map((name) => changed(first, [name], (value) => value + by));
   const numbers = formsIn(signature.state).flatMap(([, form]) =>
