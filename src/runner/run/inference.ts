@@ -23,15 +23,23 @@ import type { RunContext } from "./run-context.ts";
 const MAX_ROUNDS = 10;
 /** How often other conjuncts are sought, before the prover tries hard with the best. */
 const MAX_UNDECIDED = 4;
+/** Inference lists tuples of a state's values, so it takes no counterexample for which a bound has grown beyond this. */
+const MAX_BOUND = 32;
 
 /** The inferred conjuncts behind each proof, for `--out`. */
 export const modules = new WeakMap<Proof, Written["module"]>();
 
 const isTyped = ({ file }: Plan): boolean => file === undefined || extensionOf(file).endsWith("ts");
 
+const isTooLarge = ({ proof, bounds }: Run, { instance }: Plan): boolean =>
+  Object.entries(proof!.counterexample?.bounds ?? bounds).some(
+    ([name, value]) => value > MAX_BOUND && value > instance.bounds[name]!,
+  );
+
 /** Adds a guess to a run that is not inductive. */
 export async function withGuess(run: Run, context: RunContext): Promise<Run> {
   const { plan, ending } = context;
+  if (isTooLarge(run, plan)) return run;
   try {
     const guess = await paceOf(context, ending).run(() => guessFor(plan.instance, run.proof!, isTyped(plan)));
     return { ...run, proof: { ...run.proof!, ...(guess && { guess }) }, seconds: context.seconds };
@@ -96,6 +104,7 @@ class Rounds {
         undecided = [];
       }
       if (!this.#tellRefutation(inference, last.run)) return withInferred(last.run, last.written);
+      if (isTooLarge(last.run, plan)) break;
     }
     return this.#stuck(inference, undefined);
   }
@@ -144,7 +153,10 @@ class Rounds {
     }
   }
 
-  #violated({ breach: { sample, name, property, why } }: Ending & { kind: "violated" }, samples: number): Run {
+  #violated(
+    { breach: { sample, name, property, why } }: Ending & { kind: "violated" },
+    samples: number,
+  ): Run {
     const { instance } = sample.size;
     const trace = describePath(instance, pathTo(sample), property);
     const counterexample = {
