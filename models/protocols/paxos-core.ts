@@ -235,8 +235,7 @@ export function paxosParts(
         rules.recordAccept(s.nodes[at]!, message);
         s.sent.accepted.send({ ballot, index, from: at });
         const round = s.rounds[ballot]!;
-        const { committed } = round;
-        for (let least = index; least > committed; least--) {
+        for (let least = index; least > round.committed; least--) {
           if (!rules.commits(ballot, (from) => hasAccepted(s, ballot, least, from))) continue;
           round.committed = least;
           break;
