@@ -75,8 +75,6 @@ export {
   BoundsError,
   type Fairness,
   type Fault,
-  type Hints,
-  type Invariant,
   type Model,
   model,
   type Parameters,
@@ -86,7 +84,15 @@ export {
   system,
   type Vocabulary,
 } from "./model/model.ts";
-export type { Answer, Explanation, Property, Refines, Specification } from "./model/property.ts";
+export type {
+  Answer,
+  Explanation,
+  Hints,
+  Invariant,
+  Property,
+  Refines,
+  Specification,
+} from "./model/property.ts";
 export type { AdoView, Answered } from "./refine/ado-view.ts";
 export type { Entry, Observation } from "./refine/observation.ts";
 export {

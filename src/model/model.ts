@@ -17,7 +17,9 @@ import type {
   AtEnd,
   DrawnObject,
   Eventually,
+  Hints,
   InfinitelyOften,
+  Invariant,
   LeadsTo,
   Property,
   Refines,
@@ -126,21 +128,6 @@ export type IsDead<D> = {
   // biome-ignore lint/suspicious/noExplicitAny: what follows the state depends on the path, which is only a text
   test(state: D, ...place: any[]): boolean;
 }["test"];
-
-/** Named conjuncts, each a test like that of `always`. They are methods for the reason that {@link IsDead} is one. */
-export type Invariant<D> = { readonly [conjunct: string]: { test(state: D): Answer }["test"] };
-
-/** Named terms for inferred conjuncts. */
-export type Hints<D> = {
-  readonly [name: string]: {
-    /** The types of its arguments after the state: nodes, ranges and names. */
-    readonly of?: readonly AnyType[];
-    /** The type of its value; by default a flag. */
-    readonly is?: AnyType;
-    // biome-ignore lint/suspicious/noExplicitAny: the types are values, in `of` and `is`
-    value(state: D, ...given: any[]): any;
-  };
-};
 
 /** The parts of a system other than its state, built with the typed vocabulary. */
 export type Parts<D> = Omit<System<D>, "state">;

@@ -1,6 +1,7 @@
 /** The kinds of property: of states, terminal states, steps, abstractions and whole runs. */
 
 import { kindOf } from "../schema/drafts/errors.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
 import { asJson } from "../schema/plain/json.ts";
 import { isSameData } from "../schema/plain/same.ts";
 
@@ -207,3 +208,18 @@ export function witnessesOf(name: string, property: Property<unknown>): string[]
   if (property.kind !== "refines") return [];
   return (property.specification.witnesses ?? []).map((event) => eventName(name, event));
 }
+
+/** Named conjuncts, each a test like that of `always`. As methods, they keep systems of different states assignable. */
+export type Invariant<D> = { readonly [conjunct: string]: { test(state: D): Answer }["test"] };
+
+/** Named terms for inferred conjuncts. */
+export type Hints<D> = {
+  readonly [name: string]: {
+    /** The types of its arguments after the state: nodes, ranges and names. */
+    readonly of?: readonly AnyType[];
+    /** The type of its value; by default a flag. */
+    readonly is?: AnyType;
+    // biome-ignore lint/suspicious/noExplicitAny: the types are values, in `of` and `is`
+    value(state: D, ...given: any[]): any;
+  };
+};

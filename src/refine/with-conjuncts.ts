@@ -1,6 +1,7 @@
 /** Adds conjuncts to a model from outside, as the file does that `muchado prove --infer --out` writes. */
 
-import type { Invariant, Model } from "../model/model.ts";
+import type { Model } from "../model/model.ts";
+import type { Invariant } from "../model/property.ts";
 import { requireNew } from "./with-history.ts";
 
 /**

@@ -1,7 +1,8 @@
 /** Adds history to a model, for a proof: fields that record what has happened, and that only its conjuncts read. */
 
 import { declared } from "../model/declared.ts";
-import type { Action, Invariant, Model, State, System } from "../model/model.ts";
+import type { Action, Model, State, System } from "../model/model.ts";
+import type { Invariant } from "../model/property.ts";
 import { requireNamed, requireNoMore, requireOptions } from "../schema/arguments.ts";
 import { requireArity } from "../schema/drafts/callbacks.ts";
 import type { Fields } from "../schema/schema.ts";

@@ -71,9 +71,15 @@ export class Table {
   }
 
   rowsOf(sample: Sample): Row[] {
-    return entry(this.#rows, sample, () =>
-      this.#tuples(sample.state, sample.size.names).map((tuple) => this.rowOf(sample, tuple)),
-    );
+    return entry(this.#rows, sample, () => {
+      const { state, size } = sample;
+      const counts = this.template.binders.map(({ over }) =>
+        over.kind === "domain" ? over.count.at(size.instance.bounds) : 1,
+      );
+      // A limit must stop it before the tuples fill the memory.
+      spend(counts.reduce<number>((product, count) => product * (count as number), STEPS_PER_TUPLE));
+      return this.#tuples(state, size.names).map((tuple) => this.rowOf(sample, tuple));
+    });
   }
 
   rowOf(sample: Sample, tuple: Tuple): Row {
@@ -85,6 +91,7 @@ export class Table {
 }
 
 const STEPS_PER_ATOM = 200;
+const STEPS_PER_TUPLE = 50;
 
 /** The members of one cost and depth. */
 export interface Tier {

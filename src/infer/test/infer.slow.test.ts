@@ -50,7 +50,7 @@ describe("inference", () => {
 
   test.for([
     ["isEven: (s) => true", "hint isEven needs types and a function"],
-    ["isEven: { value: (s, n) => true }", "a value for each type in of"],
+    ["isEven: { value: (s, n) => n > 0 }", "a value for each type in of"],
     ["half: { value: (s) => s.steps }", "hint half answers"],
   ] as const)("names the mistake in the hint %s", async ([hint, message]) => {
     expect(await inferred(evenSteps(hint)).then(String, String)).toContain(message);
