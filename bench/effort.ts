@@ -110,11 +110,14 @@ for (const entry of catalog) if (entry.model.name in proofs) rows.push(await row
 const proofRows: string[] = [];
 for (const invariant of invariants) proofRows.push(await proofRow(invariant));
 
+const page = new URL("docs/effort.md", root);
+const [inferred] = /^## Inferred invariants$.*/ms.exec(readFileSync(page, "utf8"))!;
+
 writeFileSync(
-  new URL("docs/effort.md", root),
+  page,
   `# Modelling effort
 
-\`npm run bench -- effort\` writes this page. It compares models with the Coq proofs of Honoré et al. (OOPSLA 2021), which cover all bounds.
+\`npm run bench -- effort\` writes this page, up to its last section. It compares models with the Coq proofs of Honoré et al. (OOPSLA 2021), which cover all bounds.
 Lines include comments. The proofs share about 5,000 more lines, the Paxos models ${linesOf("models/protocols/paxos-core.ts") + linesOf("models/protocols/paxos-rules.ts")}, and the Raft models ${linesOf("models/protocols/raft-core.ts")}.
 Times are CPU times of one worker, including startup.
 
@@ -141,5 +144,6 @@ ${proofRows.join("\n")}
 Raft and Chain Replication also have history, in their last files.
 \`npm run bench -- proofs\` repeats each proof ten times; \`proofs drop\` leaves out each conjunct, and
 \`proofs mutants\` tries the mutants.
-`,
+
+${inferred}`,
 );

@@ -354,10 +354,7 @@ describe("the bundled protocols", () => {
     async ([name, faults]) => {
       // A proof refuses a budget that depends on a bound, unless the command names it.
       const words = Object.entries(faults).flatMap(([fault, budget]) => ["--faults", `${fault}=${budget}`]);
-      // This one sorts an array, which a proof cannot follow.
-      const verdicts =
-        name === "multi-paxos/merges-slot-by-slot" ? ["refused"] : ["violated", "not inductive"];
-      expect(verdicts).toContain((await proof(project(""), name, ...words)).verdict);
+      expect(["violated", "not inductive"]).toContain((await proof(project(""), name, ...words)).verdict);
     },
   );
 
