@@ -37,14 +37,10 @@ export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): In
     const { signature, separator } = sampling;
     const size = sizeAt(instance, signature, bounds)!;
     sampling.add(size, WIDTH.guess);
-    const sought = {
-      maxCost: MAX_GUESS_COST,
-      mayBeDeep: true,
-      deadEnds: [],
-      isBanned: () => false,
-      others: () => [],
-    };
-    const clause = separator.separate({ state: trace.first.state, size }, sought);
+    const sought = { maxCost: MAX_GUESS_COST, deadEnds: [], isBanned: () => false, others: () => [] };
+    const separate = (mayBeDeep: boolean) => separator.separate({ state: trace.first.state, size }, { ...sought, mayBeDeep });
+    // Nothing puts a guess on trial, and a deep clause is more often useless.
+    const clause = separate(false) ?? separate(true);
     const [found] = conjunctsOf(clause ? [clause] : [], { signature, taken: namesOf(instance), isTyped });
     return found && { name: found.name, code: found.code };
   });

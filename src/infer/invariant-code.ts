@@ -36,7 +36,7 @@ export async function loadModelWith([reference, addition]: [ModelReference, Addi
   return modelWith(await loadModel(reference), addition);
 }
 
-/** Whether some code mentions a variable or a type. */
+/** Whether some code mentions a variable. */
 const mentions = (code: string, name: string): boolean =>
   new RegExp(`(?<![\\w."])${name}\\b(?!: )`).test(code);
 
@@ -91,7 +91,7 @@ export function moduleCode(
     `export default withConjuncts(model, ${functionCode(conjuncts, signature, isTyped)});`,
   ].join("\n");
   const types = ["Cells", "Elements", "Invariant", "ListDraft"].filter((name) => body.includes(`${name}<`));
-  const functions = ["node", "range", "withConjuncts"].filter((name) => mentions(body, name));
+  const functions = ["node", "range", "withConjuncts"].filter((name) => body.includes(`${name}(`));
   return [
     "// Written by `muchado prove --infer`. Prove this file in place of the model, or move the conjuncts into it.",
     `import { ${[...types.map((name) => `type ${name}`), ...functions].join(", ")} } from "muchado";`,

@@ -16,10 +16,12 @@ export function withConjuncts<M extends Model>(
     const own = model.system(bounds, budgets);
     const hints = Object.entries(own.hints ?? {}).map(([name, { value }]) => [name, value]);
     const added = conjuncts(bounds as never, Object.fromEntries(hints) as never);
-    requireNew("conjunct", added, Object.keys(own.invariant ?? {}));
+    const known = Object.keys(own.invariant ?? {});
+    requireNew("conjunct", added, known);
+    // The entry of a conjunct stays as it is, since further names would keep it from being a corollary.
     const restsOn = Object.entries(own.restsOn ?? {}).map(([claim, others]) => [
       claim,
-      [...others, ...Object.keys(added)],
+      known.includes(claim) ? others : [...others, ...Object.keys(added)],
     ]);
     return { ...own, invariant: { ...own.invariant, ...added }, restsOn: Object.fromEntries(restsOn) };
   };
