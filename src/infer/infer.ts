@@ -38,7 +38,8 @@ export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): In
     const size = sizeAt(instance, signature, bounds)!;
     sampling.add(size, WIDTH.guess);
     const sought = { maxCost: MAX_GUESS_COST, deadEnds: [], isBanned: () => false, others: () => [] };
-    const separate = (mayBeDeep: boolean) => separator.separate({ state: trace.first.state, size }, { ...sought, mayBeDeep });
+    const separate = (mayBeDeep: boolean) =>
+      separator.separate({ state: trace.first.state, size }, { ...sought, mayBeDeep });
     // Nothing puts a guess on trial, and a deep clause is more often useless.
     const clause = separate(false) ?? separate(true);
     const [found] = conjunctsOf(clause ? [clause] : [], { signature, taken: namesOf(instance), isTyped });

@@ -40,6 +40,8 @@ const MAX_OFFSETS = 3;
 export class Signature {
   readonly free: readonly string[];
   readonly state: Form;
+  /** The free bounds with which the state grows. Any other is a limit, such as the size of a quorum. */
+  readonly sizing: readonly string[];
   readonly domains: readonly NamedDomain[];
   readonly hints: readonly HintForm[];
   /** `$ + 1`, and the like for each other number that the model adds or subtracts. */
@@ -60,11 +62,14 @@ export class Signature {
       instances.map(({ root }) => root),
       probes,
     );
+    this.sizing = formsIn(this.state).flatMap(([, own]) =>
+      own.kind === "number" ? own.bounds : own.kind === "list" ? own.size.bounds : [],
+    );
     const parameters = instances.map(({ transitions }) => transitions.flatMap((one) => one.parameters));
     const typesOf = (i: number) => parameters.map((all) => all[i]?.[1].type);
     const chosen = parameters[0]!.flatMap(([name], i) => formsIn(formOf(typesOf(i), probes), name));
     this.#numbers = [...formsIn(this.state), ...chosen].filter(
-      (one): one is [string, NumberForm] => one[1].kind === "number",
+      (one): one is [string, NumberForm] => one[0] !== "" && one[1].kind === "number",
     );
     this.#limits = [
       ...parameters[0]!.map((_, i) =>
@@ -170,18 +175,15 @@ export class Signature {
   }
 
   #quorums(form: NumberForm, sizes: readonly number[]): Formula[] {
-    const sized = formsIn(this.state).flatMap(([, own]) =>
-      own.kind === "number" ? own.bounds : own.kind === "list" ? own.size.bounds : [],
-    );
     const isQuorum = ({ bounds, readings, operand }: Limit): boolean =>
       !this.#numbers.some(
         ([name, other]) => name === operand && isWithin(other, form) && isWithin(form, other),
       ) &&
       (bounds.length === 0
         ? form.bounds.length === 0
-        : bounds.every((name) => form.bounds.includes(name) || !sized.includes(name))) &&
+        : bounds.every((name) => form.bounds.includes(name) || !this.sizing.includes(name))) &&
       readings.some((limit, i) => limit! > 1 && limit! < sizes[i]!) &&
-      readings.every((limit, i) => limit! <= sizes[i]!);
+      readings[0]! <= sizes[0]!;
     return distinctFormulas(this.#limits.filter(isQuorum));
   }
 }

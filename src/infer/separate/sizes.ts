@@ -97,8 +97,13 @@ export function sizesFor(instance: Instance, signature: Signature): { tried: Siz
     [changed(lowered, main, () => FIRST_VALUE), lowered].find((bounds) =>
       sizeAt(instance, signature, bounds),
     ) ?? instance.bounds;
+  const unsized = free.filter((name) => !signature.sizing.includes(name));
+  // More nodes may need larger quorums, where those are bounds of their own.
   const raised = (names: readonly string[], by: number): Assignments[] =>
-    names.map((name) => changed(first, [name], (value) => value + by));
+    names.map((name) => {
+      const alone = changed(first, [name], (value) => value + by);
+      return sizeAt(instance, signature, alone) ? alone : changed(alone, unsized, (value) => value + 1);
+    });
   const numbers = formsIn(signature.state).flatMap(([, form]) =>
     form.kind === "number" && form.prefix === undefined ? form.bounds : [],
   );

@@ -40,7 +40,10 @@ describe("the signature of a model", () => {
   test("has its domains, its quorums, its functions and the order of its nodes", () => {
     const [nodes, terms] = signature.domains;
     expect([nodes!.domain.count.text, terms!.domain.high.text]).toEqual(["nodes", "terms"]);
-    expect(nodes!.quorums!.map(({ text }) => text)).toEqual(["Math.floor(2 * nodes / 3) + 1"]);
+    expect(nodes!.quorums!.map(({ text }) => text)).toEqual([
+      "Math.floor(nodes / 2) + 1",
+      "Math.floor(2 * nodes / 3) + 1",
+    ]);
     const functions = signature
       .functionsOn(terms!.form)
       .map(({ formula, form }) => [formula.text, form.sort]);
