@@ -40,7 +40,7 @@ export function atomsOf(signature: Signature, { terms, tests, collections }: Ter
   ];
 }
 
-export const areComparable = ({ form: a }: Term, { form: b }: Term): boolean =>
+const areComparable = ({ form: a }: Term, { form: b }: Term): boolean =>
   a.sort === b.sort ||
   (a.kind === "name" &&
     b.kind === "name" &&
@@ -53,10 +53,10 @@ export const hasOrder = (signature: Signature, { form }: Term): boolean =>
   (form.bounds.length > 0 || form.highs[0]! - form.low > 1);
 
 /** A number, in which `null` counts as less than all others. */
-export const numberOf = ({ expression, form, isNullable }: Term): Expression =>
+const numberOf = ({ expression, form, isNullable }: Term): Expression =>
   isNullable ? { kind: "default", of: expression, value: (form as NumberForm).low - 1 } : expression;
 
-export function equality(a: Term, b: Term): Expression {
+function equality(a: Term, b: Term): Expression {
   const mayMeet = (none: Term, other: Term): boolean =>
     none.isNullable === true &&
     (other.isNullable === true || (other.form as NumberForm).low < (none.form as NumberForm).low);
@@ -66,7 +66,7 @@ export function equality(a: Term, b: Term): Expression {
 }
 
 /** The names of a term, or the numbers of a small fixed range. */
-export function constantsOf({ form }: Term): (string | number)[] {
+function constantsOf({ form }: Term): (string | number)[] {
   if (form.kind === "name") return [...(form.names ?? [])];
   const count = form.bounds.length > 0 || form.prefix !== undefined ? 0 : form.highs[0]! - form.low + 1;
   return Array.from({ length: Math.min(count, MAX_CONSTANTS) }, (_, i) => form.low + i);

@@ -60,7 +60,7 @@ export interface TypedBinder extends Binder {
   readonly positions?: NumberForm | undefined;
 }
 
-export const noTerms = (): Terms => ({ terms: [], tests: [], collections: [] });
+const noTerms = (): Terms => ({ terms: [], tests: [], collections: [] });
 
 /** Whether a term is always a value of a form. */
 export const fits = ({ form, isNullable }: Term, other: Form): boolean =>
