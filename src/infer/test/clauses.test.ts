@@ -61,10 +61,14 @@ describe("a random clause", () => {
       const { name, code } = conjuncts[0]!;
       const lines = [{ name, code: laidOut(code).join("\n") }];
       const added = modelWith(EVERYTHING, { code: functionCode(lines, signature, false), isAlone: false });
-      const { test: holds } = propertiesNamed(instantiate(added), [name])[0]![1] as Always<unknown>;
+      const { test: holds } = propertiesNamed(instantiate(added, size.instance.bounds), [
+        name,
+      ])[0]![1] as Always<unknown>;
       for (const sample of [1, 2, 3].map(() => random.pick(samples))) {
         outcomes.add(excludes(clause, sample));
-        expect(holds(draftOf(instance, { state: sample.state }), 0), code).toBe(!excludes(clause, sample));
+        expect(holds(draftOf(size.instance, { state: sample.state }), 0), code).toBe(
+          !excludes(clause, sample),
+        );
       }
     }
     expect(outcomes.size).toBe(2);
