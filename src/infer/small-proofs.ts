@@ -8,7 +8,7 @@ import type { Proof } from "../verdict/proof.ts";
 import type { Duty, Support } from "./proof-graph.ts";
 import { type Clause, excludes } from "./separate/clause.ts";
 import type { Sample, Size } from "./separate/sizes.ts";
-import { type Attempt, FiniteInduction } from "./solver/finite-induction.ts";
+import { type Attempt, FiniteInduction, NO_STEP } from "./solver/finite-induction.ts";
 
 export interface Counterexample {
   readonly before: Sample;
@@ -84,7 +84,9 @@ class SmallProof {
   ) {
     this.#duty = { goal, size, action };
     this.#attempt = attempt;
-    this.#assumed = new Set(goal === "model" || action === undefined ? likely : [goal, ...likely]);
+    this.#assumed = new Set(
+      goal === "model" || action === undefined || action === NO_STEP ? likely : [goal, ...likely],
+    );
     this.#conflicts = conflicts;
   }
 

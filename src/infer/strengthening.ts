@@ -227,16 +227,29 @@ export class Strengthening {
     const users = ["model" as const, ...rest].flatMap((goal) =>
       graph.supportsOf(goal).filter(({ core }) => core.includes(spare)),
     );
+    const usable = rest.filter((clause) => hasInnerQuantifier(spare) || !hasInnerQuantifier(clause));
+    const premises = this.#premisesOf(spare, usable);
     const supports: Support[] = [];
     for (const old of users) {
       const kept = old.core.filter((clause) => clause !== spare);
-      const outcome = this.#proofs
-        .begin(old, kept)
-        .using(rest.filter((clause) => hasInnerQuantifier(spare) || !hasInnerQuantifier(clause)));
+      const outcome = premises
+        ? { ...old, core: [...kept, ...premises] }
+        : this.#proofs.begin(old, kept).using(usable);
       if (!("core" in outcome) || (outcome.isGuess && !old.isGuess)) return;
       supports.push(outcome);
     }
     for (const support of supports) graph.close(support);
+  }
+
+  /** Some clauses that imply another one at all sizes. That is far easier to show than that its users can do without it. */
+  #premisesOf(goal: Clause, usable: readonly Clause[]): readonly Clause[] | undefined {
+    let premises: readonly Clause[] = [];
+    for (const size of this.#sampling.sizes) {
+      const outcome = this.#proofs.begin({ goal, size, action: NO_STEP }, premises).using(usable);
+      if (!("core" in outcome) || outcome.isGuess) return undefined;
+      premises = [...new Set([...premises, ...outcome.core])];
+    }
+    return premises;
   }
 }
 

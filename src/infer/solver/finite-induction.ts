@@ -21,7 +21,7 @@ import { type Data, type Items, TermWires } from "./term-wires.ts";
 /** The most elements of a set with a large domain. */
 const SLOTS = 6;
 
-/** In place of an action: the question is whether the conjuncts imply the properties, in any one state. */
+/** In place of an action: the question is whether some clauses imply the goal, in any one state. */
 export const NO_STEP = "";
 
 interface KnownState extends WiredState {
@@ -107,6 +107,7 @@ export class FiniteInduction {
   }
 
   #breach(clause: Expression, action: string | undefined): Wire {
+    if (action === NO_STEP) return not(this.#wireOf(clause, this.#system.arbitrary));
     const { term, hazards, after } = this.#obligations.step(action);
     const holds = this.#wireOf(clause, after);
     if (action !== undefined && holds === this.#wireOf(clause, this.#system.arbitrary)) return OFF;
