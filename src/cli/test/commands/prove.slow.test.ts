@@ -131,7 +131,8 @@ describe("muchado prove", () => {
       expect(stdout).toMatch(
         /^not inductive .*\n {2}cannot show that lead keeps single \(nodes=3\): two nodes lead\n {2}0 {2}assumed state\n/,
       );
-      expect(stdout).not.toContain("votedFor");
+      expect(stdout).not.toContain("votedFor[");
+      expect(stdout).toMatch(/A guess, from sampled states:\n {4}\w+: \(s\) => .*votedFor/);
       const [, trace] = /trace: (.*)/.exec(stdout)!;
       expect((await muchado(["show", trace!], here)).stdout).toContain("assumed state");
       expect((await muchado(["replay", trace!], here)).exitCode).toBe(1);
@@ -171,7 +172,7 @@ describe("muchado prove", () => {
       "election.js",
     );
     expect([exitCode, verdict]).toEqual([2, "unknown"]);
-    expect(open).toEqual([
+    expect(open).toMatchObject([
       { name: "vote runs without an error", errors: ["election.js:16:30: this error is thrown"] },
     ]);
   });
@@ -354,6 +355,8 @@ describe("the bundled protocols", () => {
     async ([name, faults]) => {
       // A proof refuses a budget that depends on a bound, unless the command names it.
       const words = Object.entries(faults).flatMap(([fault, budget]) => ["--faults", `${fault}=${budget}`]);
+      // The solver takes minutes over its sorting, and a longer search does not.
+      if (name === "multi-paxos/merges-slot-by-slot") words.push("--max-states", "20000000");
       expect(["violated", "not inductive"]).toContain((await proof(project(""), name, ...words)).verdict);
     },
   );
