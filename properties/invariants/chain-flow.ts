@@ -21,6 +21,18 @@ import {
 
 /** The conjuncts by which a server's successor is the one that has it as its predecessor. */
 const SUCCESSOR = ["placed", "listed", "unique", "linked"];
+/** The conjuncts that say, after a step, what is under way on each link. */
+const FLOWING = [
+  "vacant'",
+  "entered'",
+  "linked'",
+  "sent'",
+  "current'",
+  "gapless'",
+  "handing'",
+  "forwarded'",
+  "flows'",
+];
 
 export function flow(bounds: ChainBounds): Layer {
   const { times, everyIn, everyPair, everySeat } = quantifiers(bounds);
@@ -224,29 +236,8 @@ export function flow(bounds: ChainBounds): Layer {
       gapless: [...SUCCESSOR, ...OWN, "again", "covered"],
       whole: ["entered", "sent", "handing"],
       flows: ["linked", "listed", "unique", "entered", "current", "stays", "ordered", "grows", "next"],
-      next: [
-        "vacant'",
-        "entered'",
-        "linked'",
-        "sent'",
-        "current'",
-        "gapless'",
-        "handing'",
-        "forwarded'",
-        "flows'",
-      ],
-      again: [
-        "vacant'",
-        "entered'",
-        "linked'",
-        "sent'",
-        "current'",
-        "gapless'",
-        "handing'",
-        "forwarded'",
-        "flows'",
-        "sorted'",
-      ],
+      next: FLOWING,
+      again: [...FLOWING, "sorted'"],
       caughtUp: [
         "vacant'",
         "entered'",

@@ -138,7 +138,11 @@ export class Inference {
       this.#sampling.sizes.push(...this.#sampling.larger);
       return true;
     }
-    const suspects = open.flatMap(({ name }) => this.#suspectsFor(name));
+    const conjuncts = this.#conjuncts(false);
+    const suspects = open.flatMap((obligation) => {
+      const [action, ...words] = obligation.name.split(" ");
+      return this.#suspectsFor(action!, conjuncts.find(({ name }) => words.includes(name))?.clauses);
+    });
     const avoidsLinks = suspects.some(hasLinks);
     this.#lengths &&= this.#lengths.filter((clause) => !suspects.includes(clause));
     this.#strengthening.ban((clause) =>
@@ -147,11 +151,9 @@ export class Inference {
     return suspects.length > 0;
   }
 
-  /** The clauses that may keep the prover from an obligation, such as "accept keeps promised". */
-  #suspectsFor(obligation: string): readonly Clause[] {
+  /** The clauses that may keep the prover from an obligation, such as "accept keeps promised", whose conjunct has the clauses `own`. */
+  #suspectsFor(action: string, own: readonly Clause[] | undefined): readonly Clause[] {
     const { graph } = this.#strengthening;
-    const [action, ...words] = obligation.split(" ");
-    const own = this.#conjuncts(false).find(({ name }) => words.includes(name))?.clauses;
     const goals = (own ?? ["model" as const]).filter((goal) => graph.has(goal));
     const supports = goals.flatMap((goal) => graph.supportsOf(goal).filter((one) => one.action === action));
     const used = supports.flatMap(({ core }) => core);

@@ -25,6 +25,9 @@ export interface Domain {
   readonly count: Formula;
 }
 
+export const valuesOf = ({ count, low }: Domain, bounds: Assignments): number[] =>
+  Array.from({ length: count.at(bounds) as number }, (_, i) => low + i);
+
 export interface Variable {
   readonly kind: "variable";
   /** Its name in generated code. */

@@ -4,8 +4,9 @@
  */
 
 import { spend } from "../../prove/logic/work.ts";
+import { bitCount } from "../../schema/drafts/layout.ts";
 import type { Sample } from "./sizes.ts";
-import { bitCount, hasBit, type Row, type Table } from "./table.ts";
+import { hasBit, type Row, type Table } from "./table.ts";
 
 /** A step from a state that no simple clause excludes. It is no use to try a clause that holds before it and not after it. */
 export interface DeadEnd {

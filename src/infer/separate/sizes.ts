@@ -5,6 +5,7 @@ import { type Instance, instantiateUnpacked, systemOf } from "../../model/instan
 import { draftOf } from "../../model/plain.ts";
 import { show } from "../../schema/drafts/errors.ts";
 import { distinct } from "../../schema/plain/same.ts";
+import { valuesOf } from "../language/expression.ts";
 import { formsIn } from "../language/forms.ts";
 import { boundCode } from "../language/formulas.ts";
 import type { Signature } from "../language/signature.ts";
@@ -61,9 +62,7 @@ export function sizeAt(
   ]);
   const values = [
     ...signature.free.map((name) => bounds[name]),
-    ...signature.domains.map(({ domain: { count, low } }) =>
-      Array.from({ length: count.at(bounds) as number }, (_, i) => low + i),
-    ),
+    ...signature.domains.map(({ domain }) => valuesOf(domain, bounds)),
     Object.fromEntries(hints),
   ];
   return { instance, names: Object.fromEntries(namesIn(signature).map((name, i) => [name, values[i]])) };

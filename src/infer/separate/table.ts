@@ -1,6 +1,7 @@
 /** The atoms of a template as a table. A *row* is one state with a value for each variable, and has a bit for each atom. */
 
 import { spend } from "../../prove/logic/work.ts";
+import { bitCount } from "../../schema/drafts/layout.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { distinct } from "../../schema/plain/same.ts";
 import { type Atom, atomsOf } from "../language/atoms.ts";
@@ -17,12 +18,6 @@ export interface Row {
   readonly plain: Int32Array;
   /** The bits of the quantified atoms, once they were needed. */
   quantified?: Int32Array;
-}
-
-export function bitCount(word: number): number {
-  const pairs = word - ((word >>> 1) & 0x55555555);
-  const nibbles = (pairs & 0x33333333) + ((pairs >>> 2) & 0x33333333);
-  return Math.imul((nibbles + (nibbles >>> 4)) & 0x0f0f0f0f, 0x01010101) >>> 24;
 }
 
 export const hasBit = (bits: Int32Array, i: number): boolean => ((bits[i >> 5]! >>> i) & 1) === 1;

@@ -10,6 +10,7 @@ import {
   partsOf,
   type Quantifier,
   STATE,
+  valuesOf,
 } from "../language/expression.ts";
 import { always, type Circuit, not, OFF, ON, truthCases, type Wire } from "./circuit.ts";
 import type { Data, Items } from "./term-wires.ts";
@@ -143,10 +144,7 @@ class Evaluation {
     const { variable, over, position } = binder;
     const items =
       over.kind === "domain"
-        ? Array.from({ length: over.count.at(this.#bounds) as number }, (_, i) => ({
-            when: ON,
-            item: always(over.low + i),
-          }))
+        ? valuesOf(over, this.#bounds).map((value) => ({ when: ON, item: always(value) }))
         : this.#itemsOf(over);
     const wires = items.map(({ when, item }, i) => {
       this.#bind(variable, item);
