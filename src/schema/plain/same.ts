@@ -6,7 +6,7 @@ import { sharedStart } from "./shared-list.ts";
 /** Whether two values have the same JSON text. */
 export function isSame(a: unknown, b: unknown): boolean {
   if (a === b) return true;
-  if (Number.isFinite(a) && Number.isFinite(b)) return false;
+  if (isSimple(a) && isSimple(b)) return false;
   if (Array.isArray(a) && Array.isArray(b))
     return a.length === b.length && isSameFrom(sharedStart(a, b), a, b);
   if (!isRecord(a) || !isRecord(b)) return JSON.stringify([a]) === JSON.stringify([b]);

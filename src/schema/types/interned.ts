@@ -20,6 +20,7 @@ const LOCKED = 0;
 const COUNT = 1;
 const LENGTH = 2;
 const HEADER = 4;
+const MIN_INDEXED = 1024;
 
 /** No more text fits into a dictionary. */
 export class DictionaryFull extends Error {
@@ -90,11 +91,21 @@ export class Dictionary {
   refill(count: number, length: number): void {
     this.#control[COUNT] = count;
     this.#control[LENGTH] = length;
-    this.#index.fill(0);
+    for (let number = 0; number < count; number++) this.#hashes[number] = hashText(this.textOf(number));
+    this.#reindex(count);
+  }
+
+  /** Twice the next power of two. If the index used all its memory from the start, each new text would touch a new page. */
+  #slotsFor(count: number): number {
+    return Math.min(this.#index.length, 2 * ((-1 >>> Math.clz32(count | MIN_INDEXED)) + 1));
+  }
+
+  #reindex(count: number): void {
+    const mask = this.#slotsFor(count) - 1;
+    this.#index.fill(0, 0, mask + 1);
     for (let number = 0; number < count; number++) {
-      this.#hashes[number] = hashText(this.textOf(number));
-      let at = this.#hashes[number]! & (this.#index.length - 1);
-      while (this.#index[at] !== 0) at = (at + 1) & (this.#index.length - 1);
+      let at = this.#hashes[number]! & mask;
+      while (this.#index[at] !== 0) at = (at + 1) & mask;
       this.#index[at] = number + 1;
     }
   }
@@ -113,7 +124,7 @@ export class Dictionary {
     while (Atomics.compareExchange(this.#control, LOCKED, 0, 1) !== 0)
       Atomics.wait(this.#control, LOCKED, 1, 1);
     try {
-      const mask = this.#index.length - 1;
+      const mask = this.#slotsFor(this.#control[COUNT]!) - 1;
       let at = code & mask;
       for (; this.#index[at] !== 0; at = (at + 1) & mask) {
         const number = this.#index[at]! - 1;
@@ -153,6 +164,7 @@ export class Dictionary {
     this.#ends[number] = this.#control[LENGTH] = start + text.length;
     this.#hashes[number] = code;
     this.#index[at] = number + 1;
+    if (this.#slotsFor(number + 1) > this.#slotsFor(number)) this.#reindex(number + 1);
     Atomics.store(this.#control, COUNT, number + 1);
     return number;
   }
