@@ -1,10 +1,10 @@
 /** The states in which every clause must hold, and the search for a violation among them. */
 
+import { Random } from "../explore/steps/random.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { isSameState, type PlainStep, steps } from "../model/plain.ts";
 import type { StepProperty } from "../model/property.ts";
 import { violationAt } from "../model/violation.ts";
-import { Random } from "../prove/check/random.ts";
 import { spend } from "../prove/logic/work.ts";
 import type { ProofScope } from "../verdict/proof.ts";
 import { Signature } from "./language/signature.ts";

@@ -1,6 +1,6 @@
 /** Discharges duties at small sizes. The solver gets a clause only once a counterexample has shown that it is needed. */
 
-import { Random } from "../prove/check/random.ts";
+import { Random } from "../explore/steps/random.ts";
 import { withinSteps } from "../prove/logic/work.ts";
 import { Unprovable } from "../prove/values/execution.ts";
 import { entry } from "../schema/plain/entry.ts";

@@ -12,6 +12,8 @@ interface Path {
 export interface BlackBox {
   /** With 0, the faults that the network is known to have, but that exist only in runs that name them. */
   readonly unnamedFaults: { readonly [fault: string]: 0 };
+  /** Whether its bounds leave out runs, by deviations or a prepared start. */
+  readonly isRestricted: boolean;
   /** From now on, calls may take their outcomes from other instances on this thread. Such a search can give no verdict. */
   shareCalls(): void;
   /** From now on, steps drop each message that its receiver ignores, unless {@link verify} has objected or every message counts. */
@@ -24,6 +26,7 @@ export interface BlackBox {
   verify(): Generator<void, boolean>;
   /** From now on, the first timer fires at any node, as in a search that has refuted `symmetric`.  @returns whether that is new */
   forgoSymmetry(): boolean;
+  stepper(instance: Instance): Stepper;
   /** Names the fields of a node that have the most distinct values, if its host can. */
   variedFields(): string | undefined;
   /** A state of the same model at other bounds, with local states that these nodes know. */
@@ -38,6 +41,20 @@ export interface BlackBox {
   notesOn(before: object, step: Pick<StepLabel, "action" | "choice">): string[];
 }
 
+/** The index of a transition, and its choice. */
+interface Step {
+  readonly action: number;
+  readonly choice: StepLabel["choice"];
+}
+
+/** What random runs need of the nodes. States are packed. */
+export interface Stepper {
+  /** Writes the state after a step.  @returns whether the step is enabled */
+  take(step: Step, before: Int32Array, after: Int32Array): boolean;
+  /** The steps of a random run from the first state. The caller takes each in `state` before it asks for the next. */
+  scenario(state: Int32Array, seed: number): Iterable<Step>;
+}
+
 /** One input of one node, with what the node did. Inputs and effects are JSON, as a harness reads and writes them. */
 export interface NodeInput {
   /** From 0. */
@@ -49,6 +66,11 @@ export interface NodeInput {
 
 /** A field would be copied to systems with other actions. */
 export const blackBoxes = new WeakMap<System<unknown>, BlackBox>();
+
+/** Whether random runs can be scenarios, which keep to no restriction and seldom reach the end of a run. */
+export const hasScenarios = (instance: Instance): boolean =>
+  blackBoxOf(instance)?.isRestricted === false &&
+  instance.properties.every(([, { kind }]) => kind !== "atEnd");
 
 export function blackBoxOf({ transitions }: Instance): BlackBox | undefined {
   const system = systemOf.get(transitions);

@@ -1,7 +1,7 @@
 /** The nodes of one instance on one thread: their remembered calls, their steps, and what a run asks of them. */
 
 import { Disagreement, type Path } from "../explore/paths/find-paths.ts";
-import type { BlackBox, NodeInput } from "../model/black-box.ts";
+import type { BlackBox, NodeInput, Stepper } from "../model/black-box.ts";
 import type { Instance } from "../model/instance.ts";
 import type { PackedSteps } from "../model/packed-steps.ts";
 import { draftOf, initialStates, type PlainStep, type StepLabel, stepsOf } from "../model/plain.ts";
@@ -13,6 +13,7 @@ import { sharedCalls } from "./calls/shared-calls.ts";
 import { asInput, type Local } from "./calls/values.ts";
 import { variedFields } from "./calls/varied-fields.ts";
 import { HostError } from "./hosts/host.ts";
+import { ClusterStepper } from "./random/cluster-stepper.ts";
 import { Actions } from "./steps/actions.ts";
 import { Cluster, type World } from "./steps/cluster.ts";
 import { DeviatingSteps } from "./steps/deviating-steps.ts";
@@ -75,6 +76,14 @@ export class RunningNodes implements BlackBox {
       cluster,
       entry(this.#lists, cluster, () => new SiteSteps(cluster)),
     );
+  }
+
+  stepper(instance: Instance): Stepper {
+    return new ClusterStepper(instance, this.cluster, this.actions);
+  }
+
+  get isRestricted(): boolean {
+    return this.#world.deviations > 0 || this.#world.script.length > 0;
   }
 
   get unnamedFaults(): BlackBox["unnamedFaults"] {

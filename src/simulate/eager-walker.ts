@@ -72,13 +72,10 @@ export class EagerWalker extends Walker {
     this.look();
   }
 
-  find(name: NamedStep): number {
-    return this.#offered(this.#steps.find(name));
-  }
-
-  findLike(name: NamedStep): number {
-    const exact = this.find(name);
-    return exact >= 0 ? exact : this.#offered(this.#steps.findLike(name));
+  follow(name: NamedStep, isLoose: boolean): void {
+    const exact = this.#offered(this.#steps.find(name));
+    const step = exact < 0 && isLoose ? this.#offered(this.#steps.findLike(name)) : exact;
+    if (step >= 0) this.take(step);
   }
 
   #offered(step: number): number {

@@ -1,19 +1,26 @@
 /** Simulates black-box nodes. Random runs meet new local states without end, so each round of runs forgets the calls before it. */
 
 import { addCounts, addEvents } from "../explore/search/report.ts";
+import { hasScenarios } from "../model/black-box.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { BATCH_RUNS } from "./shared.ts";
 import { type ParallelSimulationOptions, type SimulationResult, simulateParallel } from "./simulate.ts";
+import type { StrategyName } from "./strategy.ts";
 
 /** The calls of this many steps fit well into the dictionaries. */
 const STEPS_OF_ROUND = 50_000;
+
+/** Scenarios share most of their calls. */
+export const runsForTheCostOfOne = (instance: Instance, strategy: StrategyName): number =>
+  strategy === "scenarios" && hasScenarios(instance) ? 8 : 1;
 
 export async function simulateInRounds(
   instance: Instance,
   options: ParallelSimulationOptions,
 ): Promise<SimulationResult> {
   const { model, bounds, budgets } = instance;
-  const runs = BATCH_RUNS * Math.max(options.workers, Math.ceil(STEPS_OF_ROUND / options.steps / BATCH_RUNS));
+  const steps = STEPS_OF_ROUND * runsForTheCostOfOne(instance, options.strategy);
+  const runs = BATCH_RUNS * Math.max(options.workers, Math.ceil(steps / options.steps / BATCH_RUNS));
   let total: SimulationResult | undefined;
   for (let from = options.from; from < options.to && (total?.ending ?? "runs") === "runs"; from += runs) {
     const before = total?.runs ?? 0;

@@ -1,9 +1,8 @@
 /** A walker for black-box nodes, where each step costs a real call: it runs only the step that the strategy has chosen. */
 
 import type { NamedStep } from "../explore/steps/enabled-steps.ts";
-import { pack } from "../model/instance.ts";
+import { blackBoxOf } from "../model/black-box.ts";
 import { choices, Stage } from "../model/plain.ts";
-import { isSame } from "../schema/plain/same.ts";
 import { type PackedPath, Walker } from "./walker.ts";
 
 /** A step that may or may not be enabled. Without a choice, it stands for all steps of a fault, which take calls to list. */
@@ -18,9 +17,12 @@ const namesOf = new WeakMap<PackedPath, NamedStep[]>();
 
 export class LazyWalker extends Walker {
   readonly state = new Int32Array(this.instance.words);
+  readonly #after = new Int32Array(this.instance.words);
+  readonly #stepper = blackBoxOf(this.instance)!.stepper(this.instance);
   readonly #stage = new Stage(this.instance);
-  #plain!: object;
-  #candidates: Candidate[] = [];
+  /** Both are made when a strategy asks for them. A given step needs neither. */
+  #plain: object | undefined;
+  #listed: Candidate[] | undefined;
   /** The other candidates, while the strategy chooses among the steps of one fault. */
   #postponed: Candidate[] = [];
   readonly #names: NamedStep[] = [];
@@ -43,22 +45,22 @@ export class LazyWalker extends Walker {
     const [candidate] = this.#candidates.splice(i, 1) as [Candidate];
     if (candidate.choice === undefined) {
       this.#postponed = this.#candidates;
-      this.#candidates = this.#stepsOf(candidate.action);
-    } else if (this.#step({ action: candidate.action, choice: candidate.choice })) return;
-    if (this.count === 0) [this.#candidates, this.#postponed] = [this.#postponed, []];
+      this.#listed = this.#stepsOf(candidate.action);
+    } else if (this.#try({ action: candidate.action, choice: candidate.choice }) === "taken") return;
+    if (this.count === 0) [this.#listed, this.#postponed] = [this.#postponed, []];
     const hasActions = [...this.#candidates, ...this.#postponed].some(
       ({ action }) => this.instance.transitions[action]!.budget === undefined,
     );
     if (!hasActions) this.report(this.monitor.left(this.state));
   }
 
-  find({ action, choice }: NamedStep): number {
-    return this.#offer(action, (other) => isSame(other.choice, choice));
+  follow(step: NamedStep, isLoose: boolean): void {
+    if (this.#try(step) !== "disabled" || !isLoose) return;
+    for (const other of this.#stepsOf(step.action)) if (this.#try(other) !== "disabled") return;
   }
 
-  findLike(name: NamedStep): number {
-    const exact = this.find(name);
-    return exact >= 0 ? exact : this.#offer(name.action, () => true);
+  override scenario(seed: number): Iterable<NamedStep> {
+    return this.#stepper.scenario(this.state, seed);
   }
 
   nameSteps(path: PackedPath): NamedStep[] {
@@ -72,16 +74,9 @@ export class LazyWalker extends Walker {
   }
 
   protected look(): void {
-    const { root, address, transitions } = this.instance;
-    this.#plain = root.load(this.state, address);
-    const { spent } = this.#plain as { readonly spent: { readonly [fault: string]: number } };
     this.monitor.source(this.state);
-    this.#postponed = [];
-    this.#candidates = transitions.flatMap(({ name, budget }, action): Candidate[] => {
-      if (budget === undefined) return this.#stepsOf(action);
-      return spent[name]! < budget ? [{ action }] : [];
-    });
-    if (this.count === 0) this.report(this.monitor.left(this.state));
+    this.activity.takeStepsOf(this.state);
+    [this.#plain, this.#listed, this.#postponed] = [undefined, undefined, []];
   }
 
   protected override path(more = 0): PackedPath {
@@ -98,38 +93,39 @@ export class LazyWalker extends Walker {
     return this.agents.names.indexOf(node ?? name);
   }
 
-  /** Adds the first enabled step of an action that passes a test to the candidates.  @returns its index, or −1 */
-  #offer(action: number, test: (step: NamedStep) => boolean): number {
-    const step = this.#stepsOf(action).find((one) => test(one) && this.#after(one) !== undefined);
-    return step === undefined ? -1 : this.#candidates.push(step) - 1;
+  get #current(): object {
+    this.#plain ??= this.instance.root.load(this.state, this.instance.address);
+    return this.#plain;
+  }
+
+  get #candidates(): Candidate[] {
+    this.#listed ??= this.instance.transitions.flatMap(({ name, budget }, action): Candidate[] => {
+      if (budget === undefined) return this.#stepsOf(action);
+      const { spent } = this.#current as { readonly spent: { readonly [fault: string]: number } };
+      return spent[name]! < budget ? [{ action }] : [];
+    });
+    return this.#listed;
   }
 
   #stepsOf(action: number): NamedStep[] {
-    return Array.from(choices(this.#stage, this.instance.transitions[action]!, this.#plain), (choice) => ({
-      action,
-      choice,
-    }));
+    const all = choices(this.#stage, this.instance.transitions[action]!, this.#current);
+    return Array.from(all, (choice) => ({ action, choice }));
   }
 
-  #after({ action, choice }: NamedStep): Int32Array | undefined {
-    const { body, makeChoice } = this.instance.transitions[action]!;
+  /** Checks a step, and takes it if it changes the state. One that ends the walk counts as taken. */
+  #try(step: NamedStep): "taken" | "stutters" | "disabled" {
+    const after = this.#after;
     this.activity.takeStepsOf(this.state);
-    const isEnabled = body(this.#stage.show(this.#plain), makeChoice(choice)) !== false;
-    return isEnabled ? pack(this.instance, this.#stage.state) : undefined;
-  }
-
-  /** Checks a step, and takes it if it changes the state.  @returns whether it did */
-  #step(step: NamedStep): boolean {
-    const after = this.#after(step);
-    if (after === undefined) return false;
+    if (!this.#stepper.take(step, this.state, after)) return "disabled";
     this.fired[step.action]!++;
     this.note(step.action, after);
     this.#names[this.length] = step;
     this.report(this.monitor.step(step.action, this.state, after), 1);
-    if (this.hasEnded || after.every((word, i) => word === this.state[i])) return this.hasEnded;
+    if (this.hasEnded) return "taken";
+    if (after.every((word, i) => word === this.state[i])) return "stutters";
     this.state.set(after);
     this.length++;
     this.look();
-    return true;
+    return "taken";
   }
 }

@@ -21,6 +21,7 @@ export const CountAt = { runs: 0, taken: 1, longest: 2, run: 3, length: 4 } as c
 export const BATCH_RUNS = 64;
 /** The maximum number of runs. */
 export const MAX_RUNS = 2 ** 30;
+export const MAX_SEED = 2 ** 31 - 1;
 
 /** The initial control block for a simulation that starts at run `from`. */
 export function startControl(from: number): Int32Array {

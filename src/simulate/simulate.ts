@@ -57,7 +57,7 @@ const LOOKS_PER_SECOND = 1000 / PROGRESS_MILLISECONDS;
 
 // The runner and fast-check load on demand, because every model imports the whole engine and does not need them.
 
-/** Simulates on this thread without yielding. For tests. */
+/** Simulates on this thread without yielding. */
 export async function simulate(instance: Instance, options: SimulationOptions): Promise<SimulationResult> {
   const { Simulation } = await import("./simulation.ts");
   const shared = { control: startControl(options.from), ...startThread(instance.words) };

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { withOutcomes } from "../explore/search/report.ts";
 import { Activity } from "../explore/steps/activity.ts";
 import { faultOf } from "../explore/steps/fault.ts";
-import { guarded, watching } from "../model/audit/audit.ts";
+import { guarded, now, watching } from "../model/audit/audit.ts";
 import { blackBoxOf } from "../model/black-box.ts";
 import type { Blame } from "../model/blame.ts";
 import type { Instance } from "../model/instance.ts";
@@ -32,6 +32,8 @@ export interface SimulationOptions {
   readonly to: number;
   /** Whether to skip shrinking. */
   readonly isRaw?: boolean;
+  /** @internal The last run is the first that begins after this time, on the clock of `performance.now()`. */
+  readonly until?: number;
   /** @internal Witnesses that earlier runs have found. */
   readonly witnessed?: readonly string[];
 }
@@ -138,7 +140,7 @@ export class Simulation {
   }
 
   #batch(batch: number): void {
-    const { from, to, seed, steps: longest, strategy } = this.#options;
+    const { from, to, seed, steps: longest, strategy, until = Infinity } = this.#options;
     const start = batch * BATCH_RUNS;
     const skipped = Math.max(0, from - start);
     const isStopped = (): boolean => this.#isStopped();
@@ -147,6 +149,7 @@ export class Simulation {
     const walks = new Walks({ strategy, steps: longest, isStopped });
     const property = fc.property(walks, (walk) => {
       if (isStopped() || run > this.#leastRun) return true;
+      if (now() > until) this.#tell(run);
       this.#shared.counts[CountAt.run] = run;
       const isFine = this.#guard(run, () =>
         runWalk(this.#walker, walk, (witness) => {

@@ -1,6 +1,8 @@
 /** The strategies by which a random walk chooses its next step. */
 
 import type { Random } from "fast-check";
+import { hasScenarios } from "../model/black-box.ts";
+import type { Instance } from "../model/instance.ts";
 
 /** The candidate steps: those that change the state, as far as the walker knows. */
 export interface Candidates {
@@ -124,19 +126,22 @@ const PURE = {
   priorities,
 } as const;
 
-/** How random runs choose among the enabled steps; `mixed` takes one of the others for each run. */
-export type StrategyName = keyof typeof PURE | "mixed";
+/** How random runs choose among the enabled steps; `mixed` takes one of the others for each run, and `scenarios` is for libraries. */
+export type StrategyName = keyof typeof PURE | "mixed" | "scenarios";
+
+export const defaultStrategy = (instance: Instance): StrategyName =>
+  hasScenarios(instance) ? "scenarios" : "mixed";
 
 /** The names of all strategies. */
-export const STRATEGIES = ["mixed", ...Object.keys(PURE)] as StrategyName[];
+export const STRATEGIES = ["mixed", ...Object.keys(PURE), "scenarios"] as StrategyName[];
 
-/** The chooser for one walk. `mixed` uses `consequences` for half of the walks, and otherwise any applicable strategy. */
+/** The chooser for one walk. `mixed` uses `consequences` for half of the walks, and otherwise any applicable strategy. It stands in where there are no scenarios. */
 export function chooser(
   name: StrategyName,
   random: Random,
   walk: { readonly steps: number; readonly agents: number; readonly hasFaults: boolean },
 ): Choose {
-  if (name !== "mixed") return PURE[name](random, walk);
+  if (name !== "mixed" && name !== "scenarios") return PURE[name](random, walk);
   if (any(random, 2) === 0) return consequences(random, walk);
   const all = Object.entries(PURE).filter(([other]) => walk.hasFaults || !other.startsWith("faults"));
   return all[any(random, all.length)]![1](random, walk);

@@ -5,6 +5,8 @@
 
 import fc from "fast-check";
 import type { NamedStep } from "../explore/steps/enabled-steps.ts";
+import { hasScenarios } from "../model/black-box.ts";
+import { MAX_SEED } from "./shared.ts";
 import { type Choose, chooser, type StrategyName } from "./strategy.ts";
 import type { PackedPath, Walker } from "./walker.ts";
 
@@ -65,7 +67,7 @@ export class GivenWalk implements Walk {
     const { steps, isLoose = false } = this.#given;
     for (const step of steps) {
       if (walker.hasEnded) return;
-      yield stepCommand((there) => (isLoose ? there.findLike(step) : there.find(step)));
+      yield stepCommand((there) => there.follow(step, isLoose));
     }
   }
 }
@@ -93,28 +95,24 @@ class DrawnWalk implements Walk {
     const { strategy, steps, isStopped } = this.#options;
     const random = this.#random.clone();
     random.nextInt(0, 1); // what the first state was drawn from
+    const goesOn = (): boolean => walker.length < steps && !walker.hasEnded && !isStopped();
+    if (strategy === "scenarios" && hasScenarios(walker.instance)) {
+      for (const step of walker.scenario!(random.nextInt(0, MAX_SEED))) {
+        if (!goesOn()) return;
+        yield stepCommand((there) => there.follow(step, false));
+      }
+      return;
+    }
     const agents = walker.agents.names.length;
     const hasFaults = walker.instance.transitions.some(({ budget }) => budget !== undefined);
     const choose: Choose = chooser(strategy, random, { steps, agents, hasFaults });
-    const chosen = stepCommand((there) => choose(there, there.length));
-    while (walker.length < steps && walker.count > 0 && !walker.hasEnded && !isStopped()) yield chosen;
+    const chosen = stepCommand((there) => there.take(choose(there, there.length)));
+    while (goesOn() && walker.count > 0) yield chosen;
   }
 }
 
-/** A command that runs if `find` finds a candidate step. */
-function stepCommand(find: (walker: Walker) => number): StepCommand {
-  let step = -1;
-  return {
-    check(walker) {
-      step = find(walker as Walker);
-      return step >= 0;
-    },
-    run(walker) {
-      walker.take(step);
-    },
-    toString: () => "step",
-  };
-}
+/** The walker itself skips a step that is not enabled. */
+const stepCommand = (run: (walker: Walker) => void): StepCommand => ({ check: () => true, run });
 
 export interface WalkOptions {
   readonly strategy: StrategyName;

@@ -80,10 +80,10 @@ export abstract class Walker implements Candidates {
 
   /** Takes the i-th candidate step, or strikes it out if it turns out not to be enabled. */
   abstract take(i: number): void;
-  /** The index of the candidate step with this name, or −1. */
-  abstract find(name: NamedStep): number;
-  /** Like `find`, but falls back to the most similar step of the same action. */
-  abstract findLike(name: NamedStep): number;
+  /** Takes a step if it is enabled.  @param isLoose whether the most similar step of the same action will do otherwise */
+  abstract follow(name: NamedStep, isLoose: boolean): void;
+  /** The steps of a walk that the model itself draws, if it can. */
+  scenario?(seed: number): Iterable<NamedStep>;
   /** Names the steps that a path takes, without a last step that is only checked. Discards the current walk. */
   abstract nameSteps(path: PackedPath): NamedStep[];
   /** The alternatives to the i-th step of a path. Discards the current walk. */

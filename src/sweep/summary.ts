@@ -15,6 +15,8 @@ export interface Sweep {
   readonly held: readonly HeldChoice[];
   /** How many choices were searched to their end without a violation, with the vacuous ones and those that were only scouted. */
   readonly searched: number;
+  /** How many random runs it has made, at larger bounds. */
+  readonly randomRuns: number;
   /** Why the model refused the first choice that was left out for that reason, if any was. */
   readonly refusal?: string;
   /** The time of the whole sweep. */

@@ -6,10 +6,10 @@ import { checkTargets } from "../../runner/check.ts";
 import { MACHINES, MAX_MACHINES } from "../../runner/plan/defaults.ts";
 import { remark } from "../../runner/process/notices.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
+import { MAX_SEED } from "../../simulate/shared.ts";
 import { type CheckOptions, checkOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
 import { wholeNumber } from "../options/option-values.ts";
-import { MAX_SEED } from "../options/simulate-options.ts";
 import { printRuns } from "../output/print-runs.ts";
 
 /** @returns the exit code.  @throws UsageError */

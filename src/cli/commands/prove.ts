@@ -3,10 +3,10 @@
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { checkTargets } from "../../runner/check.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
+import { MAX_SEED } from "../../simulate/shared.ts";
 import { checkOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
 import { wholeNumber } from "../options/option-values.ts";
-import { MAX_SEED } from "../options/simulate-options.ts";
 import { printRuns } from "../output/print-runs.ts";
 
 /** @returns the exit code.  @throws UsageError */

@@ -5,7 +5,7 @@ import { DEFAULT_RUNS, DEFAULT_STEPS } from "../../runner/plan/defaults.ts";
 import type { SimulationSettings } from "../../runner/plan/settings.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
-import { MAX_RUNS } from "../../simulate/shared.ts";
+import { MAX_RUNS, MAX_SEED } from "../../simulate/shared.ts";
 import { STRATEGIES, type StrategyName } from "../../simulate/strategy.ts";
 import { type CheckOptions, checkOptions } from "./check-options.ts";
 import type { Typed } from "./command-line.ts";
@@ -14,7 +14,6 @@ import { wholeNumber } from "./option-values.ts";
 export interface SimulateOptions extends CheckOptions, SimulationSettings {}
 
 const MAX_STEPS = 1_000_000;
-export const MAX_SEED = 2 ** 31 - 1;
 
 /** @throws UsageError */
 export function simulateOptions(typed: Typed): SimulateOptions {
@@ -38,11 +37,10 @@ export function simulateOptions(typed: Typed): SimulateOptions {
     ...(runs === undefined && (path ?? time) !== undefined ? [] : [`--runs ${runs ?? DEFAULT_RUNS}`]),
     ...(time === undefined ? [] : [`--max-seconds ${time}`]),
   ];
-  const typedLimits = [`--seed ${seed}`, `--steps ${steps}`, `--strategy ${strategy}`];
   return {
     ...common,
     isSequential: true,
-    limits: { ...common.limits, typed: typedLimits },
+    limits: { ...common.limits, typed: [`--seed ${seed}`, `--steps ${steps}`] },
     workers: path === undefined ? common.workers : 1,
     seed,
     strategy,
@@ -55,7 +53,8 @@ export function simulateOptions(typed: Typed): SimulateOptions {
   };
 }
 
-function strategyNamed(text = "mixed"): StrategyName {
+function strategyNamed(text: string | undefined): StrategyName | undefined {
+  if (text === undefined) return undefined;
   const strategy = STRATEGIES.find((name) => name === text);
   if (strategy !== undefined) return strategy;
   const rest = didYouMean(text, STRATEGIES) ?? `the strategies: ${STRATEGIES.join(", ")}`;

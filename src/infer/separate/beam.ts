@@ -1,9 +1,9 @@
 /** Samples states by a breadth-first search that keeps only some of each level. */
 
 import { EnabledSteps } from "../../explore/steps/enabled-steps.ts";
+import type { Random } from "../../explore/steps/random.ts";
 import { firstStates } from "../../explore/steps/sample.ts";
 import { type Instance, instantiate, pack } from "../../model/instance.ts";
-import type { Random } from "../../prove/check/random.ts";
 import { spend } from "../../prove/logic/work.ts";
 import type { Sample, Size } from "./sizes.ts";
 

@@ -1,7 +1,7 @@
 /** Induction at one small size, as questions about a circuit. The prover translates the model's steps and properties. */
 
+import type { Random } from "../../explore/steps/random.ts";
 import { type Instance, systemOf } from "../../model/instance.ts";
-import type { Random } from "../../prove/check/random.ts";
 import { and, not as negation, or } from "../../prove/logic/formulas.ts";
 import { asState } from "../../prove/stages/plain-state.ts";
 import type { Store } from "../../prove/state/store.ts";

@@ -1,6 +1,6 @@
 /** A series of related questions about a circuit. The solver gets only the gates that they need. */
 
-import type { Random } from "../../prove/check/random.ts";
+import type { Random } from "../../explore/steps/random.ts";
 import { type Circuit, not, type Wire } from "./circuit.ts";
 import { type Answer, SatSolver } from "./sat.ts";
 

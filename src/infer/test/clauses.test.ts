@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
+import { Random } from "../../explore/steps/random.ts";
 import { instantiate, propertiesNamed } from "../../model/instance.ts";
 import { draftOf } from "../../model/plain.ts";
 import type { Always } from "../../model/property.ts";
-import { Random } from "../../prove/check/random.ts";
 import { scopeOf } from "../../prove/stages/scope.ts";
 import { blankProof } from "../../verdict/proof.ts";
 import { conjunctsOf } from "../conjuncts.ts";

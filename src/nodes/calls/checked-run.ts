@@ -1,6 +1,6 @@
 /** Runs a host and validates its answer, because a harness is written in any language. */
 
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { unwatched } from "../../model/audit/built-ins/patch.ts";
 import { foreignCalls } from "../../model/foreign-code.ts";
 import { asObservation, type Observation } from "../../refine/observation.ts";
@@ -55,7 +55,7 @@ function unreadIn({ log }: { readonly log?: readonly Unread[] | null }): { unrea
   return unread.some((fields) => Object.keys(fields).length > 0) ? { unread } : {};
 }
 
-export const sha256Of = (text: string): string => createHash("sha256").update(text).digest("base64url");
+export const sha256Of = (text: string): string => hash("sha256", text, "base64url");
 
 function asEffect(effect: Effect, nodes: number): Effect {
   switch (effect?.kind) {
@@ -100,6 +100,6 @@ function asEffect(effect: Effect, nodes: number): Effect {
 function sortedKeys<V extends Json>(value: V): V {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(sortedKeys) as Json as V;
-  const fields = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
-  return Object.fromEntries(fields.map(([name, field]) => [name, sortedKeys(field)])) as V;
+  const names = Object.keys(value).sort();
+  return Object.fromEntries(names.map((name) => [name, sortedKeys(value[name as never] as Json)])) as V;
 }

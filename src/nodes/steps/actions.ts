@@ -14,12 +14,13 @@ import {
   type Given,
   kindsOf,
   LOCALS,
-  type NetworkFault,
+  NETWORK_FAULTS,
   RECEIVE,
   RESTART,
   type World,
 } from "./cluster.ts";
 import { Deviations } from "./deviations.ts";
+import type { Options } from "./moves.ts";
 import { offered } from "./offered.ts";
 import { BUSY, FREE } from "./preparation.ts";
 import { type Draft, type fieldsOf, load, store } from "./state.ts";
@@ -40,6 +41,7 @@ interface NodeStep extends Given {
   readonly at: number;
 }
 
+type Deviation = "delay" | "isolate" | "heal";
 type Choice = { at: number; peer: number; message: Delivery; request: Json; point: CrashPoint };
 
 export class Actions {
@@ -85,7 +87,7 @@ export class Actions {
       ...(this.#world.hasFailingSends && { sendFailed: { at, peer: at } }),
     };
     const entries = [...this.#kinds].map(([name, kind]) => {
-      const action = this.#nodeAction(name, parameters[name] ?? { at });
+      const action = this.#action(name, parameters[name] ?? { at });
       const mayBeAbsent = kind <= RESTART || (kind === RECEIVE && at.size === 1);
       // No run owes a node the failure of a send.
       const isFair = name !== "sendFailed" || !this.#world.hasFailingSends;
@@ -101,31 +103,45 @@ export class Actions {
       nodeOf: ({ at }) => at,
     });
     const resends = this.#messages((cluster, at) => cluster.resends(at));
-    const changing = (message: Parameters[string], fault: NetworkFault) =>
-      this.#action({ message }, (cluster, { message }) => {
-        if (cluster.phase !== FREE) return false;
-        const number = cluster.calls.nodes.inputs.numberOf(message);
-        return (this.deviationsOf(cluster) ?? cluster).disturb(fault, message.to!, number);
-      });
     return {
-      crash: this.#nodeAction("crash", { point }),
+      crash: this.#action("crash", { point }),
       ...(this.#world.network !== "messages" && {
-        duplicate: changing(this.#arrivals, "duplicate"),
-        lose: changing(this.#arrivals, "lose"),
+        duplicate: this.#action("duplicate", { message: this.#arrivals }),
+        lose: this.#action("lose", { message: this.#arrivals }),
       }),
-      ...(this.#world.requests.length > 0 && { resend: changing(resends, "resend") }),
+      ...(this.#world.requests.length > 0 && { resend: this.#action("resend", { message: resends }) }),
     };
+  }
+
+  /** Takes a step in the state of a cluster, whatever the budget of a fault.  @returns whether it is enabled */
+  take(cluster: Cluster, action: string, given: StepLabel["choice"]): boolean {
+    const [choice, deviations] = [given as Choice, this.deviationsOf(cluster)];
+    deviations?.enter();
+    if (this.#movesNode(action)) {
+      const step = this.#find(cluster, action, choice);
+      return step !== undefined && (deviations ?? cluster).give(step.at, step);
+    }
+    const fault = NETWORK_FAULTS.find((name) => name === action);
+    if (fault === undefined) return deviations![action as Deviation](choice.at);
+    const [at, message] = [choice.message.to!, cluster.calls.nodes.inputs.numberOf(choice.message)];
+    const isEnabled = cluster.phase === FREE && cluster.exposedTo(fault, at).includes(message);
+    return isEnabled && (deviations ?? cluster).disturb(fault, at, message);
   }
 
   /** The move in a step from a state, if a node moves in it. */
   stepOf(draft: Draft, { action, choice }: Pick<StepLabel, "action" | "choice">): NodeStep | undefined {
-    const moves = action === "crash" || this.#kinds.has(action);
-    return moves ? this.#find(load(this.#cluster(), draft), action, choice as Choice) : undefined;
+    return this.#movesNode(action)
+      ? this.#find(load(this.#cluster(), draft), action, choice as Choice)
+      : undefined;
+  }
+
+  #movesNode(action: string): boolean {
+    return action === "crash" || this.#kinds.has(action);
   }
 
   get #deviating(): { readonly [name: string]: Action<Draft> } {
-    const deviating = (name: "delay" | "isolate" | "heal", parameters: Parameters = {}): Action<Draft> => ({
-      ...this.#action(parameters, (cluster, { at }) => this.deviationsOf(cluster)![name](at)),
+    const deviating = (name: Deviation, parameters: Parameters = {}): Action<Draft> => ({
+      ...this.#action(name, parameters),
       mayBeAbsent: true,
     });
     return {
@@ -135,24 +151,16 @@ export class Actions {
     };
   }
 
-  #action(parameters: Parameters, step: (cluster: Cluster, choice: Choice) => unknown): Action<Draft> {
+  #action(name: string, parameters: Parameters): Action<Draft> {
     return {
       parameters,
       body: (draft, choice: Choice) => {
         const cluster = load(this.#cluster(), draft);
-        this.deviationsOf(cluster)?.enter();
-        if (!step(cluster, choice)) return false;
+        if (!this.take(cluster, name, choice)) return false;
         store(cluster, draft);
         return true;
       },
     };
-  }
-
-  #nodeAction(name: string, parameters: Parameters): Action<Draft> {
-    return this.#action(parameters, (cluster, choice) => {
-      const step = this.#find(cluster, name, choice);
-      return step !== undefined && (this.deviationsOf(cluster) ?? cluster).give(step.at, step);
-    });
   }
 
   #find(cluster: Cluster, action: string, choice: Choice): NodeStep | undefined {
@@ -161,9 +169,10 @@ export class Actions {
     const { inputs } = cluster.calls.nodes;
     const kind = this.#kinds.get(action)!;
     const at = kind === RECEIVE ? choice.message.to! : choice.at;
+    const message = kind === RECEIVE ? inputs.numberOf(choice.message) : undefined;
     const input = cluster.offers(at, kind).find((number) => {
+      if (kind === RECEIVE) return number === message;
       const input = inputs.decode(number);
-      if (kind === RECEIVE) return isSame(input, choice.message);
       if (input.kind === "sendFailed") return input.peer === choice.peer;
       return input.kind !== "request" || isSame(input.request, choice.request);
     });
@@ -176,18 +185,22 @@ export class Actions {
       const move = cluster.crashFor(at);
       return move && { at, move, kind: RESTART, input: 0 };
     }
-    const input = cluster.calls.nodes.inputs.numberOf(within.input);
+    const [kind, input] = [
+      this.#kinds.get(within.action)!,
+      cluster.calls.nodes.inputs.numberOf(within.input),
+    ];
+    if (!cluster.offers(at, kind).includes(input)) return undefined;
     const options = cluster.moves.of(cluster.state[LOCALS + at]!, input);
-    const move = cluster.moves.crashWithin(options, options.cuts.indexOf(within.effects));
-    return { at, move, kind: this.#kinds.get(within.action)!, input };
+    const cut = options.call.effects.length === within.of ? options.cuts.indexOf(within.effects) : -1;
+    return cut < 0 ? undefined : { at, move: cluster.moves.crashWithin(options, cut), kind, input };
   }
 
   #crashPoints(cluster: Cluster, at: number): CrashPoint[] {
     const within = [...this.#kinds].flatMap(([action, kind]) =>
       cluster.offers(at, kind).flatMap((number) => {
-        const { cuts, call } = cluster.moves.of(cluster.state[LOCALS + at]!, number);
+        const options = cluster.moves.of(cluster.state[LOCALS + at]!, number);
         const input = cluster.calls.nodes.inputs.decode(number);
-        return cuts.map((effects) => ({ at, within: { action, input, effects, of: call.effects.length } }));
+        return options.cuts.map((_, cut) => crashPointOf(at, { action, input, options, cut }));
       }),
     );
     return [{ at }, ...within];
@@ -211,6 +224,20 @@ export class Actions {
     const cluster = load(this.#cluster(), draft);
     return Array.from({ length: cluster.nodes }, (_, at) => list(cluster, at)).flat() as V[];
   }
+}
+
+/** The choice of the step in which a node gets an input. */
+export function choiceOf(at: number, kind: number, input: Delivery): Partial<Choice> {
+  if (kind === RECEIVE) return { message: input };
+  if (input.kind === "request") return { at, request: input.request };
+  return input.kind === "sendFailed" ? { at, peer: input.peer } : { at };
+}
+
+export function crashPointOf(
+  at: number,
+  { action, input, options, cut }: { action: string; input: Delivery; options: Options; cut: number },
+): CrashPoint {
+  return { at, within: { action, input, effects: options.cuts[cut]!, of: options.call.effects.length } };
 }
 
 /** `n2 in n1→n2 vote{term: 1} after 1 of 2 effects` */

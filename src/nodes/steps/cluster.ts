@@ -192,6 +192,11 @@ export class Cluster {
     return this.#network.arrivals(this.state[this.inboxes + at]!);
   }
 
+  /** The first message in the channel of this one, which in other networks is itself; `undefined` if there is none. */
+  firstBefore(at: number, message: number): number | undefined {
+    return this.#network.firstBefore(this.state[this.inboxes + at]!, message);
+  }
+
   /** The move of a node that gets an offered input; `undefined` if the node ignores it and nothing else can tell. */
   moveFor(at: number, kind: number, input: number): NodeMove | undefined {
     const { isIgnored, whole } = this.moves.of(this.state[LOCALS + at]!, input);
@@ -280,6 +285,11 @@ export class Cluster {
     const inbox = this.state[this.inboxes + at]!;
     if (fault === "resend") return this.inboxWith(this.state[LOCALS + at]!, inbox, message);
     return fault === "lose" ? this.#network.without(inbox, message) : this.#network.withCopy(inbox, message);
+  }
+
+  /** The messages to a node that a fault can take. */
+  exposedTo(fault: NetworkFault, at: number): readonly number[] {
+    return fault === "resend" ? this.resends(at) : this.arrivals(at);
   }
 
   disturb(fault: NetworkFault, at: number, message: number): boolean {

@@ -27,6 +27,12 @@ export class Network {
     return this.#arrivals[inbox] ?? this.#findArrivals(inbox);
   }
 
+  firstBefore(inbox: number, message: number): number | undefined {
+    const isFirst = (one: number): boolean =>
+      this.kind === "channels" ? this.#compare(one, message) === 0 : one === message;
+    return this.arrivals(inbox).find(isFirst);
+  }
+
   with(inbox: number, message: number): number {
     return this.#added.at(inbox, message);
   }
@@ -60,7 +66,8 @@ export class Network {
   #add(inbox: number, message: number): number {
     const messages = this.#type.listOf(inbox);
     if (this.kind === "messages" && messages.includes(message)) return inbox;
-    return this.#numberOf([...messages, message].sort((a, b) => this.#compare(a, b)));
+    const before = messages.findLastIndex((one) => this.#compare(one, message) <= 0);
+    return this.#numberOf(messages.toSpliced(before + 1, 0, message));
   }
 
   /** The order in an inbox, which does not depend on the numbers. The messages of one channel count as equal. */

@@ -1,5 +1,6 @@
 /** Tests what the solver is told about symbols against their meanings. One false fact would let it prove anything. */
 
+import type { Random } from "../../explore/steps/random.ts";
 import { narrowest } from "../evaluate/candidates.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import { binding, type Node, nodeOf } from "../evaluate/node.ts";
@@ -11,7 +12,6 @@ import { theoryFor } from "../logic/smt-lib.ts";
 import { ifExact } from "../logic/sums.ts";
 import { type FunctionSymbol, type Sort, subterms, type Term, variable } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";
-import type { Random } from "./random.ts";
 import type { RandomValues } from "./random-values.ts";
 
 interface Fact {

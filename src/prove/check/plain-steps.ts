@@ -1,5 +1,6 @@
 /** Single steps of the plain implementation, with a given choice of parameters. */
 
+import type { Random } from "../../explore/steps/random.ts";
 import { BROKEN, Breach } from "../../model/audit/breach.ts";
 import type { Instance, Transition } from "../../model/instance.ts";
 import { choiceOn, labelOf, partWithin, Stage, type StepLabel } from "../../model/plain.ts";
@@ -7,7 +8,6 @@ import type { Domain } from "../../schema/domain.ts";
 import { muted, unswallowed } from "../../schema/drafts/alarm.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { tick } from "../logic/work.ts";
-import type { Random } from "./random.ts";
 import { hasLargeNumbers, type RandomValues } from "./random-values.ts";
 
 /** For each parameter: a value of its type if it {@link isOfType}, and otherwise a position among its choices. */

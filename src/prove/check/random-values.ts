@@ -3,6 +3,7 @@
  * often than an even choice would give them.
  */
 
+import type { Random } from "../../explore/steps/random.ts";
 import { muted } from "../../schema/drafts/alarm.ts";
 import { type AnyType, type Scalar, valueFrom } from "../../schema/drafts/type.ts";
 import { CellsPlace, RowsPlace } from "../../schema/types/array.ts";
@@ -14,7 +15,6 @@ import { SubsetType } from "../../schema/types/subset.ts";
 import { OptionType, RangeType, SequenceType } from "../../schema/types/values.ts";
 import { unwrapped } from "../../schema/types/wide.ts";
 import { tick } from "../logic/work.ts";
-import type { Random } from "./random.ts";
 
 /** No list or set gets more items, and a loop up to a larger number may take long. */
 const MAX_ITEMS = 70;

@@ -3,6 +3,7 @@
  * compares them with the plain implementation. That is a test: it can show that the translation is wrong, but not that it is right.
  */
 
+import { Random } from "../../explore/steps/random.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { TranslationTest } from "../../verdict/proof.ts";
@@ -15,7 +16,6 @@ import type { Formula } from "../system/symbolic-system.ts";
 import { type Extent, placed } from "../values/execution.ts";
 import { Coverage, extentsOfBounds, isRareWay, type Origin, type Way } from "./coverage.ts";
 import { Facts } from "./facts.ts";
-import { Random } from "./random.ts";
 import { cellsIn, requireOwnOrders, sameSystemAt, worldAt } from "./same-system.ts";
 import type { Breach } from "./scene.ts";
 import { sizesFor } from "./sizes.ts";

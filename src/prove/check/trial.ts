@@ -3,6 +3,7 @@
  * into the code; random ones fail them in every way; and changes to a state that has taken a rare branch find more of them.
  */
 
+import type { Random } from "../../explore/steps/random.ts";
 import type { Instance, Transition } from "../../model/instance.ts";
 import { INEXACT, ifExact } from "../logic/sums.ts";
 import { spend, stepsTaken, withinSteps } from "../logic/work.ts";
@@ -11,7 +12,6 @@ import { Comparison } from "./comparison.ts";
 import { goes, type Way } from "./coverage.ts";
 import type { Facts } from "./facts.ts";
 import { anyPicks, hasLargePicks, type Picks } from "./plain-steps.ts";
-import type { Random } from "./random.ts";
 import { hasLargeNumbers, RandomValues } from "./random-values.ts";
 import type { Findings } from "./scene.ts";
 import { mayBeEndless, startOf, type Translation } from "./translation.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { Random } from "../../explore/steps/random.ts";
 import { type Instance, instantiate } from "../../model/instance.ts";
 import { seedsOf, sliceOf } from "../../test/fixtures/length.ts";
-import { Random } from "../check/random.ts";
 import { BUILT_INS } from "../values/built-in.ts";
 import { Unprovable } from "../values/execution.ts";
 import { callsOf } from "./fixtures/built-in-calls.ts";

@@ -9,8 +9,8 @@ import { printable } from "../text/printable.ts";
 
 const MAX_ROWS = 12;
 
-export const sweepFigures = ({ searched, seconds }: Sweep): string =>
-  `${plural(searched, "choice")} of bounds searched, ${duration(seconds)}`;
+export const sweepFigures = ({ searched, randomRuns, seconds }: Sweep): string =>
+  `${plural(searched, "choice")} of bounds searched, ${randomRuns > 0 ? `${plural(randomRuns, "random run")}, ` : ""}${duration(seconds)}`;
 
 /** The lines below the head of a sweep's report. */
 export function sweepLines({ verdict, failure, limit, expected }: Run, sweep: Sweep): string[] {

@@ -35,7 +35,7 @@ export interface PlannedRun extends Plan {
 export interface SweepPlan extends Pick<Sweeping, "folder"> {
   readonly axes: readonly Axis[];
   /** @throws UsageError if the model refuses the choice */
-  planAt(choice: Choice): PlannedRun;
+  planAt(choice: Choice, command?: "check" | "simulate"): PlannedRun;
 }
 
 /** @throws UsageError for an unknown target, bound, fault or property. */
@@ -133,8 +133,10 @@ function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping
   const options = { ...given, sweeping: undefined, limits: { typed: [] } };
   const usual = planRun(target, { ...options, ...firstValues(target.model, sweeping), reductions: [] });
   const axes = axesOf(usual.instance, sweeping);
-  const planAt = (choice: Choice): PlannedRun =>
-    planReduced(target, { ...options, ...assignmentsOf(axes, choice) }, "check", []);
+  const planAt: SweepPlan["planAt"] = (choice, command = "check") => {
+    const reductions = command === "check" ? options.reductions : [];
+    return planReduced(target, { ...options, ...assignmentsOf(axes, choice), reductions }, command, []);
+  };
   const repeat = ["muchado sweep", shellWord(target.name), ...sweepWords(sweeping), ...optionWords(given)];
   return { ...usual, repeat: repeat.join(" "), sweep: { axes, planAt, folder: sweeping.folder } };
 }

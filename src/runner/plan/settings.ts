@@ -77,7 +77,8 @@ export interface CheckpointSettings {
 /** The settings of a simulation. Those that it shares with a check mean the same. */
 export interface SimulationSettings extends CheckSettings {
   readonly seed: number;
-  readonly strategy: StrategyName;
+  /** By default, the one that suits each target. */
+  readonly strategy: StrategyName | undefined;
   /** The most steps of a run. */
   readonly steps: number;
   /** The runs to make, by number. */

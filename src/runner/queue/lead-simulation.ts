@@ -7,9 +7,11 @@ import { randomUUID } from "node:crypto";
 import { aborted } from "../../explore/paths/interruptible.ts";
 import { IdleThreads } from "../../simulate/idle-threads.ts";
 import { type SimulationResult, simulateParallel } from "../../simulate/simulate.ts";
+import { defaultStrategy } from "../../simulate/strategy.ts";
 import type { Total } from "../../simulate/tally.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { SimulationSettings } from "../plan/settings.ts";
+import type { Share, SharedResult, SharingOptions } from "../run/simulate-one.ts";
 import { keepAnnouncing, nameRun, type SimulationAnnouncement } from "./announcement.ts";
 import { BatchList } from "./batch-list.ts";
 import { Jobs } from "./jobs.ts";
@@ -20,28 +22,13 @@ const POLL_MILLISECONDS = 1000;
 /** The time for repeating runs after the time limit. Each is quick, but the machine may be busy. */
 const LATE_MILLISECONDS = 10_000;
 
-export interface SharedResult {
-  readonly result: SimulationResult;
-  /** Threads that took part, of all processes. */
-  readonly workers: number;
-}
-
-export interface SharingOptions {
-  readonly signal: AbortSignal;
-  /** Called periodically with the total numbers of finished runs and of threads. */
-  readonly onProgress: (runs: number, workers: number) => void;
-}
-
-/** Runs the distributed simulation of a plan. */
-export type Share = (sharing: SharingOptions) => Promise<SharedResult>;
-
 /** @throws UsageError for a model that others would not find */
 export async function planToShare(
   plan: PlannedRun,
   options: SimulationSettings,
   server: Server,
 ): Promise<Share> {
-  const { seed, strategy, steps, stepSeconds } = options;
+  const { seed, strategy = defaultStrategy(plan.instance), steps, stepSeconds } = options;
   const named = await nameRun(plan, stepSeconds);
   const announcement = { ...named, id: randomUUID(), database: server.database, seed, strategy, steps };
   return (sharing) => shareOut(announcement, plan, options, server, sharing);
@@ -111,7 +98,7 @@ type Again = (run: number) => Promise<SimulationResult>;
 /** Returns a function that repeats one run on this machine, and shrinks a violation while there is time. */
 function runAgain(
   { instance, reference, properties }: PlannedRun,
-  { seed, strategy, steps, stepSeconds }: SimulationSettings,
+  { seed, strategy = defaultStrategy(instance), steps, stepSeconds }: SimulationSettings,
   idleThreads: IdleThreads,
   signal: AbortSignal,
 ): Again {

@@ -4,8 +4,12 @@ import { explore } from "../../explore/explore.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { prepareLibraries } from "../../model/audit/audit.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
-import { instantiate } from "../../model/instance.ts";
+import { type Instance, instantiate } from "../../model/instance.ts";
 import { loadModel, type ModelReference } from "../../model/load.ts";
+import { MAX_RUNS } from "../../simulate/shared.ts";
+import { simulate } from "../../simulate/simulate.ts";
+import type { SimulationOptions } from "../../simulate/simulation.ts";
+import { defaultStrategy } from "../../simulate/strategy.ts";
 import type { Report } from "../../sweep/turn.ts";
 import { judge } from "../../verdict/judge.ts";
 import { releaseMemory } from "../process/release-memory.ts";
@@ -17,6 +21,17 @@ export interface ScoutTask {
   readonly properties: readonly string[];
   readonly seconds: number;
   readonly maxBytes: number;
+  /** Asks for random runs in place of a search. */
+  readonly random?: RandomRuns;
+}
+
+export type RandomRuns = Pick<SimulationOptions, "seed" | "steps">;
+
+/** A fault of the model ends the runs unreported: few models are made for such bounds. */
+export interface RandomReport {
+  readonly runs: number;
+  /** The number of a run that violates a property. */
+  readonly violating: number | undefined;
 }
 
 /** How much memory finished searches may keep reserved. */
@@ -24,9 +39,11 @@ const MAX_RESERVED_BYTES = 2 ** 31;
 
 let reservedBytes = 0;
 
-/** @returns `suspect` if the search has met a violation or a fault, which only a check can report */
-export default async function scout(task: ScoutTask): Promise<Report | "suspect"> {
-  const { reference, bounds, faults, properties, maxBytes } = task;
+export default function scout(task: ScoutTask): Promise<Report | "suspect" | RandomReport> {
+  return task.random === undefined ? search(task) : runAtRandom(task, task.random);
+}
+
+async function instanceFor({ reference, bounds, faults, maxBytes }: ScoutTask): Promise<Instance> {
   if (reservedBytes > MAX_RESERVED_BYTES) {
     reservedBytes = 0;
     await releaseMemory();
@@ -34,9 +51,29 @@ export default async function scout(task: ScoutTask): Promise<Report | "suspect"
   reservedBytes += maxBytes;
   prepareLibraries();
   const instance = instantiate(await loadModel(reference), bounds, faults);
-  const nodes = blackBoxOf(instance);
-  nodes?.shareCalls();
-  nodes?.dropIgnored();
+  blackBoxOf(instance)?.shareCalls();
+  return instance;
+}
+
+async function runAtRandom(task: ScoutTask, random: RandomRuns): Promise<RandomReport> {
+  const instance = await instanceFor(task);
+  const { runs, violation } = await simulate(instance, {
+    ...random,
+    properties: task.properties,
+    strategy: defaultStrategy(instance),
+    from: 0,
+    to: MAX_RUNS,
+    until: performance.now() + 1000 * task.seconds,
+    isRaw: true,
+  });
+  return { runs, violating: violation?.run };
+}
+
+/** @returns `suspect` if the search has met a violation or a fault, which only a check can report */
+async function search(task: ScoutTask): Promise<Report | "suspect"> {
+  const { properties, maxBytes } = task;
+  const instance = await instanceFor(task);
+  blackBoxOf(instance)?.dropIgnored();
   const start = performance.now();
   const until = start + 1000 * task.seconds;
   const exploration = explore(instance, { properties, maxBytes, until, auditWork: 0 });

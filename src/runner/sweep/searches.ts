@@ -3,8 +3,10 @@
  * and a harness, and into testing the model and the harness. A *scout* does none of that, so only checks give verdicts.
  */
 
+import { randomInt } from "node:crypto";
 import type { Piscina } from "piscina";
 import { workerPool } from "../../explore/threads/worker-pool.ts";
+import { MAX_SEED } from "../../simulate/shared.ts";
 import type { Report } from "../../sweep/turn.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
@@ -12,12 +14,16 @@ import { releaseMemory, releaseReservations } from "../process/release-memory.ts
 import { carryOut } from "../run/carry-out.ts";
 import { NO_PROGRESS } from "../run/progress.ts";
 import { type Resources, type RunSettings, wholeMachine } from "../run/run-context.ts";
-import type { ScoutTask } from "./scout-worker.ts";
+import { simulateOne } from "../run/simulate-one.ts";
+import type { RandomReport, ScoutTask } from "./scout-worker.ts";
 
 /** No search fills more memory in a second. */
 const BYTES_PER_SECOND = 2 ** 27;
 /** The states of finished checks that may wait for the collector. */
 const MAX_LEFT_BYTES = 2 ** 28;
+const [RANDOM_STEPS, SHRINKING_SECONDS] = [200, 30];
+
+const silently = (signal: AbortSignal): Resources => wholeMachine(signal, NO_PROGRESS.begin(""));
 
 /** Each search has one thread, and its part of the memory. */
 export class Searches {
@@ -37,11 +43,7 @@ export class Searches {
       await releaseMemory();
     }
     await releaseReservations();
-    const maxBytes = this.#bytesFor(seconds);
-    const maxSeconds = seconds === Infinity ? undefined : seconds;
-    const limits = { maxStates: undefined, maxDepth: undefined, maxSeconds, maxBytes, typed: [] };
-    const settings = { workers: 1, limits, stepSeconds: this.#settings.stepSeconds };
-    const run = await carryOut(plan, settings, wholeMachine(signal, NO_PROGRESS.begin("")));
+    const run = await carryOut(plan, this.#settingsFor(seconds), silently(signal));
     this.#leftBytes += run.bytes;
     return run;
   }
@@ -52,6 +54,32 @@ export class Searches {
     seconds: number,
     signal: AbortSignal,
   ): Promise<Report | "suspect" | "broken"> {
+    const report = await this.#ask<Report | "suspect">(plan, { seconds }, signal);
+    return report ?? (signal.aborted ? { ending: "cut", states: 0, seconds: 0 } : "broken");
+  }
+
+  /** Has a scout make random runs. If one violates a property, `repeat` judges and shrinks it as `simulate` does. */
+  async runAtRandom(
+    plan: PlannedRun,
+    seconds: number,
+    signal: AbortSignal,
+  ): Promise<{ readonly runs: number; readonly repeat?: (signal: AbortSignal) => Promise<Run> }> {
+    const random = { seed: randomInt(MAX_SEED), steps: RANDOM_STEPS };
+    const { runs = 0, violating } = (await this.#ask<RandomReport>(plan, { seconds, random }, signal)) ?? {};
+    if (violating === undefined) return { runs };
+    const seeded = { ...plan, repeat: `${plan.repeat} --seed ${random.seed} --steps ${random.steps}` };
+    const one = { from: violating, to: violating + 1, budget: `--path ${violating}`, hasDefaultRuns: false };
+    const settings = { ...this.#settingsFor(SHRINKING_SECONDS), ...random, ...one, strategy: undefined };
+    return { runs, repeat: (signal) => simulateOne(seeded, settings, silently(signal)) };
+  }
+
+  /** `undefined` if the scout has broken, hung or been stopped. */
+  async #ask<Answer>(
+    plan: PlannedRun,
+    asked: Pick<ScoutTask, "seconds" | "random">,
+    signal: AbortSignal,
+  ): Promise<Answer | undefined> {
+    const { seconds } = asked;
     const { reference, properties, instance } = plan;
     const { workers: threads, stepSeconds } = this.#settings;
     const module = new URL("./scout-worker.js", import.meta.url);
@@ -62,7 +90,7 @@ export class Searches {
       bounds,
       faults,
       properties,
-      seconds,
+      ...asked,
       maxBytes: this.#bytesFor(seconds),
     };
     const stuck = new AbortController();
@@ -70,7 +98,7 @@ export class Searches {
     try {
       return await (await this.#scouts).run(task, { signal: AbortSignal.any([signal, stuck.signal]) });
     } catch {
-      return signal.aborted ? { ending: "cut", states: 0, seconds: 0 } : "broken";
+      return undefined;
     } finally {
       clearTimeout(timer);
     }
@@ -78,6 +106,13 @@ export class Searches {
 
   async close(): Promise<void> {
     await (await this.#scouts)?.destroy();
+  }
+
+  #settingsFor(seconds: number): RunSettings {
+    const maxBytes = this.#bytesFor(seconds);
+    const maxSeconds = seconds === Infinity ? undefined : seconds;
+    const limits = { maxStates: undefined, maxDepth: undefined, maxSeconds, maxBytes, typed: [] };
+    return { workers: 1, limits, stepSeconds: this.#settings.stepSeconds };
   }
 
   #bytesFor(seconds: number): number {

@@ -1,10 +1,14 @@
 /** Carries out a sweep: searches one choice of bounds after another on each core, until one is violated or the time is up. */
 
+import { randomInt } from "node:crypto";
+import { Random } from "../../explore/steps/random.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { isOfProgress } from "../../model/property.ts";
+import { MAX_SEED } from "../../simulate/shared.ts";
 import { assignmentsOf, type Choice, isFeature, isRestricted } from "../../sweep/axes.ts";
 import { Frontier } from "../../sweep/frontier.ts";
+import { fittedTo, randomTurns } from "../../sweep/random-choices.ts";
 import { MIN_SHARE_SECONDS, type Turn } from "../../sweep/turn.ts";
 import { blankRun, type Circumstances } from "../../verdict/blank-run.ts";
 import { brokenRun } from "../../verdict/broken-run.ts";
@@ -20,7 +24,11 @@ import { Searches } from "./searches.ts";
 import { type CheckCost, type Scouted, Table } from "./table.ts";
 
 /** The part of the time for checks of what scouts have finished. */
-const CHECKED_PART = 0.25;
+const CHECKED_PART = 0.2;
+/** The part for random runs, which find more in a library. They begin when the least choices have had their time. */
+const [RANDOM_PARTS, RANDOM_DELAY_SECONDS] = [{ library: 0.5, model: 0.15 }, 3];
+/** The time for a search of a violation that a random run has found. */
+const FITTED_SECONDS = 4;
 /** A model that fails at so many choices, and holds at none, is taken to be wrong at all. */
 const MAX_FAILURES = 5;
 /** A library's harness is tested with thousands of further calls. */
@@ -63,6 +71,8 @@ class Sweeper {
   /** The choices that have been searched to their end. */
   readonly #searched = new Set<string>();
   #checkSeconds = 0;
+  readonly #randomTurns: Generator<Turn, never>;
+  readonly #random = { seconds: 0, runs: 0 };
 
   constructor(plan: PlannedRun, means: Means) {
     this.#plan = plan;
@@ -73,6 +83,7 @@ class Sweeper {
     );
     this.#frontier = new Frontier(this.#sweep.axes, !isAboutProgress);
     this.#table = new Table(this.#sweep.axes, blackBoxOf(plan.instance) ? LIBRARY_CHECK : MODEL_CHECK);
+    this.#randomTurns = randomTurns(this.#sweep.axes, new Random(randomInt(MAX_SEED)));
     this.#searches = new Searches(means.settings, means.resources);
     this.#clock = startClock(means.settings.limits);
     this.#cancel = AbortSignal.any([means.resources.signal, this.#answered.signal]);
@@ -120,6 +131,10 @@ class Sweeper {
     const best = this.#table.bestScouted(Math.min(left, allowed));
     // A check waits until its time is saved up, unless it would then be too late.
     if (best !== undefined && (best.seconds <= saved || 2 * best.seconds >= left)) return this.#confirm(best);
+    const part = RANDOM_PARTS[blackBoxOf(this.#plan.instance) ? "library" : "model"];
+    const isRandomDue = this.#random.seconds < part * workers * (this.#seconds - RANDOM_DELAY_SECONDS);
+    if (isRandomDue && this.#frontier.hasCandidates)
+      return this.#runAtRandom(this.#randomTurns.next().value, left);
     const turn = this.#frontier.next();
     if (turn !== undefined) return this.#take(turn);
     const last = isIdle ? this.#table.bestScouted(Infinity) : undefined;
@@ -138,6 +153,36 @@ class Sweeper {
     else if (result.ending === "complete" && !result.isChecked) this.#table.addScouted(turn.choice, result);
     if (!isKnown) this.#keep(entry, result);
     this.#frontier.settle(turn, result);
+  }
+
+  /** @param left the seconds until the sweep ends */
+  async #runAtRandom({ choice, seconds }: Turn, left: number): Promise<void> {
+    const plan = this.#planAt(choice, "simulate");
+    // A refusal takes no time, and must not be drawn without end.
+    this.#random.seconds += plan === undefined ? seconds / 10 : seconds;
+    if (plan === undefined) return;
+    const { runs, repeat } = await this.#searches.runAtRandom(
+      plan,
+      Math.min(seconds, 0.9 * left),
+      this.#ending,
+    );
+    this.#random.runs += runs;
+    if (repeat === undefined) return;
+    this.#suspects++;
+    const run = await repeat(this.#cancel);
+    if (run.verdict === "violated") await this.#searchFor(run, choice);
+    if (run.verdict === "violated" || run.failure !== null) this.#fail(run);
+    this.#suspects--;
+  }
+
+  /** Tries a search with just the budgets that a violating run has used. It would give a shortest trace. */
+  async #searchFor({ properties }: Run, generous: Choice): Promise<void> {
+    const steps = properties.find(({ verdict }) => verdict === "violated")?.trace?.steps;
+    if (steps === undefined) return;
+    const choice = fittedTo(this.#sweep.axes, generous, steps.at(-1)?.state ?? {});
+    const plan = this.#planAt(choice);
+    if (plan && (await this.#searches.scout(plan, FITTED_SECONDS, this.#ending)) === "suspect")
+      await this.#checkSuspect(plan, choice, FITTED_SECONDS);
   }
 
   /** Checks a choice that a scout has finished. */
@@ -161,9 +206,9 @@ class Sweeper {
   }
 
   /** `undefined` if the model refuses these bounds. */
-  #planAt(choice: Choice): PlannedRun | undefined {
+  #planAt(choice: Choice, command?: "simulate"): PlannedRun | undefined {
     try {
-      return this.#sweep.planAt(choice);
+      return this.#sweep.planAt(choice, command);
     } catch (error) {
       // A harness that cannot be built is no refusal.
       if (!(error instanceof UsageError) || error instanceof ProgramError) throw error;
@@ -238,6 +283,7 @@ class Sweeper {
     const sweep = {
       held: rows.map(({ assumptions: _, ...held }) => held),
       searched,
+      randomRuns: this.#random.runs,
       seconds,
       ...(refusal && { refusal }),
     };

@@ -1,0 +1,184 @@
+/**
+ * A *scenario* is a random run in *turns*. In each, one node gets a timer or a request, and what follows from that arrives as far as
+ * a partition lets it. The other messages are held back, and some of them come late. Steps that are drawn one by one would rarely
+ * get through three elections with work between them.
+ */
+
+import type { Random } from "../../explore/steps/random.ts";
+import type { StepLabel } from "../../model/plain.ts";
+import { choiceOf, crashPointOf } from "../steps/actions.ts";
+import { type Cluster, kindsOf, type NetworkFault, RECEIVE, RESTART } from "../steps/cluster.ts";
+import type { NodeMove } from "../steps/moves.ts";
+import { drawStyle, type Style } from "./style.ts";
+import { type Offer, type Partition, Turns } from "./turns.ts";
+
+type Step = Pick<StepLabel, "action" | "choice">;
+type Steps = Generator<Step, void>;
+
+interface Sent {
+  readonly to: number;
+  readonly message: number;
+  /** Its place in the chain of messages from the turn's input, from 1. A late one has 0, and no partition stops it. */
+  readonly hop: number;
+  /** The one under which it was sent. */
+  readonly partition: Partition;
+}
+
+/** Nodes may answer each other for ever. */
+const MAX_ARRIVALS_OF_NODE = 16;
+/** How many old messages arrive in one turn. */
+const MAX_LATE = 4;
+
+export class Scenario {
+  readonly #cluster: Cluster;
+  readonly #random: Random;
+  readonly #isLeft: (fault: string) => boolean;
+  readonly #style: Style;
+  readonly #nodes: readonly number[];
+  /** By the kinds of input. */
+  readonly #actions: ReadonlyMap<number, string>;
+  readonly #due: Sent[] = [];
+  readonly #held = new Set<Sent>();
+  #partition: Partition;
+
+  /** @param cluster is in the first state. The caller takes each step in it before it asks for the next. */
+  constructor(cluster: Cluster, random: Random, isLeft: (fault: string) => boolean) {
+    this.#cluster = cluster;
+    this.#random = random;
+    this.#isLeft = isLeft;
+    this.#nodes = [...cluster.locals.keys()];
+    this.#style = drawStyle(random, this.#nodes, cluster.world.budgets.length);
+    this.#actions = new Map(kindsOf(cluster.world).map(([name, kind]) => [kind, name]));
+    this.#partition = { group: this.#nodes };
+  }
+
+  *steps(): Steps {
+    const [cluster, random, style] = [this.#cluster, this.#random, this.#style];
+    const healed = this.#partition;
+    for (const to of this.#nodes) {
+      const inbox = cluster.world.types.inbox.listOf(cluster.state[cluster.inboxes + to]!);
+      this.#send(
+        inbox.map((message) => ({ to, message })),
+        1,
+      );
+    }
+    yield* this.#settle();
+    const turns = new Turns(cluster, random, style);
+    for (let turn = turns.next(); turn !== undefined; turn = turns.next()) {
+      this.#partition = turn.partition;
+      const someNode = (actor: number): number => (random.oneIn(3) ? random.pick(this.#nodes) : actor);
+      yield* this.#give(turn.offer, 0);
+      if (random.chance(style.lateness)) yield* this.#release(someNode(turn.offer.at));
+      yield* this.#settle(turn.hops);
+      if (random.chance(style.faultiness)) yield* this.#crash(someNode(turn.offer.at));
+      if (random.chance(style.faultiness)) yield* this.#resend(someNode(turn.offer.at));
+      yield* this.#settle();
+    }
+    this.#partition = healed;
+    if (style.turns === Infinity && random.oneIn(2)) this.#send([...this.#held], 0);
+    yield* this.#settle();
+  }
+
+  /** Lets jobs finish, nodes restart and messages arrive, until nothing is due. */
+  *#settle(hops = Infinity): Steps {
+    const [random, due, { order, loss }] = [this.#random, this.#due, this.#style];
+    for (let left = MAX_ARRIVALS_OF_NODE * this.#nodes.length; left > 0; left--) {
+      const chore = this.#nextChore();
+      if (chore !== undefined && (order !== "any" || random.oneIn(1 + due.length))) {
+        yield* this.#give(chore, 0);
+        continue;
+      }
+      const [sent] = due.splice({ oldest: 0, latest: -1, any: random.below(due.length) }[order], 1);
+      if (sent === undefined) return;
+      const { group } = this.#partition;
+      const arrives = sent.hop === 0 || (group.includes(sent.to) && sent.hop <= hops && !random.chance(loss));
+      if (arrives) yield* this.#deliver(sent);
+      else this.#held.add(sent);
+    }
+  }
+
+  /** A job or a restart. */
+  #nextChore(): Offer | undefined {
+    const { slow } = this.#partition;
+    for (let kind = RESTART; this.#actions.has(kind); kind--)
+      for (const at of this.#nodes) {
+        const [input] = this.#cluster.offers(at, kind);
+        if (input !== undefined && !(slow?.kind === kind && slow.nodes.includes(at)))
+          return { at, kind, input };
+      }
+    return undefined;
+  }
+
+  /** Some messages to a node from earlier partitions arrive, at once or among the new ones. */
+  *#release(at: number): Steps {
+    const old = [...this.#held].filter(({ to, partition }) => to === at && partition !== this.#partition);
+    const isAtOnce = this.#random.oneIn(2);
+    for (const sent of this.#random.order(old).slice(0, MAX_LATE)) {
+      this.#held.delete(sent);
+      if (isAtOnce) yield* this.#deliver({ ...sent, hop: 0 });
+      else this.#due.push({ ...sent, hop: 0 });
+    }
+  }
+
+  *#deliver(sent: Sent): Steps {
+    const [cluster, random, { to: at, hop }] = [this.#cluster, this.#random, sent];
+    const input = cluster.firstBefore(at, sent.message);
+    if (input === undefined) return;
+    const isOffered = cluster.offers(at, RECEIVE).includes(input);
+    if (!isOffered || cluster.moveFor(at, RECEIVE, input) === undefined) return void this.#held.add(sent);
+    if (input !== sent.message) {
+      this.#due.push(sent);
+      if (this.#isLeft("lose") && random.oneIn(2)) return yield this.#fault("lose", input);
+    } else yield* this.#copy(sent);
+    yield* this.#give({ at, kind: RECEIVE, input }, hop);
+  }
+
+  /** Perhaps keeps a copy of a message that is about to arrive. The network `messages` needs no fault for that. */
+  *#copy(sent: Sent): Steps {
+    const [{ world, calls, locals }, random] = [this.#cluster, this.#random];
+    const isEcho =
+      calls.nodes.locals.decode(locals[sent.to]!).leads === true && random.chance(this.#style.echo);
+    if (!isEcho && !random.chance(this.#style.copying)) return;
+    if (this.#isLeft("duplicate")) yield this.#fault("duplicate", sent.message);
+    else if (world.network !== "messages") return;
+    if (isEcho || random.oneIn(2)) this.#held.add(sent);
+    else this.#due.push(sent);
+  }
+
+  /** The node may crash within the call. */
+  *#give({ at, kind, input: number }: Offer, hop: number): Steps {
+    const { moves, locals, calls } = this.#cluster;
+    const [action, options] = [this.#actions.get(kind)!, moves.of(locals[at]!, number)];
+    const input = calls.nodes.inputs.decode(number);
+    if (options.cuts.length > 0 && this.#isLeft("crash") && this.#random.chance(this.#style.tearing)) {
+      const cut = this.#random.below(options.cuts.length);
+      this.#send(moves.crashWithin(options, cut).sends, hop + 1);
+      yield { action: "crash", choice: { point: crashPointOf(at, { action, input, options, cut }) } };
+    } else {
+      this.#send(options.whole.sends, hop + 1);
+      yield { action, choice: choiceOf(at, kind, input) };
+    }
+  }
+
+  *#crash(at: number): Steps {
+    const move = this.#isLeft("crash") ? this.#cluster.crashFor(at) : undefined;
+    if (move === undefined) return;
+    this.#send(move.sends, 1);
+    yield { action: "crash", choice: { point: { at } } };
+  }
+
+  *#resend(to: number): Steps {
+    const [message] = this.#isLeft("resend") ? this.#random.order(this.#cluster.resends(to)) : [];
+    if (message === undefined) return;
+    this.#send([{ to, message }], 0);
+    yield this.#fault("resend", message);
+  }
+
+  #fault(action: NetworkFault, message: number): Step {
+    return { action, choice: { message: this.#cluster.calls.nodes.inputs.decode(message) } };
+  }
+
+  #send(sends: NodeMove["sends"], hop: number): void {
+    for (const { to, message } of sends) this.#due.push({ to, message, hop, partition: this.#partition });
+  }
+}

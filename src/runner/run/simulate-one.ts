@@ -1,0 +1,87 @@
+/** Makes the random runs of one plan, and judges them. */
+
+import { finishUnless } from "../../explore/paths/interruptible.ts";
+import { blackBoxOf } from "../../model/black-box.ts";
+import { runsForTheCostOfOne, simulateInRounds } from "../../simulate/in-rounds.ts";
+import type { SimulationResult } from "../../simulate/simulate.ts";
+import { simulateParallel } from "../../simulate/simulate.ts";
+import { defaultStrategy } from "../../simulate/strategy.ts";
+import { brokenRun } from "../../verdict/broken-run.ts";
+import { judgeSimulation } from "../../verdict/judge-simulation.ts";
+import type { Run } from "../../verdict/run.ts";
+import { BLACK_BOX_RUNS } from "../plan/defaults.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import type { CheckSettings, SimulationSettings } from "../plan/settings.ts";
+import { startClock, withGrace } from "./clock.ts";
+import type { Resources, RunSettings } from "./run-context.ts";
+
+export interface SharedResult {
+  readonly result: SimulationResult;
+  /** Threads that took part, of all processes. */
+  readonly workers: number;
+}
+
+export interface SharingOptions {
+  readonly signal: AbortSignal;
+  /** Called periodically with the total numbers of finished runs and of threads. */
+  readonly onProgress: (runs: number, workers: number) => void;
+}
+
+/** Runs the distributed simulation of a plan. */
+export type Share = (sharing: SharingOptions) => Promise<SharedResult>;
+
+/** Never throws: what breaks is the run's failure. */
+export async function simulateOne(
+  plan: PlannedRun,
+  settings: RunSettings & Omit<SimulationSettings, keyof CheckSettings | "queue">,
+  { signal, line }: Resources,
+  share?: Share,
+): Promise<Run> {
+  const { limits, seed, strategy = defaultStrategy(plan.instance), steps, from, stepSeconds } = settings;
+  let { workers } = settings;
+  const { target, instance, reference, properties, repeat } = plan;
+  const isBlackBox = blackBoxOf(instance) !== undefined;
+  const isShortened = isBlackBox && settings.hasDefaultRuns && share === undefined;
+  const runs = BLACK_BOX_RUNS * runsForTheCostOfOne(instance, strategy);
+  const { to, budget } = isShortened ? { to: runs, budget: `--runs ${runs}` } : settings;
+  const start = performance.now();
+  const elapsed = (): number => (performance.now() - start) / 1000;
+  const simulation = { seed, strategy, maxSteps: steps };
+  const circumstances = (how: string) => ({
+    target,
+    workers,
+    properties,
+    simulation,
+    seconds: elapsed(),
+    repeat: `${repeat} --strategy ${strategy} ${how}`,
+  });
+  const clock = startClock(limits);
+  const ending = AbortSignal.any([signal, clock.signal]);
+  try {
+    const show = (runs: number, workers?: number): void => line.showCount(runs, "run", elapsed(), workers);
+    let result: SimulationResult;
+    if (share === undefined)
+      result = await (isBlackBox ? simulateInRounds : simulateParallel)(instance, {
+        properties,
+        strategy,
+        steps,
+        seed,
+        from,
+        to,
+        workers,
+        reference,
+        stepSeconds,
+        signal: ending,
+        onProgress: ({ runs }) => show(runs),
+      });
+    else ({ result, workers } = await share({ signal: ending, onProgress: show }));
+    const failing = result.violation ?? result.fault;
+    const how = failing === undefined ? budget : `--path ${failing.run}`;
+    return await finishUnless(judgeSimulation(instance, result, circumstances(how)), withGrace(ending));
+  } catch (error) {
+    const message = `the simulation broke off: ${error instanceof Error ? error.message : String(error)}`;
+    return brokenRun(instance, message, undefined, circumstances(budget));
+  } finally {
+    clock.stop();
+  }
+}

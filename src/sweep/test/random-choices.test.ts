@@ -1,0 +1,24 @@
+import { expect, test } from "vitest";
+import { Random } from "../../explore/steps/random.ts";
+import type { Axis } from "../axes.ts";
+import { fittedTo, randomTurns } from "../random-choices.ts";
+
+const axes: Axis[] = [
+  { name: "nodes", kind: "size", isFault: false, min: 2, max: 4, usual: 3 },
+  { name: "election", kind: "budget", isFault: false, min: 1, max: 255, usual: 2 },
+  { name: "reads", kind: "variant", isFault: false, min: 0, max: 1, usual: 0 },
+  { name: "deviations", kind: "restriction", isFault: false, min: 0, max: 8, usual: 0 },
+  { name: "crash", kind: "budget", isFault: true, min: 0, max: 2, usual: 0 },
+];
+
+test("random runs get every size and feature within the ranges, large budgets and no restriction", () => {
+  const turns = randomTurns(axes, new Random(1));
+  const choices = Array.from({ length: 100 }, () => turns.next().value.choice);
+  const values = axes.map((_, i) => [...new Set(choices.map((choice) => choice[i]))].sort());
+  expect(values).toEqual([[2, 3, 4], [6], [0, 1], [0], [2]]);
+});
+
+test("budgets are lowered to what a run has used, within their ranges", () => {
+  const last = { used: { election: 0, nodes: 2 }, spent: { crash: 1 } };
+  expect(fittedTo(axes, [4, 6, 1, 0, 2], last)).toEqual([4, 1, 1, 0, 1]);
+});
