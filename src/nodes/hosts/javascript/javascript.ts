@@ -27,6 +27,8 @@ interface BuiltHarness extends Built {
 const SPARE_SECONDS = 5;
 
 const UNSHARED = "nodes change no module-level or global object";
+const NONE_UNSEEN =
+  "keep no state where a dump cannot see it, as in native or generated code, an async context, or which of two equal objects outside them they hold";
 
 /**
  * The host for the harness that a JavaScript or TypeScript file exports as `node`.
@@ -120,7 +122,7 @@ function build(setup: Setup): BuiltHarness {
     digest,
     files,
     assumptions: [
-      hasDump ? `${DUMP_IS_WHOLE}, and ${UNSHARED}` : UNSHARED,
+      hasDump ? `${DUMP_IS_WHOLE}, and ${UNSHARED}` : `${UNSHARED}, and ${NONE_UNSEEN}`,
       "other random numbers and clock readings than the host's lead to no other behaviour",
       "ticks, promises, immediates and timers without a delay run before a node's next input, and it does not matter which of these kinds comes first",
       "other timers run only when the harness fires them, and native code calls nothing back later",

@@ -32,7 +32,11 @@ export async function loadHarness(setup: Setup, onIo?: OnIo): Promise<Loaded> {
   const imported = urls.map((url) => fileURLToPath(url)).filter((file) => !isEngineFile(file));
   dropOutput();
   // The thread of the hook takes long to start.
-  if (imported.length > 0) register(new URL("./load-hook.js", import.meta.url), { data: revealed });
+  modules.beforeImport = () => {
+    delete modules.beforeImport;
+    register(new URL("./load-hook.js", import.meta.url), { data: revealed });
+  };
+  if (imported.length > 0) modules.beforeImport();
   const required = revealRequired(revealed);
   noteRequiredData(revealed);
   replaceTime();

@@ -13,7 +13,7 @@ export interface Setup {
 }
 
 /** Its source map is beside it. */
-export const bundleOf = ({ folder }: Setup): string => join(folder, "harness.mjs");
+export const bundleOf = ({ folder }: Pick<Setup, "folder">): string => join(folder, "harness.mjs");
 
 /** The id of the bundle among the files that `reveal.ts` rewrites. */
 export const HARNESS_FILE = "harness";

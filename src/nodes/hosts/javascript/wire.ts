@@ -19,8 +19,8 @@ export class Wire {
   /** What has been left out since this was last cleared, as `Class.field`. */
   readonly lost = new Set<string>();
   readonly #classes: readonly Class[];
-  /** By their JSON, the classes of the instances that have been displayed. */
-  readonly #displayed = new Map<string, Set<string>>();
+  /** By its JSON, the class of the first instance that has been displayed. */
+  readonly #displayed = new Map<string, Class>();
 
   constructor(classes: readonly Class[] = []) {
     this.#classes = classes;
@@ -110,8 +110,10 @@ export class Wire {
   #withoutClass(value: object, json: Json): Json {
     const name = ownClassOf(value);
     if (name === undefined) return json;
-    const names = entry(this.#displayed, JSON.stringify(json), () => new Set()).add(name);
-    if (names.size > 1) for (const one of names) this.lost.add(`the class ${one}`);
+    const prototype = Object.getPrototypeOf(value);
+    const first = entry(this.#displayed, JSON.stringify(json), () => ({ name, prototype }));
+    if (first.prototype !== prototype)
+      for (const one of [first.name, name]) this.lost.add(`the class ${one}`);
     return json;
   }
 
@@ -165,10 +167,12 @@ function ownClassOf(value: object): string | undefined {
 
 /** The fields of an object that its JSON lacks. Its getters are lost only for display, which drops its class. */
 function lostFields(value: object, isForDisplay: boolean): string[] {
-  if (types.isTypedArray(value) || types.isArrayBuffer(value) || value instanceof Promise) return [];
+  if (value instanceof Promise) return [];
   const keys = Reflect.ownKeys(value);
+  if (types.isTypedArray(value)) return keys.slice(value.length).map(String);
   if (Array.isArray(value)) return keys.slice(keys.indexOf("length") + 1).map(String);
-  if (types.isMap(value) || types.isSet(value) || types.isDate(value)) return keys.map(String);
+  if (types.isMap(value) || types.isSet(value) || types.isDate(value) || types.isArrayBuffer(value))
+    return keys.map(String);
   const kept =
     value instanceof Error ? [...Object.keys(value), "name", "message", "stack"] : Object.keys(value);
   const hidden =

@@ -58,6 +58,23 @@ const made = ((count) => () => ++count)(0);`,
   });
 });
 
+test.for([
+  ["as the harness loads", "const counter = await load();", "counter"],
+  ["in a call", "", "(await load())"],
+])(
+  "each node has its own variables of a file that is imported by a computed path %s",
+  ([, head, counter]) => {
+    const load = 'const load = () => import(new URL("./counter.mjs", import.meta.url).href);';
+    const host = hostOf({
+      "harness.js": harnessOf(load + head, `next: async () => ${counter}.next()`),
+      "counter.mjs": COUNTER,
+    });
+    const run = (...names: string[]) => host.run([start(), ...names.map((one) => message(one))]);
+    expect(run("next", "nothing")).not.toEqual(run("next", "next", "nothing"));
+    expect(run("next")).toMatchObject({ effects: [{ message: 1 }] });
+  },
+);
+
 describe("a dump tells apart, alike in every process, two", () => {
   const COMMON_SYMBOLS =
     "exports.A = Symbol(); exports.B = Symbol(); exports.pick = (i) => (i ? exports.A : exports.B);";
@@ -101,6 +118,7 @@ module.exports = [${Object.values(HOLDERS).map(([hide, get]) => `((held) => asyn
     "lists with symbols that all files share": '[i, ...require(i ? "shared/a.js" : "shared/b.js")]',
     "objects beside one of Node's that two files hold": 'require(i ? "beside/a.js" : "beside/b.js")[1]',
     "symbols in a global": "globalThis.roles[i]",
+    "instances of generated classes": "new generated[i]()",
     "functions that Node has made": "promised[i]",
     "objects of equal files that a call loads": 'require(i ? "equal/a.js" : "equal/b.js").get()',
     "objects of equal modules that a call loads":
@@ -129,6 +147,7 @@ import holders from "holders";
 import * as esm from "esm";
 import * as lazy from "lazy";
 globalThis.roles = [Symbol(), Symbol()];
+const generated = [0, 1].map(new Function("return function Message() {}"));
 const promised = [promisify((done) => done(1)), promisify((done) => done(2))];
 const picks = { ${picks} };
 export const node = {
@@ -219,7 +238,7 @@ packages: () => cached() + typeof util.parseArgs,`,
   test("is left to an assumption in packages", () => {
     expect(repeat("packages")).not.toThrow();
     expect(host.prepare!().assumptions).toEqual([
-      "nodes change no module-level or global object",
+      expect.stringMatching(/^nodes change no module-level or global object, and keep no state where/),
       expect.stringMatching(/random numbers and clock/),
       expect.stringMatching(/immediates .* which of these kinds comes first/),
       expect.stringMatching(/^other timers/),

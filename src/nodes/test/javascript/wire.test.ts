@@ -45,6 +45,19 @@ test("a class is named if a message loses it, or if nothing else tells two shown
   expect([...plain.lost].slice(1)).toEqual(["the class Ask", "the class Refuse"]);
 });
 
+test("so are classes of one name, and the properties of a buffer", () => {
+  const commandOf = (kind: string) =>
+    class Command {
+      kind(): string {
+        return kind;
+      }
+    };
+  const plain = new Wire();
+  plain.display([new (commandOf("lock"))(), new (commandOf("unlock"))()], "it");
+  plain.encode(Object.assign(Buffer.of(1), { term: 2 }), "it");
+  expect([...plain.lost]).toEqual(["the class Command", "Buffer.term"]);
+});
+
 test("values that are only shown lose their classes", () => {
   expect(wire.display([new Ask(), undefined], "it")).toEqual([{ terms: { $Set: [1] } }, null]);
 });

@@ -118,6 +118,7 @@ export class GraphWalk {
   #object(object: object): void {
     if (types.isProxy(object)) {
       this.#list("proxy", innerValues(object));
+      this.#attached(object, stampsOn(object).length);
       return;
     }
     const prototype = Object.getPrototypeOf(object);
@@ -178,6 +179,7 @@ export class GraphWalk {
       this.#list("view", [object.buffer, object.byteOffset, object.byteLength]);
     else if (types.isWeakMap(object) || types.isWeakSet(object)) this.#lastingEntries(object);
     else if (object instanceof DOMException) this.#list("exception", [object.name, object.message]);
+    else if (types.isExternal(object)) this.#hide("a pointer of native code");
     else if (isContext(object)) this.#hide("a context of node:vm");
     // What waits for a pending promise can run only if its `resolve` or `reject` is in the graph, and these are hidden.
     else if (types.isPromise(object)) this.#list("promise", this.#knowledge.settlementOf(object));

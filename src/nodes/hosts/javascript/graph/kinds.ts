@@ -1,7 +1,7 @@
 /** Tells what the objects with a given prototype hold besides their properties. */
 
 import { type Constants, nameOf, sourceOf, textName } from "./constants.ts";
-import { siteIn } from "./probe.ts";
+import { PROBE, siteIn } from "./probe.ts";
 
 export interface Kind {
   /** The name of the prototype, if that is the same object for all nodes. */
@@ -45,11 +45,14 @@ export class Kinds {
       return { ...inherited, name: this.#constants.nameOf(prototype), opaque };
     }
     const source = sourceOf(owner);
-    if (siteIn(source) !== undefined)
-      return { ...inherited, name: this.#constants.nameOf(owner), classes: [...inherited.classes, owner] };
+    const name = this.#constants.nameOf(owner);
+    // A class that uses `eval` has inserted code and no site.
+    if (siteIn(source) !== undefined || source.includes(PROBE))
+      return { ...inherited, name, classes: [...inherited.classes, owner] };
     const isOpaque = source.endsWith("{ [native code] }") && !READABLE.test(nameOf(owner));
     return {
-      name: textName(owner),
+      // Generated classes can have one text, to which their names then add something.
+      name: name?.startsWith(textName(owner)) ? name : textName(owner),
       classes: inherited.classes,
       needsInspector: inherited.needsInspector || PRIVATE_FIELD.test(source),
       opaque: isOpaque ? nameOf(owner) : inherited.opaque,

@@ -42,6 +42,12 @@ export function siteIn(source: string): Site | undefined {
 /** The calls of `import()` that have not settled. */
 export const imports = new Set<Promise<unknown>>();
 
+function trackImport(module: Promise<unknown>): Promise<unknown> {
+  const tracked = module.finally(() => imports.delete(tracked));
+  imports.add(tracked);
+  return tracked;
+}
+
 /** The id of a file, and the variables of its top level that its functions use. */
 type TopLevel = readonly [file: string, variables: readonly Accessor[]];
 
@@ -54,6 +60,7 @@ export const modules: {
   readonly exported: Exported[];
   /** The CommonJS files that have begun to load, and have not ended. */
   readonly loading: { readonly exports: unknown }[];
+  beforeImport?: () => void;
   onLoad?: (...file: TopLevel) => void;
   onExport?: (exported: Exported) => void;
 } = { loaded: [], exported: [], loading: [] };
@@ -86,10 +93,10 @@ const probe = {
     modules.onLoad?.(file, variables);
   },
   noteExports,
-  importing(module: Promise<unknown>): Promise<unknown> {
-    const tracked = module.finally(() => imports.delete(tracked));
-    imports.add(tracked);
-    return tracked;
+  /** @returns what takes the result of `import()` */
+  beginImport(): typeof trackImport {
+    modules.beforeImport?.();
+    return trackImport;
   },
   captured: Symbol("captured"),
   fields: Symbol("fields"),

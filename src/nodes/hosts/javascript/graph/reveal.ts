@@ -59,7 +59,7 @@ class Plan {
     const before = this.#evaluations;
     if (node.type === "WithStatement" || isEval(node)) this.#evaluations++;
     if ("params" in node) this.#openFunction(node);
-    if (node.type === "ImportExpression") this.#add(node.start, ` ${PROBE}.importing(`);
+    if (node.type === "ImportExpression") this.#add(node.start, ` ${PROBE}.beginImport()(`);
     for (const child of childrenOf(node)) this.visit(child);
     if (node.type === "ImportExpression") this.#add(node.end, ")");
     const isClass = node.type === "ClassDeclaration" || node.type === "ClassExpression";

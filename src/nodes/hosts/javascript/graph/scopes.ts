@@ -4,7 +4,7 @@ import type { AnyNode, Pattern, Program } from "acorn";
 import { entry } from "../../../../schema/plain/entry.ts";
 import { childrenOf } from "../../../../schema/plain/function-source.ts";
 
-/** A declared name, `this` or `arguments`. */
+/** A declared name, `this`, `arguments` or `new.target`. */
 export interface Variable {
   readonly name: string;
   isAssigned: boolean;
@@ -24,6 +24,8 @@ interface Scope {
   /** Whether `var` declares into it. */
   readonly holdsVars: boolean;
   readonly variables: Map<string, Variable>;
+  /** The functions of its inner blocks. They are variables of this scope too, unless the code is strict. */
+  readonly hoisted: Map<string, Variable>;
 }
 
 interface Use {
@@ -37,27 +39,42 @@ export function variablesIn(program: Program): Variables {
   uses.visit(program, scopeIn(undefined, { holdsVars: true }));
   const captures = new Map<AnyNode, Set<Variable>>();
   const topLevel = new Set<Variable>();
-  for (const { name, scope, isAssignment } of uses.found) {
-    const crossed: AnyNode[] = [];
-    let home = scope;
-    for (; home.outer !== undefined && !home.variables.has(name); home = home.outer)
-      if (home.closure !== undefined) crossed.push(home.closure);
-    const variable = home.variables.get(name);
-    if (variable === undefined) continue;
-    variable.isAssigned ||= isAssignment;
-    if (home.outer !== undefined)
-      for (const closure of crossed) entry(captures, closure, () => new Set()).add(variable);
-    else if (crossed.length > 0) topLevel.add(variable);
-  }
+  for (const use of uses.found)
+    for (const { variable, home, crossed } of meaningsOf(use)) {
+      variable.isAssigned ||= use.isAssignment;
+      if (home.outer !== undefined)
+        for (const closure of crossed) entry(captures, closure, () => new Set()).add(variable);
+      else if (crossed.length > 0) topLevel.add(variable);
+    }
   return { captures, topLevel };
 }
 
+/** The variables that a use may mean, each with its scope and the closures on the way there. */
+function* meaningsOf({
+  name,
+  scope,
+}: Use): Generator<{ variable: Variable; home: Scope; crossed: AnyNode[] }> {
+  const crossed: AnyNode[] = [];
+  for (let home: Scope | undefined = scope; home !== undefined; home = home.outer) {
+    const variable = home.variables.get(name) ?? home.hoisted.get(name);
+    if (variable !== undefined) yield { variable, home, crossed };
+    if (home.variables.has(name)) return;
+    if (home.closure !== undefined) crossed.push(home.closure);
+  }
+}
+
+const homeOfVars = (scope: Scope): Scope => (scope.holdsVars ? scope : homeOfVars(scope.outer!));
+
 function scopeIn(outer: Scope | undefined, { closure, holdsVars = false }: Partial<Scope> = {}): Scope {
-  return { outer, closure, holdsVars, variables: new Map() };
+  return { outer, closure, holdsVars, variables: new Map(), hoisted: new Map() };
 }
 
 function declare(scope: Scope, ...names: string[]): void {
   for (const name of names) entry(scope.variables, name, () => ({ name, isAssigned: false }));
+}
+
+function hoist(block: Scope, name: string): void {
+  homeOfVars(block).hoisted.set(name, { name, isAssigned: false });
 }
 
 const OPENS_BLOCK = /^(Block|For|ForIn|ForOf|Switch)Statement$|^CatchClause$/;
@@ -73,16 +90,17 @@ class Uses {
     this.#noteBindings(node, scope);
     if (node.type === "Identifier") this.#use(node.name, scope);
     if (node.type === "ThisExpression" || node.type === "Super") this.#use("this", scope);
+    if (node.type === "MetaProperty" && node.meta.name === "new") this.#use("new.target", scope);
     const inner = OPENS_BODY.test(node.type) ? scopeOf(node, scope) : scope;
     for (const child of childrenOf(node))
-      if (!isLabel(child, node)) this.visit(child, "key" in node && child === node.key ? scope : inner);
+      if (!isLabel(child, node)) this.visit(child, isOutside(child, node) ? around : inner);
   }
 
   /** Notes the names that a node declares in `scope`, and those that it assigns. */
   #noteBindings(node: AnyNode, scope: Scope): void {
+    if (node.type === "FunctionDeclaration" && node.id) hoist(scope, node.id.name);
     if (node.type === "VariableDeclaration") {
-      let home = scope;
-      while (node.kind === "var" && !home.holdsVars) home = home.outer!;
+      const home = node.kind === "var" ? homeOfVars(scope) : scope;
       declare(home, ...node.declarations.flatMap(({ id }) => namesIn(id)));
     } else if (node.type === "FunctionDeclaration" || node.type === "ClassDeclaration") {
       if (node.id) declare(scope, node.id.name);
@@ -103,6 +121,10 @@ class Uses {
   }
 }
 
+/** Whether a child is computed outside the scope that its parent opens. */
+const isOutside = (child: AnyNode, parent: AnyNode): boolean =>
+  ("key" in parent && child === parent.key) || ("discriminant" in parent && child === parent.discriminant);
+
 /** Whether a child is the name of a property or of a statement, and so no variable. */
 function isLabel(child: AnyNode, parent: AnyNode): boolean {
   if ("key" in parent && "computed" in parent)
@@ -115,7 +137,7 @@ function isLabel(child: AnyNode, parent: AnyNode): boolean {
 function scopeOf(node: AnyNode, outer: Scope): Scope {
   const isClass = node.type.startsWith("Class");
   const scope = scopeIn(outer, { closure: isClass || "params" in node ? node : undefined, holdsVars: true });
-  if (!isClass && node.type !== "ArrowFunctionExpression") declare(scope, "this", "arguments");
+  if (!isClass && node.type !== "ArrowFunctionExpression") declare(scope, "this", "arguments", "new.target");
   if ("params" in node) declare(scope, ...node.params.flatMap(namesIn));
   if ((node.type === "FunctionExpression" || node.type === "ClassExpression") && node.id)
     declare(scope, node.id.name);
