@@ -43,7 +43,7 @@ func (h *Host) CallWhile(matters func() bool, to int, request, reply any) error 
 	if !hasReply {
 		return ErrCallFailed
 	}
-	decode(body, reply)
+	h.decode(body, reply)
 	return nil
 }
 

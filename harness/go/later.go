@@ -24,7 +24,7 @@ type Job struct {
 
 // Decode reads the job into a pointer to a value of its type.
 func (j Job) Decode(into any) {
-	decode(j.text, into)
+	j.host.decode(j.text, into)
 	j.host.lost.findUntyped(into, "a job")
 }
 

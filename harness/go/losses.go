@@ -86,14 +86,7 @@ func (l *losses) findConversion(sent reflect.Type, text []byte, into reflect.Typ
 	if sent == nil || sent == into {
 		return
 	}
-	back := reflect.New(into).Elem()
-	decoder := json.NewDecoder(bytes.NewReader(text))
-	decoder.DisallowUnknownFields()
-	if err := decoder.Decode(back.Addr().Interface()); err != nil {
-		if name, isUnknown := strings.CutPrefix(err.Error(), "json: unknown field "); isUnknown {
-			l.add("the field " + name + " that " + into.String() + " lacks")
-		}
-	}
+	back := l.findUnknownField(text, into)
 	if into.Kind() == reflect.Interface && !back.IsNil() {
 		into = back.Elem().Type()
 	} else if sent == reflect.PointerTo(into) || into == reflect.PointerTo(sent) {
@@ -102,6 +95,19 @@ func (l *losses) findConversion(sent reflect.Type, text []byte, into reflect.Typ
 	if sent != into {
 		l.add("that a message is a " + sent.String() + " and not the " + into.String() + " that arrives")
 	}
+}
+
+// findUnknownField notices a field of the JSON for which a type has no place. It returns the decoded value.
+func (l *losses) findUnknownField(text []byte, into reflect.Type) reflect.Value {
+	back := reflect.New(into)
+	decoder := json.NewDecoder(bytes.NewReader(text))
+	decoder.DisallowUnknownFields()
+	if err := decoder.Decode(back.Interface()); err != nil {
+		if name, isUnknown := strings.CutPrefix(err.Error(), "json: unknown field "); isUnknown {
+			l.add("the field " + name + " that " + into.String() + " lacks")
+		}
+	}
+	return back.Elem()
 }
 
 // findUntyped takes the pointer into which a node decodes a stored value or a job.

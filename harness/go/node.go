@@ -4,6 +4,7 @@
 package node
 
 import (
+	"bytes"
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
@@ -162,7 +163,7 @@ func (h *Host) Load(key string, into any) bool {
 	}
 	text, isStored := h.stored[key]
 	if isStored {
-		decode(text, into)
+		h.decode(text, into)
 		h.lost.findUntyped(into, "a stored value")
 	}
 	return isStored
@@ -174,7 +175,15 @@ func (h *Host) Setting(name string, into any) {
 	if !isSet {
 		refuse("the model has no setting %q", name)
 	}
+	h.decode(text, into)
+}
+
+// decode reads a value into a pointer whose type the node has chosen, and notes what that drops.
+func (h *Host) decode(text []byte, into any) {
 	decode(text, into)
+	if h.isLast && bytes.ContainsRune(text, '{') {
+		h.lost.findUnknownField(text, reflect.TypeOf(into).Elem())
+	}
 }
 
 // misuse is a mistake of the harness. Any other panic is a failure of the node.

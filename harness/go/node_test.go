@@ -21,6 +21,15 @@ func TestALoadSeesTheStoresBeforeIt(t *testing.T) {
 	}
 }
 
+func TestAFieldThatTheNodesTypeLacksIsNamed(t *testing.T) {
+	host := &Host{settings: map[string]json.RawMessage{"config": encode(Values{"pre_vote": true})}, isLast: true}
+	type config struct{ PreVote bool }
+	host.Setting("config", &config{})
+	if len(host.lost) != 1 || host.lost[0] != `the field "pre_vote" that node.config lacks` {
+		t.Error(host.lost)
+	}
+}
+
 func TestOneValueForTwoKindsOfDataIsRefused(t *testing.T) {
 	defer func() {
 		if noted.Swap(nil) == nil || recover() == nil {
