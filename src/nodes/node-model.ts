@@ -38,6 +38,7 @@ import { NEVER_PREPARED, requireRoomFor, type Script, scriptRemark } from "./ste
 import { areLinearizable, requestsType } from "./steps/requests.ts";
 import { ScheduleType } from "./steps/schedule.ts";
 import type { Draft } from "./steps/state.ts";
+import { unobservedFields } from "./verify/unobserved-fields.ts";
 import { whyRequestsAreUnseen } from "./verify/unseen-requests.ts";
 
 type Properties = { readonly [name: string]: Property<Draft> };
@@ -105,6 +106,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
   const builtIn = builtInProperties(options, { words, bounds, recovery });
   const properties = { ...builtIn, ...own };
   const replaced = Object.keys(own ?? {}).filter((name) => name in builtIn);
+  const kept = Object.keys(builtIn).filter((name) => !replaced.includes(name));
   const read = fieldsReadBy(own ?? {});
   const world = worldOf(options, { ...run, properties, read }, inputs);
   if (deviations > 0) requireFreeNames(options.name, world);
@@ -156,7 +158,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     // Bodies depend on the state alone if the harness does. `verify` tests that.
     isPure: true,
     warnings: lacksDump ? [NO_DUMP] : [],
-    account: () => accountOf(nodes, world, { assumptions, replaced, off }),
+    account: () => accountOf(nodes, world, { assumptions, replaced, kept, off }),
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
   for (const file of prepared?.files ?? []) foreignFiles.add(file);
@@ -183,6 +185,7 @@ const APPLIES_ITS_LOG =
   "a node applies, and keeps in snapshots, just the committed entries of its log: only a list as `applied` would show that";
 const OBSERVED_BETWEEN_CALLS =
   "observing a node does not change it, and no leadership, commit or other observed value comes and goes within one call";
+const LACKS_NOTHING = "the fields that observations lack, at times or always, would violate no property";
 const STORES_LAST = "each store is atomic, and durable at once";
 const LATEST_SEND_FAILS =
   "a node hears only that its latest send to a peer has failed, among those that can fail, and never that an earlier one has";
@@ -199,17 +202,20 @@ const COMPARING_ENTRIES = ["agreement", "log-match", "committed-on-quorum", "ref
 interface Given {
   readonly assumptions: readonly string[];
   readonly replaced: readonly string[];
+  /** The other built-in properties. */
+  readonly kept: readonly string[];
   /** The optional bounds that are 0. */
   readonly off: readonly string[];
 }
 
-function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced, off }: Given): Account {
+function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced, kept, off }: Given): Account {
   const { calls } = nodes;
   const { asymmetry } = calls;
   const { unread, host } = calls.nodes;
   const names = [...(unread?.names ?? [])].sort().join(", ");
   const unseen = unread && world.requests.length > 0 ? whyRequestsAreUnseen(calls) : undefined;
   const lost = [...calls.lost].sort().join(", ");
+  const unobserved = unobservedFields(calls, kept).join(", ");
   const hidesApplied = [...calls.all()].some(({ next }) => {
     const { compacted = 0, committed = 0, applied = 0 } = calls.nodes.locals.decode(next);
     return typeof applied === "number" && compacted + committed + applied > 0;
@@ -217,6 +223,7 @@ function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced, o
   const assumed = [
     ...assumptions.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
     ...(lost === "" ? [] : [`what JSON leaves out of effects and observations does not matter: ${lost}`]),
+    ...(unobserved === "" ? [] : [`${LACKS_NOTHING}: ${unobserved}`]),
     ...(hidesApplied ? [APPLIES_ITS_LOG] : []),
     ...(names === "" ? [] : [`log entries with the same term and value are equal, whatever their ${names}`]),
     ...(world.isSymmetric && asymmetry === undefined ? [SYMMETRIC] : []),

@@ -98,9 +98,12 @@ export class RunningNodes implements BlackBox {
       return false;
     }
     const all = [...calls.all()];
-    const { isSymmetric, canCrash, budgets } = this.#world;
+    const { isSymmetric, canCrash, budgets, isEveryMessageDue, deviations } = this.#world;
     if (isSymmetric && calls.asymmetry === undefined) {
-      const asymmetry = yield* findAsymmetry(calls, all, { canCrash, satisfiedBy: this.#satisfiedBy });
+      // With deviations, the verdict speaks only of runs whose first timer fires at n1.
+      const ordersSends = canCrash && isEveryMessageDue && deviations === 0;
+      const rules = { canCrash, ordersSends, satisfiedBy: this.#satisfiedBy };
+      const asymmetry = yield* findAsymmetry(calls, all, rules);
       if (asymmetry !== undefined) return !this.forgoSymmetry(asymmetry);
     }
     yield* verifyCalls(calls, all, Math.max(0, ...budgets.map(([, most]) => most)));

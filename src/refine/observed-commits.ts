@@ -43,16 +43,27 @@ export function withApplied(before: Observed, node: number, { applied = 0, log }
     const [is, was] = [log, committed].map((entries) => showEntry(entries[at]!));
     return disagreeing(before, `${has} ${is} at index ${at + 1}, where ${was} is committed`);
   }
-  const expected =
-    log === undefined
-      ? before.applied
-      : committed.flatMap(({ value = null }) => (value === null ? [] : [value]));
+  const expected = log === undefined ? before.applied : valuesIn(committed);
   const isPrefix = firstDifference(applied, expected) < 0;
   if (isPrefix && applied.length <= expected.length) return before;
   if (isPrefix && log === undefined) return { ...before, applied };
   const other = log === undefined ? "another node has applied" : "the committed values are";
   return disagreeing(before, `${has} ${showValues(applied)}, but ${other} ${showValues(expected)}`);
 }
+
+/** Compares what nodes without a log have applied with what the others have committed. Either may be ahead, as learners are in Paxos. */
+export function withLearnersChecked(observed: Observed): Observed {
+  const { applied } = observed;
+  const values = valuesIn(observed.committed);
+  if (firstDifference(applied, values) < 0) return observed;
+  return disagreeing(
+    observed,
+    `a node without a log has applied ${showValues(applied)}, but the committed values are ${showValues(values)}`,
+  );
+}
+
+const valuesIn = (entries: readonly Entry[]): Method[] =>
+  entries.flatMap(({ value = null }) => (value === null ? [] : [value]));
 
 const showValues = (values: readonly Method[]): string => `[${values.map(showMethod).join(", ")}]`;
 

@@ -4,7 +4,7 @@ import { roundAt, showOwner } from "../ado/ado-r.ts";
 import { majorityOf, membersOf } from "./members.ts";
 import { committedCount, type Entry, type Observation } from "./observation.ts";
 import { type Objections, type Observed, objecting, showEntries } from "./observed.ts";
-import { refusingCommit, withApplied, withCommitted } from "./observed-commits.ts";
+import { refusingCommit, withApplied, withCommitted, withLearnersChecked } from "./observed-commits.ts";
 import { type Member, withMembers } from "./observed-members.ts";
 import { entriesTo, type Holder, isBranch, lead, push, withOwner } from "./observed-rounds.ts";
 
@@ -62,7 +62,7 @@ function observeNode(before: Observed, node: number, seen: Observation, context:
       observed,
       `${who} has committed ${count} entries, and holds only ${log.length}`,
     );
-  return withApplied(observed, node, { ...seen, ...(seen.log && { log }) });
+  return withLearnersChecked(withApplied(observed, node, { ...seen, ...(seen.log && { log }) }));
 }
 
 /** A node's log with its compacted entries; `undefined` if nobody knows those. */

@@ -24,10 +24,8 @@ export interface Stimuli {
 
 /** The requests that a leader has taken in its term. One that leaves no trace does not count. */
 interface Asked {
-  /** The length of its log before the first. */
-  readonly after: number;
-  /** How many values it had applied by then, if it lists them. */
-  readonly applied: number;
+  /** The leader before the first. */
+  readonly before: Local;
   readonly ids: number[];
 }
 
@@ -120,7 +118,7 @@ export class Attempt {
     const asked = this.#asked.get(reign);
     const index = now.term === leader.term ? this.#indexOf(now, asked) : undefined;
     if (index === undefined || cluster.failed !== undefined) return false;
-    const goal = { index, leader: now, appliedBefore: asked!.applied };
+    const goal = { index, leader: now, appliedBefore: listedBy(asked!.before) };
     return [at, ...this.#followersOf(at)].every((node) => hasReached(cluster.localOf(node), goal));
   }
 
@@ -128,19 +126,21 @@ export class Attempt {
     const [before, id] = [this.cluster.localOf(at), this.#nextId];
     const given = this.#give(at, this.#stimuli.request(id));
     if (given.length === 1 && this.cluster.localOf(at) === before) return;
-    entry(this.#asked, reign, () => ({
-      after: lengthOf(before),
-      applied: listedBy(before),
-      ids: [],
-    })).ids.push(id);
+    entry(this.#asked, reign, () => ({ before, ids: [] })).ids.push(id);
     this.#nextId++;
   }
 
-  /** Where a leader has appended one of these requests. One without a log shows that only by its answer. */
-  #indexOf({ log, compacted = 0, committed = 0 }: Local, asked: Asked | undefined): number | undefined {
+  /** Where a leader has appended one of these requests. One without a log shows that only by its answer and its counts. */
+  #indexOf(leader: Local, asked: Asked | undefined): number | undefined {
     if (asked === undefined) return undefined;
-    const { after, ids } = asked;
-    if (log === undefined) return ids.some((id) => this.cluster.answered.has(id)) ? committed : undefined;
+    const { log, compacted = 0, committed = 0 } = leader;
+    const { before, ids } = asked;
+    if (log === undefined) {
+      // An answer may be a refusal. A count of 0 may be none: Go always shows one.
+      const isStalled = countedBy(before) > 0 && countedBy(leader) <= countedBy(before);
+      return !isStalled && ids.some((id) => this.cluster.answered.has(id)) ? committed : undefined;
+    }
+    const after = lengthOf(before);
     if (compacted > after) return compacted;
     const found = log.findIndex(({ value = null }, i) => value !== null && compacted + i >= after);
     return found < 0 ? undefined : compacted + found + 1;
@@ -157,6 +157,16 @@ export const showsCommits = ({ committed, applied }: Local): boolean => (committ
 
 const listedBy = ({ applied }: Local): number => (Array.isArray(applied) ? applied.length : 0);
 
+const countedBy = ({ committed = 0, applied }: Local): number =>
+  Math.max(committed, typeof applied === "number" ? applied : 0);
+
+/** Whether a node lacks the entry that its leader has at an index, as far as both show it. */
+function lacksEntry({ log, compacted = 0 }: Local, { leader, index }: Goal): boolean {
+  const wanted = leader.log?.[index - 1 - (leader.compacted ?? 0)];
+  if (log === undefined || wanted === undefined || compacted >= index) return false;
+  return !isSame(log[index - 1 - compacted], wanted);
+}
+
 /** A request in a leader's log. */
 interface Goal {
   readonly leader: Local;
@@ -166,13 +176,16 @@ interface Goal {
 }
 
 /** Whether a node has committed and applied a request, as far as its observation tells. */
-function hasReached(node: Local, { leader, index, appliedBefore }: Goal): boolean {
+function hasReached(node: Local, goal: Goal): boolean {
+  const { leader, index, appliedBefore } = goal;
+  if (lacksEntry(node, goal)) return false;
   if (!showsCommits(leader)) return committedCount(node) >= index;
   const { committed, applied } = node;
   // A count that the leader shows and this node does not is 0.
-  const absent = (ofLeader: unknown): number => (ofLeader === undefined ? index : 0);
-  if ((committed ?? absent(leader.committed)) < index) return false;
-  if (typeof applied !== "object") return (applied ?? absent(leader.applied)) >= index;
+  if ((committed ?? (leader.committed === undefined ? index : 0)) < index) return false;
+  const least = leader.log === undefined ? countedBy(leader) : index;
+  if (applied === undefined) return leader.applied === undefined;
+  if (typeof applied === "number") return applied >= least;
   const { log = [], compacted = 0 } = leader;
   const values = log.slice(0, index - compacted).filter(({ value = null }) => value !== null);
   // A snapshot hides how many values came before, so the list must also have grown, and hold the last one.

@@ -86,6 +86,49 @@ describe("a primary that always sends its first command", () => {
   });
 });
 
+test("a run is vacuous if nodes without a log take requests and never list one as applied", async () => {
+  const host = plainHost({
+    start: () => ({ requests: 0 }),
+    step: (self) => self.requests++,
+    observe: () => ({ applied: [] }),
+  });
+  const { vacuous } = await check(modelOf(host, { nodes: 1, request: 1, without: ["refines-ado"] }));
+  expect(vacuous).toEqual([expect.stringMatching(/^no node is ever observed to apply/)]);
+});
+
+describe("the verdict names what observations lack", () => {
+  const leader = { leads: true, log: [{ term: 1 }] };
+
+  test.for<[string, object[], string | undefined]>([
+    ["if they have other names", [{}, { epoch: 1, role: "leader", decided: "a" }], "term, leads, log"],
+    ["if a term vanishes", [{ term: 1 }, {}], "term"],
+    [
+      "if an empty log is null",
+      [
+        { ...leader, committed: 0 },
+        { log: null, committed: 1 },
+      ],
+      "log",
+    ],
+    ["if no commit is shown", [{}, leader], "committed"],
+    ["but not for a mere election", [{}, { leads: true }], undefined],
+    [
+      "nor if applied values replace the log",
+      [{}, { term: 1, leads: true, applied: ["a"], size: 1 }],
+      undefined,
+    ],
+  ])("%s", async ([, shown, names]) => {
+    const host = plainHost({
+      start: () => ({ ticks: 0 }),
+      step: (self) => self.ticks++,
+      observe: ({ ticks }) => shown[ticks]!,
+    });
+    const { verdict, remarks } = await check(modelOf(host, { ...TICKS, nodes: 1, timers: { tick: 1 } }));
+    const said = remarks?.find((remark) => remark.includes("observations lack"));
+    expect([verdict, said?.split(": ").at(-1)]).toEqual(["holds", names]);
+  });
+});
+
 describe("a counter that the dump leaves out is found", () => {
   type Counter = { count: number; shown: number };
 
@@ -191,6 +234,35 @@ describe("`symmetric: true`", () => {
       second: always((s) => s.nodes.get(1).term !== 12),
     });
     expect((await ring(() => false, { properties })).verdict).toBe("violated");
+  });
+
+  test("does not hide a crash within a broadcast that goes by the nodes' numbers", async () => {
+    const broadcast = (from: number, message: string): Effect[] =>
+      [0, 1, 2].flatMap((to) => (to === from ? [] : { kind: "send", to, message }));
+    const host = plainHost({
+      start({ node, stored }, effects) {
+        if (stored.hasSent) effects.push(...broadcast(node, "back"));
+        return { node, first: null as Json };
+      },
+      step(self, input, effects) {
+        if (input.kind === "timer")
+          effects.push({ kind: "store", values: { hasSent: true } }, ...broadcast(self.node, "entry"));
+        if (input.kind !== "message") return;
+        self.first ??= input.message;
+        const previous = (self.node + 2) % 3;
+        if (input.message === "entry" && input.from !== previous)
+          effects.push({ kind: "send", to: previous, message: "got it" });
+        if (input.message === "got it" && self.first === "back") throw new Error("a gap in the chain");
+      },
+      observe: () => ({}),
+    });
+    const model = modelOf(host, {
+      ...SYMMETRIC,
+      timers: { tick: 1 },
+      network: "channels",
+      faults: { crash: 1 },
+    });
+    expect((await check(model)).verdict).toBe("violated");
   });
 
   test("stays an assumption if nodes and properties differ only in numbers", async () => {

@@ -1,6 +1,7 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { check } from "../../index.ts";
 import { majorityOf } from "../../refine/members.ts";
+import type { Observation } from "../../refine/observation.ts";
 import { nodeModel } from "../node-model.ts";
 import { canSpare } from "../recovery/spared-nodes.ts";
 import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
@@ -54,7 +55,9 @@ function primary(hearsFailures: boolean) {
 }
 
 test("a primary that hears of failed sends recovers, and finishes its jobs in order", async () => {
-  expect((await check(primary(true))).verdict).toBe("holds");
+  const { verdict, remarks } = await check(primary(true));
+  expect(verdict).toBe("holds");
+  expect(remarks).toContainEqual(expect.stringMatching(/observations lack.*: applied$/));
 });
 
 test("one that waits for a lost message for good does not, and the reason says what it keeps doing", async () => {
@@ -133,6 +136,43 @@ test("an entry does not pass for committed if no node shows a count", async () =
   const options = { name: "silent", about: "one node", host, nodes: 1, timers: { tick: 0 } };
   const result = await check(nodeModel({ ...options, recovery: { elects: [], keepsAlive: "tick" } }));
   expect(result.failure?.message).toMatch(/cannot tell whether a request is committed: observe `committed`/);
+});
+
+describe("with a leader that answers and forwards each request, recovers", () => {
+  const logOf = (length: number, value: string) => Array.from({ length }, () => ({ term: 1, value }));
+
+  test.for<[string, string, (count: number, leads: boolean) => Observation]>([
+    ["holds", "both count it as applied", (applied) => ({ committed: 0, applied })],
+    ["holds", "neither has a count", () => ({ committed: 0 })],
+    ["violated", "the follower does not count it", (count, leads) => ({ applied: leads ? count : 0 })],
+    [
+      "violated",
+      "the follower lists nothing",
+      (count, leads) => (leads ? { applied: logOf(count, "a") } : {}),
+    ],
+    ["violated", "only the first is committed", (count) => ({ committed: Math.min(1, count) })],
+    [
+      "violated",
+      "the follower commits another value",
+      (committed, leads) => ({ committed, log: logOf(committed, leads ? "a" : "b") }),
+    ],
+  ])("says %s if %s", async ([verdict, , show]) => {
+    const host = plainHost({
+      start: ({ node }) => ({ leads: node === 0, count: 0 }),
+      step(s, input, effects) {
+        if (input.kind === "message") s.count = Math.max(s.count, Number(input.message));
+        if (input.kind === "request" && s.leads)
+          effects.push(
+            { kind: "send", to: 1, message: ++s.count },
+            { kind: "answer", id: input.id, result: null },
+          );
+      },
+      observe: ({ leads, count }) => ({ leads, ...show(count, leads) }),
+    });
+    const options = { name: "pair", about: "two nodes", host, nodes: 2, request: 1 };
+    const model = nodeModel({ ...options, recovery: { elects: [], keepsAlive: [] } });
+    expect((await check(model, { properties: ["recovers"] })).verdict).toBe(verdict);
+  });
 });
 
 test("a node that ignores its leader times out, and takes over", async () => {

@@ -14,7 +14,7 @@ import { type Call, type Calls, numberIn } from "../calls/calls.ts";
 import { firstIn, isOpenInput } from "../calls/open-inputs.ts";
 import { type Local, printDelivery } from "../calls/values.ts";
 import { downAfter } from "../steps/moves.ts";
-import { Likeness } from "./likeness.ts";
+import { Likeness, type LikenessOptions } from "./likeness.ts";
 import { FEW_CALLS } from "./verify-calls.ts";
 
 /** The most calls that the test makes beyond those of the search, and the most that it compares. Early calls come first. */
@@ -23,8 +23,7 @@ const MAX_PAIRS = 200_000;
 /** A node may count an input that its original ignores, and would then have images without end. */
 const MAX_IMAGES = 64;
 
-export interface SymmetryRules {
-  readonly canCrash: boolean;
+export interface SymmetryRules extends Pick<LikenessOptions, "canCrash" | "ordersSends"> {
   /** The names of the model's own properties that a state satisfies, if it has such properties. They can read any field. */
   readonly satisfiedBy: ((nodes: readonly Local[]) => readonly string[]) | undefined;
 }
@@ -76,7 +75,7 @@ class Rotation {
     this.#departures = departures;
     this.#rules = rules;
     const readsAll = rules.satisfiedBy !== undefined;
-    this.#likeness = new Likeness(calls.nodes, { by, readsAll, canCrash: rules.canCrash });
+    this.#likeness = new Likeness(calls.nodes, { ...rules, by, readsAll });
     for (let node = 0; node < calls.nodes.count; node++)
       this.#pair(calls.down(node, {}), calls.down(this.#likeness.imageOf(node), {}));
   }

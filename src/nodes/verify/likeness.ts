@@ -8,21 +8,23 @@ import { printJson } from "../calls/print-json.ts";
 import { type Local, observationOf } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 
-interface Options {
+export interface LikenessOptions {
   /** How many places each node moves on. */
   readonly by: number;
   /** Whether the harness's own fields of an observation count. */
   readonly readsAll: boolean;
   readonly canCrash: boolean;
+  /** Whether it matters which receivers come before a crash, since a message that was sent cannot stay behind. */
+  readonly ordersSends: boolean;
 }
 
 type Fields = { readonly [name: string]: Json | undefined };
 
 export class Likeness {
   readonly #nodes: Nodes;
-  readonly #options: Options;
+  readonly #options: LikenessOptions;
 
-  constructor(nodes: Nodes, options: Options) {
+  constructor(nodes: Nodes, options: LikenessOptions) {
     this.#nodes = nodes;
     this.#options = options;
   }
@@ -48,6 +50,9 @@ export class Likeness {
     for (let to = 0; to < count; to++)
       if (this.#effectsSeenBy(call, to) !== this.#effectsSeenBy(image, this.imageOf(to)))
         return `they differ in what they store, answer, or send to ${showOwner(to)} and ${showOwner(this.imageOf(to))}`;
+    const rotated = this.#receiversOf(call).map((to) => this.imageOf(to));
+    if (this.#options.ordersSends && !isSame(rotated, this.#receiversOf(image)))
+      return "they send to their peers in different orders, and a crash can come in between";
     return this.#isRenamed(resultsOf(call), resultsOf(image)) ? undefined : "they give different answers";
   }
 
@@ -59,6 +64,10 @@ export class Likeness {
       const twins = sends(image, this.imageOf(to));
       return sends(call, to).map((message, i): [number, number] => [message, twins[i]!]);
     }).flat();
+  }
+
+  #receiversOf({ effects }: Call): number[] {
+    return effects.flatMap((effect) => (typeof effect === "number" ? this.#receiverOf(effect) : []));
   }
 
   #receiverOf(message: number): number {

@@ -9,10 +9,11 @@ import type { Json } from "../hosts/host.ts";
 /** Why a complete search with requests is vacuous; `undefined` if it is not, or if the nodes show no entries. */
 export function whyRequestsAreUnseen(calls: Calls): string | undefined {
   const all = [...calls.all()];
-  const valuesAfter = (some: readonly Call[]): Json[] =>
-    [...new Set(some.map(({ next }) => next))].flatMap((next) => valuesOf(calls.nodes.locals.decode(next)));
+  const localsAfter = (some: readonly Call[]): Local[] =>
+    [...new Set(some.map(({ next }) => next))].map((next) => calls.nodes.locals.decode(next));
+  const valuesAfter = (some: readonly Call[]): Json[] => localsAfter(some).flatMap(valuesOf);
   const values = valuesAfter(all);
-  if (values.length === 0) return undefined;
+  if (values.length === 0) return localsAfter(all).some(listsOnlyApplied) ? NOTHING_APPLIED : undefined;
   const ofNodes = new Set(valuesAfter(callsWithoutRequests(calls, all)).map((one) => JSON.stringify(one)));
   const ofClients = new Set(
     values.flatMap((one) => (isEmpty(one) ? [] : JSON.stringify(one))).filter((text) => !ofNodes.has(text)),
@@ -22,6 +23,11 @@ export function whyRequestsAreUnseen(calls: Calls): string | undefined {
   const advice = unread && `; the entries also have ${unread}, but only term and value are read`;
   return `no request's value is ever observed in a log entry, so wrong values would pass${advice}`;
 }
+
+const NOTHING_APPLIED = "no node is ever observed to apply a value, so wrong values would pass";
+
+/** For nodes with a log, `refines-ado` asks for a commit. */
+const listsOnlyApplied = ({ log, applied }: Local): boolean => log === undefined && Array.isArray(applied);
 
 function valuesOf({ log = [], applied }: Local): Json[] {
   return [...log.map(({ value = null }) => value), ...(Array.isArray(applied) ? applied : [])];

@@ -212,6 +212,15 @@ describe("the observer", () => {
     expect(seeing([0, { applied: ["a"] }], [1, { applied: ["b"] }]).wrong).toHaveProperty("agreement");
   });
 
+  test("compares those with the committed values, whichever come first", () => {
+    const wrongWith = (...applied: string[]) =>
+      [seeing(committedA, [1, { applied }]), seeing([1, { applied }], committedA)].flatMap(({ wrong }) =>
+        Object.keys(wrong),
+      );
+    expect(wrongWith("a", "b")).toEqual([]);
+    expect(wrongWith("b")).toEqual(["agreement", "agreement"]);
+  });
+
   test("forgets an objection in the next step", () => {
     expect(seeing(committedA, [1, { term: 2, leads: true }], [2, {}]).wrong).toEqual({});
   });

@@ -1,0 +1,45 @@
+/** Finds the fields that observations lack where that may be a mistake. The built-in properties pass whatever they do not see. */
+
+import { committedCount } from "../../refine/observation.ts";
+import type { Calls } from "../calls/calls.ts";
+import { type Local, observationOf } from "../calls/values.ts";
+
+/** Their names, after a search.  @param properties the names of the model's built-in properties */
+export function unobservedFields(calls: Calls, properties: readonly string[]): string[] {
+  const { locals } = calls.nodes;
+  const steps = [...calls.all()]
+    .map(({ local, next }) => ({ before: locals.decode(local), after: locals.decode(next) }))
+    .filter(({ after }) => after._host.identity !== undefined);
+  const all = [...new Set(steps.map(({ after }) => after))];
+  const isNever = (name: keyof Local): boolean => all.every((one) => one[name] === undefined);
+  // A field such as `role` or `decided` may be meant for a property.
+  const mayBeMisnamed = all.some(hasOwnFields);
+  const losesTerm = steps.some(({ before, after }) => (before.term ?? 0) > 0 && after.term === undefined);
+  const lacksLog = isNever("log")
+    ? mayBeMisnamed && !all.some(({ applied }) => Array.isArray(applied))
+    : all.some(commitsWithoutLog);
+  const lacksCommits = all.some(({ log }) => log?.length) && isNever("committed") && isNever("applied");
+  const lacksApplied = all.some(({ committed, applied }) => committed !== undefined && applied === undefined);
+  const gaps = [
+    { field: "term", property: "term-grows", isOpen: losesTerm || (mayBeMisnamed && isNever("term")) },
+    { field: "leads", property: "one-leader", isOpen: mayBeMisnamed && isNever("leads") },
+    { field: "log", property: "agreement", isOpen: lacksLog },
+    { field: "committed", property: "agreement", isOpen: lacksCommits },
+    { field: "applied", property: "recovers", isOpen: lacksApplied },
+  ];
+  return gaps.flatMap(({ field, property, isOpen }) =>
+    isOpen && properties.includes(property) ? field : [],
+  );
+}
+
+function hasOwnFields(local: Local): boolean {
+  const read = observationOf(local)!;
+  return Object.keys(local).some((name) => name !== "_host" && !(name in read));
+}
+
+/** Many encoders write an empty list as `null`, or leave it out. */
+function commitsWithoutLog(local: Local): boolean {
+  const { log, applied = 0, compacted = 0 } = local;
+  const appliedCount = typeof applied === "number" ? applied : applied.length;
+  return log === undefined && Math.max(committedCount(local), appliedCount) > compacted;
+}
