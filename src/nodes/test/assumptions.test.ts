@@ -97,7 +97,7 @@ test("a run is vacuous if nodes without a log take requests and never list one a
 });
 
 describe("the verdict names what observations lack", () => {
-  const leader = { leads: true, log: [{ term: 1 }] };
+  const leader = { leads: true, log: [{ term: 1, value: "a" }] };
 
   test.for<[string, object[], string | undefined]>([
     ["if they have other names", [{}, { epoch: 1, role: "leader", decided: "a" }], "term, leads, log"],
@@ -111,6 +111,7 @@ describe("the verdict names what observations lack", () => {
       "log",
     ],
     ["if no commit is shown", [{}, leader], "committed"],
+    ["if nothing is applied", [{}, { ...leader, committed: 1, applied: [] }], "the applied values"],
     ["but not for a mere election", [{}, { leads: true }], undefined],
     [
       "nor if applied values replace the log",

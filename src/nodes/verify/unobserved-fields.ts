@@ -20,11 +20,14 @@ export function unobservedFields(calls: Calls, properties: readonly string[]): s
     : all.some(commitsWithoutLog);
   const lacksCommits = all.some(({ log }) => log?.length) && isNever("committed") && isNever("applied");
   const lacksApplied = all.some(({ committed, applied }) => committed !== undefined && applied === undefined);
+  const listsNothing =
+    all.some(hasUnappliedValue) && !all.some(({ applied }) => Array.isArray(applied) && applied.length > 0);
   const gaps = [
     { field: "term", property: "term-grows", isOpen: losesTerm || (mayBeMisnamed && isNever("term")) },
     { field: "leads", property: "one-leader", isOpen: mayBeMisnamed && isNever("leads") },
     { field: "log", property: "agreement", isOpen: lacksLog },
     { field: "committed", property: "agreement", isOpen: lacksCommits },
+    { field: "the applied values", property: "agreement", isOpen: listsNothing },
     { field: "applied", property: "recovers", isOpen: lacksApplied },
   ];
   return gaps.flatMap(({ field, property, isOpen }) =>
@@ -35,6 +38,13 @@ export function unobservedFields(calls: Calls, properties: readonly string[]): s
 function hasOwnFields(local: Local): boolean {
   const read = observationOf(local)!;
   return Object.keys(local).some((name) => name !== "_host" && !(name in read));
+}
+
+/** Whether a node has committed a value, and its list of applied ones is empty. */
+function hasUnappliedValue(local: Local): boolean {
+  const { log = [], compacted = 0, applied } = local;
+  if (!Array.isArray(applied) || applied.length > 0) return false;
+  return log.slice(0, committedCount(local) - compacted).some(({ value }) => value !== null);
 }
 
 /** Many encoders write an empty list as `null`, or leave it out. */

@@ -37,6 +37,8 @@ const STARTS = "$starts";
 
 export const startsIn = (stored: Stored): number => Number(stored[STARTS] ?? 0);
 
+const WITH_EFFECTS = ["send", "trySend", "call", "store", "storeLater", "later", "answer"] as const;
+
 type Deferring = Pick<Env, "trySend" | "storeLater" | "later">;
 
 export class NodeEnv {
@@ -89,8 +91,20 @@ export class NodeEnv {
     };
     // Were these enumerable, a node that keeps a copy of `env` would not have the dumps that its checkpoints know.
     for (const [name, value] of Object.entries(this.#deferring()))
-      Object.defineProperty(listed, name, { value });
+      Object.defineProperty(listed, name, { value, writable: true });
+    for (const name of WITH_EFFECTS) Reflect.set(listed, name, this.#watched(name, (listed as Env)[name]));
     this.env = Object.freeze(listed as Env);
+  }
+
+  /** A library that takes `env` for its transport or storage may pass a payload or a callback as a further argument. */
+  #watched(name: string, method: (...given: never[]) => unknown): unknown {
+    return new Proxy(method, {
+      apply: (_, __, given: never[]) => {
+        if (given.slice(method.length).some((one) => one !== undefined))
+          this.#around.wire.lost.add(`the further arguments of env.${name}`);
+        return method(...given);
+      },
+    });
   }
 
   /** The members of `env` whose outcome comes as a later input. */
@@ -214,9 +228,9 @@ export class NodeEnv {
   #encodeValues(given: Env["stored"], method: keyof Env): Stored {
     if (typeof given !== "object" || given === null || Symbol.iterator in given)
       this.#around.refuse(`env.${method} takes an object such as { term: 2 }, and got ${show(given)}`);
-    const entries = Object.entries(given).map(
-      ([key, value]) => [key, this.#encode(value ?? null, key)] as const,
-    );
+    const entries = this.#around.wire
+      .entriesOf(given)
+      .map(([key, value]) => [key, this.#encode(value ?? null, key)] as const);
     return Object.fromEntries(entries);
   }
 

@@ -40,6 +40,12 @@ export class Wire {
     return this.#encode(value, { path, around: [], isForDisplay: true });
   }
 
+  /** The keys and values of an object whose class does not travel. */
+  entriesOf(object: object): [string, unknown][] {
+    this.#noteLost(object, lostFields(object, true));
+    return Object.entries(object);
+  }
+
   decode(json: Json): unknown {
     if (typeof json !== "object" || json === null) return json;
     if (Array.isArray(json)) return json.map((item) => this.decode(item));
@@ -48,6 +54,10 @@ export class Wire {
     return entries.length === 1 && tag!.startsWith("$")
       ? this.#revive(tag!.slice(1), content!)
       : this.#fields(json);
+  }
+
+  #noteLost(object: object, fields: readonly string[]): void {
+    for (const name of fields) this.lost.add(`${object.constructor?.name ?? "Object"}.${name}`);
   }
 
   #fields(json: Json): object {
@@ -89,8 +99,7 @@ export class Wire {
         : { $BigInt: String(value) };
     if (typeof value !== "object") throw new Unsendable(`${at.path} is a ${typeof value}, which is no data`);
     if (at.around.includes(value)) throw new Unsendable(`${at.path} contains itself`);
-    for (const name of lostFields(value, at.isForDisplay))
-      this.lost.add(`${value.constructor?.name ?? "Object"}.${name}`);
+    this.#noteLost(value, lostFields(value, at.isForDisplay));
     const json = this.#encodeObject(value, { ...at, around: [...at.around, value] });
     return at.isForDisplay ? this.#withoutClass(value, json) : this.#withClass(value, json);
   }

@@ -18,7 +18,7 @@ interface Shared {
 }
 
 export class Call {
-  readonly values = new Values();
+  readonly values: Values;
   readonly effects: Effect[] = [];
   readonly fields: { [name: string]: Json } = {};
   readonly log: Json[] = [];
@@ -34,6 +34,7 @@ export class Call {
   readonly #memory: () => ArrayBuffer;
 
   constructor({ memory, lost }: Shared, { node, elapsedMilliseconds }: ExternalState, input?: Input) {
+    this.values = new Values({ isObserving: input === undefined });
     this.#memory = memory;
     this.lost = lost;
     this.node = node;

@@ -9,17 +9,27 @@ import { HostError, type Json } from "../host.ts";
 const MAX_SIZE = 2 ** 26;
 
 export class Values {
-  /** Null has the number 0. */
-  readonly #held: Json[] = [null];
+  readonly #held: Json[] = [];
+  /** The number of the first of these. Null has the number 0. */
+  readonly #first: number;
+  /** The values that have become part of a list, an answer or an observation, and the lists among them that have only grown since. */
+  readonly #placed = new Set<number>();
+  readonly #outgrown = new Set<number>();
   #size = 0;
+
+  /** An observation has other numbers than an input, so that a value which the node has kept is noticed there. */
+  constructor({ isObserving = false } = {}) {
+    this.#first = isObserving ? MAX_SIZE : 1;
+  }
 
   add(value: Json = null): number {
     this.#count(isBytes(value) ? value.$bytes.length : typeof value === "string" ? value.length : 1);
-    return value === null ? 0 : this.#held.push(value) - 1;
+    return value === null ? 0 : this.#first + this.#held.push(value) - 1;
   }
 
   get(handle: number): Json {
-    const value = this.#held[handle];
+    this.#outgrown.delete(handle);
+    const value = handle === 0 ? null : this.#held[handle - this.#first];
     if (value === undefined)
       throw new HostError(
         "the harness uses a value that it did not get in this call: values end with their handler",
@@ -31,7 +41,17 @@ export class Values {
   push(list: number, item: number): void {
     const items = [...this.list(list), this.get(item)];
     this.#count(items.length);
-    this.#held[list] = items;
+    this.#held[list - this.#first] = items;
+    if (this.#placed.has(list)) this.#outgrown.add(list);
+    this.#placed.add(item);
+  }
+
+  /** Call it when the handler has returned.  @throws HostError if the harness has taken a list for a reference */
+  requireNoLostItem(): void {
+    if (this.#outgrown.size > 0)
+      throw new HostError(
+        "the harness pushes to a list after it has shown it or put it into another, which made a copy: fill the list first",
+      );
   }
 
   list(handle: number): readonly Json[] {
@@ -64,6 +84,7 @@ export class Values {
   readable(handle: number, what: string): Json {
     const value = this.get(handle);
     if (hasBytes(value)) throw new HostError(`the harness gives bytes as ${what}: give a text or a number`);
+    this.#placed.add(handle);
     return value;
   }
 

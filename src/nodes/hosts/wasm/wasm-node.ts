@@ -85,7 +85,7 @@ export class WasmNode {
     if (from === undefined) throw new HostError("the first input of a node must be start");
     const call = this.#begin(from, input);
     if (input.kind === "start") this.#initialize();
-    this.#sandbox.call(handler, ...argumentsOf(input, call.values));
+    this.#handle(handler, ...argumentsOf(input, call.values));
     this.#sandbox.call("muchado_after_input");
     const { node, elapsedMilliseconds, effects } = call;
     const snapshot = this.#sandbox.snapshot();
@@ -96,7 +96,7 @@ export class WasmNode {
   /** @throws Trap if the node fails */
   observe(state: WasmState): Observation {
     const { fields, log } = this.#begin(state);
-    this.#sandbox.call("muchado_on_observe");
+    this.#handle("muchado_on_observe");
     // An empty log differs from an unknown one. A harness that can report entries knows its log.
     return (this.#sandbox.imports("entry") ? { log, ...fields } : fields) as Observation;
   }
@@ -110,7 +110,7 @@ export class WasmNode {
     }
     if (!this.#sandbox.exports(FINGERPRINT)) return state.digest;
     const { values } = this.#begin(state);
-    return JSON.stringify([state.node, values.get(this.#sandbox.call(FINGERPRINT) as number)]);
+    return JSON.stringify([state.node, values.get(this.#handle(FINGERPRINT) as number)]);
   }
 
   /** What the dump covers, or all of the node, as lines of `path = value`.  @throws Trap if the node fails */
@@ -122,6 +122,12 @@ export class WasmNode {
       showsOmitted: part === "node",
     });
     return [`(clock) = ${state.elapsedMilliseconds}`, ...lines].join("\n");
+  }
+
+  #handle(handler: string, ...given: number[]): number | void {
+    const result = this.#sandbox.call(handler, ...given);
+    this.#call.values.requireNoLostItem();
+    return result;
   }
 
   /** `_initialize` runs the constructors. Without it, a module that exports them leaves that to its host. */

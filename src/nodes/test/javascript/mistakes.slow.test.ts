@@ -118,3 +118,15 @@ export const node = {
   );
   expect((await run(4)).verdict).toBe("violated");
 });
+
+test("what env drops of its arguments is named", () => {
+  const host = hostOf({
+    "harness.js": `class Vote { #term = 1; }
+export const node = {
+  start: (env) => [env.send(1, "vote", () => {}), env.store(new Vote(), undefined)],
+  receive() {},
+  observe: () => ({}),
+};`,
+  });
+  expect(host.run([start()])).toMatchObject({ lost: ["the further arguments of env.send", "Vote.#term"] });
+});
