@@ -19,8 +19,8 @@ export class Wire {
   /** What has been left out since this was last cleared, as `Class.field`. */
   readonly lost = new Set<string>();
   readonly #classes: readonly Class[];
-  /** By their JSON, the classes of the instances that have been displayed. */
-  readonly #displayed = new Map<string, Set<string>>();
+  /** By its JSON, the class of the first instance that has been displayed. */
+  readonly #displayed = new Map<string, Class>();
 
   constructor(classes: readonly Class[] = []) {
     this.#classes = classes;
@@ -40,6 +40,12 @@ export class Wire {
     return this.#encode(value, { path, around: [], isForDisplay: true });
   }
 
+  /** The keys and values of an object whose class does not travel. */
+  entriesOf(object: object): [string, unknown][] {
+    this.#noteLost(object, lostFields(object, true));
+    return Object.entries(object);
+  }
+
   decode(json: Json): unknown {
     if (typeof json !== "object" || json === null) return json;
     if (Array.isArray(json)) return json.map((item) => this.decode(item));
@@ -48,6 +54,10 @@ export class Wire {
     return entries.length === 1 && tag!.startsWith("$")
       ? this.#revive(tag!.slice(1), content!)
       : this.#fields(json);
+  }
+
+  #noteLost(object: object, fields: readonly string[]): void {
+    for (const name of fields) this.lost.add(`${object.constructor?.name ?? "Object"}.${name}`);
   }
 
   #fields(json: Json): object {
@@ -89,8 +99,7 @@ export class Wire {
         : { $BigInt: String(value) };
     if (typeof value !== "object") throw new Unsendable(`${at.path} is a ${typeof value}, which is no data`);
     if (at.around.includes(value)) throw new Unsendable(`${at.path} contains itself`);
-    for (const name of lostFields(value, at.isForDisplay))
-      this.lost.add(`${value.constructor?.name ?? "Object"}.${name}`);
+    this.#noteLost(value, lostFields(value, at.isForDisplay));
     const json = this.#encodeObject(value, { ...at, around: [...at.around, value] });
     return at.isForDisplay ? this.#withoutClass(value, json) : this.#withClass(value, json);
   }
@@ -110,8 +119,10 @@ export class Wire {
   #withoutClass(value: object, json: Json): Json {
     const name = ownClassOf(value);
     if (name === undefined) return json;
-    const names = entry(this.#displayed, JSON.stringify(json), () => new Set()).add(name);
-    if (names.size > 1) for (const one of names) this.lost.add(`the class ${one}`);
+    const prototype = Object.getPrototypeOf(value);
+    const first = entry(this.#displayed, JSON.stringify(json), () => ({ name, prototype }));
+    if (first.prototype !== prototype)
+      for (const one of [first.name, name]) this.lost.add(`the class ${one}`);
     return json;
   }
 
@@ -165,10 +176,12 @@ function ownClassOf(value: object): string | undefined {
 
 /** The fields of an object that its JSON lacks. Its getters are lost only for display, which drops its class. */
 function lostFields(value: object, isForDisplay: boolean): string[] {
-  if (types.isTypedArray(value) || types.isArrayBuffer(value) || value instanceof Promise) return [];
+  if (value instanceof Promise) return [];
   const keys = Reflect.ownKeys(value);
+  if (types.isTypedArray(value)) return keys.slice(value.length).map(String);
   if (Array.isArray(value)) return keys.slice(keys.indexOf("length") + 1).map(String);
-  if (types.isMap(value) || types.isSet(value) || types.isDate(value)) return keys.map(String);
+  if (types.isMap(value) || types.isSet(value) || types.isDate(value) || types.isArrayBuffer(value))
+    return keys.map(String);
   const kept =
     value instanceof Error ? [...Object.keys(value), "name", "message", "stack"] : Object.keys(value);
   const hidden =
