@@ -47,12 +47,10 @@ export class Branches {
 
   /** `branch(rounds, at)` */
   at(rounds: Value, at: Value): List {
-    hazard("limit", not(truth(this.#run(exists, rounds, at))), "this position is not in the tree");
-    hazard(
-      "limit",
-      not(truth(this.#run(isTree, rounds))),
-      "a round continues at a position that is not in the tree",
-    );
+    const need = (answer: Value, message: string): void =>
+      hazard("limit", not(truth(answer)), message, { isOfValues: true });
+    need(this.#run(exists, rounds, at), "this position is not in the tree");
+    need(this.#run(isTree, rounds), "a round continues at a position that is not in the tree");
     if (execution.isFinite) return unrolled(itemsOf(rounds), at);
     const { shape, unfolded } = this.#recursion(rounds);
     return shape.inflate([unfolded.of(...coordinates(at))]);

@@ -52,8 +52,7 @@ const initialTerms = new WeakMap<StatePart, readonly Term[]>();
 export function load(world: Interpretation, cells: Cells): void {
   for (const [part, own] of cells) {
     const initial = entry(initialTerms, part, () => part.leaf.initial());
-    const support =
-      part.type.form.kind === "set" ? [...own.values()].map(({ keys }) => [...keys]) : undefined;
+    const support = part.leaf.isSet ? [...own.values()].map(({ keys }) => [...keys]) : undefined;
     for (const [i, { details }] of arbitraryTerms(part.leaf).entries()) {
       const at = (keys: readonly Datum[]): Datum => own.get(keyOf(keys))?.data[i] ?? world.value(initial[i]!);
       world.assign(details.symbol!, { at, support });

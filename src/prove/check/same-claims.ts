@@ -29,6 +29,8 @@ export class SameClaims {
   readonly #plain: PlainClaims;
   readonly #operands: SameOperands;
   #before: Answers = new Map();
+  /** The states after the steps that have met all their obligations. */
+  readonly #shown = new WeakSet<object>();
 
   /** @throws Difference, as its methods do */
   constructor(translation: Translation, scene: Scene, operands: SameOperands) {
@@ -75,6 +77,18 @@ export class SameClaims {
         this.#compare(name, formula, ({ states }) => states.get(name)!(state)),
       ]),
     );
+    if (this.#shown.has(state)) withinSteps(MAX_STEPS, () => this.#requireAssumable());
+  }
+
+  /** The next step assumes its own formulas of the state, and those mean nothing beyond a limit. */
+  #requireAssumable(): void {
+    const { world } = this.#scene;
+    const passed = this.#translation.obligations.assumedLimits.find(({ happens }) => world.holds(happens));
+    if (passed !== undefined)
+      this.#scene.differ(
+        passed.place,
+        `a step leads to this state, and the next one leaves it out: ${passed.message}`,
+      );
   }
 
   /** The step is enabled, and has no error. */
@@ -109,6 +123,7 @@ export class SameClaims {
     const wrong = all.at(-1)!.hypotheses.find(({ term, isMinor }) => !isMinor && !scene.world.holds(term));
     if (wrong !== undefined)
       differ(`all claims hold, and a hypothesis about ${wrong.name || "the step"} does not`);
+    this.#shown.add(after);
   }
 
   /** What follows from the ADO's rules must hold whatever the conjuncts say, which few random states satisfy. */

@@ -5,6 +5,7 @@
 
 import type { Assignments } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
+import { distinct } from "../../schema/plain/same.ts";
 import type { TranslationTest } from "../../verdict/proof.ts";
 import { ifExact } from "../logic/sums.ts";
 import { subterms, type Term } from "../logic/term.ts";
@@ -191,14 +192,17 @@ export class TranslationCheck {
 
   /** The conjuncts, properties and actions that were compared in no state. */
   get uncompared(): string[] {
-    const { compared, translation } = this.#bench;
+    const { compared, enabled, translation } = this.#bench;
     const { obligations, steps } = translation;
-    return [
+    const all = [...steps.values()].flat().filter(({ claim }) => claim !== "");
+    const seen = new Set(all.flatMap(({ claim, formula }) => (compared.has(formula) ? [claim] : [])));
+    return distinct([
+      ...all.flatMap(({ claim, action }) => (enabled.has(action!) && !seen.has(claim) ? [claim] : [])),
       ...obligations.before.flatMap(([{ name }, formula]) => (compared.has(formula) ? [] : [name])),
       ...[...steps.keys()].flatMap((action) =>
         compared.has(obligations.step(action)) ? [] : [action ?? "init"],
       ),
-    ];
+    ]);
   }
 
   get summary(): TranslationTest {

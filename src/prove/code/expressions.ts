@@ -64,7 +64,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
     case "TemplateLiteral":
       return template(
         node.quasis.flatMap(({ value }, i) => [
-          literal(value.cooked!),
+          ...(value.cooked ? [literal(value.cooked)] : []),
           ...node.expressions.slice(i, i + 1).map(part),
         ]),
       );

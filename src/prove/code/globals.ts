@@ -98,7 +98,7 @@ function arrayFrom(source: Value, make?: Value): Value {
     }
     if (!(one instanceof Fields) || one.names.join() !== "length")
       refuse("a proof can follow Array.from only on what a loop can go through, and on { length }");
-    const all = positions(integer(field(one, "length")));
+    const all = positions(integer(field(one.frozen(), "length")));
     if (make === undefined) return mapped(all, () => undefined);
     return collect(all, undefined, (position) => List.of([call(make, undefined, position)]));
   });

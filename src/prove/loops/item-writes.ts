@@ -128,5 +128,6 @@ const filled = (segment: Segment): Segment => ({ ...segment, item: without(segme
 function closeHoles(list: List): void {
   if (list.journal !== undefined) return;
   withoutHoles(list);
-  list.patch((segments) => segments.map(filled));
+  // On the paths that skip the loop, a sparse array still has its holes.
+  list.patch((segments, when) => (list.isSparse && when !== TRUE ? segments : segments.map(filled)));
 }

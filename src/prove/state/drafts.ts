@@ -84,7 +84,9 @@ class RecordDraft extends Draft {
   }
 
   override entries(): [string, Value][] {
-    return [...this.position.part.children.keys()].map((name) => [name, partAt(this.child(name))]);
+    const { children, unlisted = [] } = this.position.part;
+    const names = [...children.keys()].filter((name) => !unlisted.includes(name));
+    return names.map((name) => [name, partAt(this.child(name))]);
   }
 
   override contents(): Fields {

@@ -20,6 +20,8 @@ export interface StatePart {
   readonly keys: Tuple;
   /** Its fields, or its element as `*`. */
   readonly children: ReadonlyMap<string, StatePart>;
+  /** Fields that can be read, but are not among the keys of its draft. */
+  readonly unlisted?: readonly string[];
   /** Its contents, unless it has children. */
   readonly leaf: Leaf;
   /** Counts how often it is replaced whole, which retires its drafts. */
@@ -110,7 +112,7 @@ function layOutSet(
 ): Pick<StatePart, "leaf" | "slots" | "listed"> {
   const { scalar, isBag, capacity } = form;
   const element = scalar.shape.sorts.map(variable);
-  const leaf = { keys: [...site.keys, ...element], initial: () => [isBag ? ZERO : FALSE] };
+  const leaf = { keys: [...site.keys, ...element], isSet: true, initial: () => [isBag ? ZERO : FALSE] };
   const listed = listedElements(form, room);
   if (execution.isFinite && listed === undefined) {
     const count = Math.min(room.slots, capacity instanceof Term ? (capacity.literal as number) : Infinity);

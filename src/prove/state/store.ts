@@ -11,6 +11,8 @@ import type { Tuple } from "./scalars.ts";
 export interface Leaf {
   /** Variables for the indices of the arrays around it, and for a set also for the terms of an element. */
   readonly keys: Tuple;
+  /** Whether it is a set or a bag, and so false or 0 at all but a few keys. */
+  readonly isSet?: boolean;
   /** Its terms in a fresh state. */
   initial(): Tuple;
 }

@@ -46,6 +46,8 @@ export interface StateClaim extends Claim {
 
 /** A claim about every step, or about every first state if there is none `before`. */
 export interface StepClaim extends Claim {
+  /** If it only speaks of the state after a step, and the next step relies on that: its formula for any state. */
+  readonly ofState?: (state: Store) => Formula;
   of(before: Store | undefined, after: Store): Formula | undefined;
 }
 
@@ -67,7 +69,7 @@ export function claimsOf(system: SymbolicSystem, properties: readonly string[]):
       owner: name,
       name,
       kind: "conjunct",
-      of: (state) => system.formula(() => is(call(test, system.draft(state)), TRUE)),
+      of: (state) => system.formula(() => is(call(test, system.draftWithHistory(state)), TRUE)),
     };
   });
   const all = properties.map((name) => claimsOfProperty(system, name));
@@ -128,10 +130,12 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
         specification instanceof AdoSpecification
           ? adoClaims(refinement, specification.options)
           : specifiedClaims(refinement, specification);
+      const ofState = (state: Store): Formula => ({ ...view(state), term: TRUE });
       const hasView: StepClaim = {
         owner: name,
         name: `${name}/view`,
-        of: (_, after) => ({ ...view(after), term: TRUE }),
+        ofState,
+        of: (_, after) => ofState(after),
       };
       return { ...claims, steps: [hasView, ...claims.steps] };
     }

@@ -9,7 +9,7 @@ import type { StatePart } from "../state/layout.ts";
 import type { Leaf, Store } from "../state/store.ts";
 import { asType, type Form, recordType, Type } from "../state/types.ts";
 import { native } from "../values/callable.ts";
-import { apart, execution, Unprovable } from "../values/execution.ts";
+import { apart, execution, refuse, Unprovable } from "../values/execution.ts";
 import { Fields } from "../values/record.ts";
 import type { Value } from "../values/value.ts";
 
@@ -35,6 +35,8 @@ export function addHistory(system: Value, parts: Value): Value {
   const joined = (part: string): Value =>
     new Fields([system, parts].flatMap((one) => entriesIn(field(one, part))));
   const [own, added] = [asType(field(system, "state")), recordType(entriesIn(field(parts, "fields")))];
+  if (hasVolatile(added))
+    refuse("history cannot be volatile, since forget would change it: reset it under after");
   const init =
     field(system, "init") ?? Fields.of({ parameters: Fields.of({}), body: native(() => undefined) });
   return Fields.of({
@@ -48,12 +50,22 @@ export function addHistory(system: Value, parts: Value): Value {
   });
 }
 
-/** A state as the model's own code sees it. */
-export function withoutHistory(root: StatePart): StatePart {
-  const { type, children } = root;
-  if (!(type instanceof WithHistory)) return root;
-  return { ...root, children: new Map([...children].filter(([name]) => !type.added.includes(name))) };
+function hasVolatile({ form }: Type): boolean {
+  if (form.kind === "record") return form.volatile.size > 0 || [...form.fields.values()].some(hasVolatile);
+  return form.kind === "array"
+    ? hasVolatile(form.element)
+    : form.kind === "volatile" || form.scalar.isVolatile === true;
 }
+
+/** The names of the fields of history in a state. */
+export const historyIn = ({ type }: StatePart): readonly string[] =>
+  type instanceof WithHistory ? type.added : [];
+
+/** A state as the model's own code sees it. */
+export const withoutHistory = (root: StatePart): StatePart => ({
+  ...root,
+  children: new Map([...root.children].filter(([name]) => !historyIn(root).includes(name))),
+});
 
 /** Runs the update of the history.  @param own the state without it.  @throws Unprovable if it may write there */
 export function updateApart(own: StatePart, store: Store, update: () => void): void {

@@ -17,6 +17,7 @@ import { Fields } from "../values/record.ts";
 import { family } from "../values/segment.ts";
 import { truth } from "../values/value.ts";
 import type { Claim, Claims, StateClaim, StepClaim } from "./claims.ts";
+import { disguised, isOfReading } from "./disguise.ts";
 import { keeps, Layers, primed } from "./layers.ts";
 import { withoutOverflows } from "./overflows.ts";
 import type { Formula, Step, SymbolicSystem } from "./symbolic-system.ts";
@@ -141,6 +142,14 @@ export class Obligations {
     return [...this.#before].map(([claim, { formula }]) => [claim, formula]);
   }
 
+  /** The limits of the translation within which the state before a step is taken to lie. */
+  get assumedLimits(): Hazard[] {
+    const views = this.#claims.steps.flatMap(({ ofState }) => ofState?.(this.#system.arbitrary) ?? []);
+    return [...this.before.map(([, formula]) => formula), ...views].flatMap(({ hazards }) =>
+      hazards.filter(({ kind }) => kind === "limit"),
+    );
+  }
+
   /** What holds before a step, apart from the properties in `implied`. */
   hypotheses(implied: readonly StateClaim[]): Hypothesis[] {
     return [...this.#before].flatMap(([claim, { formula }]) =>
@@ -213,7 +222,8 @@ export class Obligations {
         ...hypothesesOf(claim, formula, primed(claim.name)).map((one) => ({ ...one, ...more })),
       );
     const demandOfStep = (claim: StepClaim): void => {
-      const formula = claim.of(before, after);
+      const { ofState } = claim;
+      const formula = ofState ? this.#assumable(ofState, ofState(arbitrary), after) : claim.of(before, after);
       if (formula !== undefined) demand(claim, formula);
     };
     const establish = (claim: StateClaim): void => {
@@ -263,7 +273,17 @@ export class Obligations {
 
   #after(claim: StateClaim, after: Store): Formula {
     const { state, formula } = this.#before.get(claim)!;
-    return state.agreesWith(after) ? formula : formulaOf(claim, after);
+    return state.agreesWith(after)
+      ? formula
+      : this.#assumable((own) => formulaOf(claim, own), formula, after);
+  }
+
+  /** What to show of the state after a step, so that the next step may take it for `assumed`; see `disguise.ts`. */
+  #assumable(translate: (state: Store) => Formula, assumed: Formula, after: Store): Formula {
+    const formula = translate(after);
+    if (this.#system.isFinite || !assumed.hazards.some(isOfReading)) return formula;
+    const limits = translate(disguised(after)).hazards.filter(isOfReading);
+    return { ...formula, hazards: [...formula.hazards, ...limits] };
   }
 
   /** The theorems of the ADO, if a property is a refinement of it. */

@@ -32,7 +32,7 @@ import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { contentsOf, fixedText, holdsOf, is, NEVER, Opaque, replaced, type Value } from "../values/value.ts";
 import { type Choice, choose } from "./domains.ts";
-import { updateApart, withoutHistory } from "./history.ts";
+import { historyIn, updateApart, withoutHistory } from "./history.ts";
 import { openProgram } from "./vocabulary.ts";
 
 export interface Size {
@@ -161,9 +161,14 @@ export class SymbolicSystem {
     ).result;
   }
 
-  /** The whole state, as conjuncts get it. */
+  /** The whole state. */
   draft(store: Store): Draft {
     return draftOf(this.root, store);
+  }
+
+  /** The state as conjuncts and the updates of history get it. */
+  draftWithHistory(store: Store): Draft {
+    return draftOf({ ...this.root, unlisted: historyIn(this.root) }, store);
   }
 
   /** The state without its history, as actions and properties get it. */
@@ -201,14 +206,15 @@ export class SymbolicSystem {
         seal();
       }
       const body = field(action, "body");
-      const given = new ChosenValues(values, (other) => this.#isParameterOf(body, other));
+      // A search uses one object for all choices.
+      const given = new ChosenValues(values, (other) => this.#isParameterOf(body, other)).frozen();
       after.isWritable = true;
       const answer = where(TRUE, () => call(body, this.draftOfModel(after), given), NEVER);
       requireContract(answer, before, after);
       const update = field(action, "after");
       if (update !== undefined)
         updateApart(this.#rootOfModel, after, () =>
-          where(not(is(answer, FALSE)), () => call(update, this.draft(after), given), NEVER),
+          where(not(is(answer, FALSE)), () => call(update, this.draftWithHistory(after), given), NEVER),
         );
       after.isWritable = false;
       return and(execution.path, not(is(answer, FALSE)));

@@ -69,6 +69,15 @@ describe("the check of a translation", () => {
     expect((await checked(instantiate(model))).summary.steps).toBeGreaterThan(100);
   });
 
+  test("names a property of steps that takes too long in every state", async () => {
+    const parts = `actions: { stay: action({}, () => {}) }, properties: { long: step((was) => {
+      for (let i = 0; i < 1e6 * nodes; i++) if (i % 2 === was.owner + 2) return false;
+      return true;
+    }) }`;
+    const model = modelFrom(sourceOf({ state: "owner: id", parts }));
+    expect((await checked(instantiate(model), { sizes: 1 })).uncompared).toEqual(["long"]);
+  });
+
   test("stops a proof if a built-in function is not what it should be", async () => {
     const { trunc } = Math;
     Math.trunc = (number) => (number === 6.5 ? 7 : trunc(number));

@@ -80,6 +80,22 @@ test.for([
     ],
   ],
   ["a getter of JavaScript's own", ["bit", "s.bit = own.length;", "const own = new Uint8Array(1);"]],
+  [
+    "an array with holes that a loop fills under a condition",
+    [
+      "bit",
+      "const all = new Array(nodes); if (x > 0) for (let i = 0; i < nodes; i++) all[i] = 1; s.bit = all[0] ?? 0;",
+      "",
+    ],
+  ],
+  [
+    "an array with holes that the iterations of a loop share",
+    [
+      "bit",
+      "const all = new Array(nodes); for (const at of id.values()) all[x] ??= y; s.bit = all[0] ?? 1;",
+      "",
+    ],
+  ],
   ["an action without fairness", ["bit", "s.bit = +('fair' in action({}, () => {}, {}));", ""]],
   [
     "an object whose prototype has a name of Object's",
@@ -100,6 +116,22 @@ test("a name that a function expression around it hides is refused", async () =>
   await expect(stepsCompared("bit", "s.bit = read();", outside)).rejects.toThrow(
     "the function around this one",
   );
+});
+
+test.for([
+  ["a global class under another name", "return kind === Number;", "has no source"],
+  [
+    "a template that changes the array in it",
+    `const all = id.values(); return \`\${all}\${(all.pop(), "")}\` === all.join();`,
+    "cannot compare a string",
+  ],
+  [
+    "a callback that changes what Array.from reads",
+    "const like = { length: 2 }; Array.from(like, () => void (like[1] = 1));",
+    "make a changed copy",
+  ],
+] as const)("%s is refused", async ([, body, message]) => {
+  await expect(stepsCompared("bit", body, "const kind = Number;")).rejects.toThrow(message);
 });
 
 test("a getter that counts is refused", async () => {

@@ -122,6 +122,12 @@ test.for([
     "which init this model has depends on a bound",
   ],
   [
+    "a body that changes its parameters",
+    "owner: id",
+    "actions: { move: action({ to: id }, (s, choice) => void choice.to++) }",
+    "make a changed copy",
+  ],
+  [
     "this in a body",
     "owner: id",
     "actions: { stay: action({}, function () { return this !== undefined; }) }",
@@ -327,6 +333,11 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
     /this uses \d+, and in the formulas \d+/,
   ],
   ["a test of where that keeps a running total", ["system/domains.js", "seal();", ""], /this uses/],
+  [
+    "a conjunct whose loop moves away from its limit, after a step that stores a constant",
+    ["system/disguise.js", "!isOfValues", "false"],
+    /a step leads to this state, and the next one leaves it out/,
+  ],
 ];
 
 /** Proves a model in a process whose engine has a defect. */

@@ -22,7 +22,7 @@ function recorded(changes: Partial<typeof USUAL> = {}) {
       properties: { alone: step(${property}) }`,
   });
   return modelFrom(`withHistory(${model}, ({ nodes }) => ({
-    fields: { ${fields} }, after: { ${after} }, invariant: { noted: (s) => s.owners.has(s.owner) },
+    fields: { ${fields} }, after: { ${after} }, invariant: { noted: (s) => s.owners.has(s.owner) && Object.keys(s).length === 1 },
   }))`);
 }
 
@@ -45,6 +45,7 @@ describe("history", () => {
       "this writes to owner, a field of the model",
     ],
     [{ fields: "owner: flag()" }, "has a field owner already"],
+    [{ fields: "owners: volatile(set(node(nodes)))" }, "history cannot be volatile"],
     [{ after: "mov() {}" }, "mov is listed under after, but is not an action"],
   ] as const)("is refused with %j", async ([changes, message]) => {
     await expect(async () => checked(instantiate(recorded(changes)))).rejects.toThrow(message);

@@ -95,7 +95,7 @@ export function methods<Self>(
         const receiver = receive(one);
         if (receiver !== undefined) return code(receiver, ...given) as Value;
         if (one === self) refuse(message);
-        hazard("limit", TRUE, message);
+        hazard("limit", TRUE, message, { isOfValues: true });
         return NEVER;
       }),
     );

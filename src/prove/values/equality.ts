@@ -4,7 +4,7 @@ import { allEqual, and, equals, implies, not, or } from "../logic/formulas.ts";
 import { forall } from "../logic/quantifiers.ts";
 import { isIn, member } from "../logic/sizes.ts";
 import { FALSE, literal, Term, TRUE, variable, ZERO } from "../logic/term.ts";
-import { BuiltIn } from "./built-in.ts";
+import { Callable } from "./callable.ts";
 import { Collection } from "./collection.ts";
 import { Compound } from "./compound.ts";
 import { probeOperands } from "./concrete.ts";
@@ -77,7 +77,9 @@ const same = (a: Value, b: Value, how: Comparing): Term =>
 const isVague = (one: Single): boolean =>
   one instanceof Thing &&
   !one.isExact &&
-  (one instanceof Opaque || one instanceof BuiltIn || ["string", "number"].includes(one.type));
+  (one instanceof Opaque ||
+    (one instanceof Callable && one.source === undefined) ||
+    ["string", "number"].includes(one.type));
 
 function sameSimple(a: Single, b: Single): Term {
   if (a instanceof Printed && b instanceof Printed && a.separator === b.separator) return sameTexts(a, b);

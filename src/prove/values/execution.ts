@@ -58,6 +58,8 @@ export interface Hazard {
   readonly place: CodeLocation;
   /** Whether the real code may never return after it. */
   readonly mayBeEndless?: boolean;
+  /** Of a limit: whether the real values alone decide it, so that every translation of the code has it. */
+  readonly isOfValues?: boolean;
   /** The part of the state, if it gets a value of the right kind outside its type. The user may assume that it never does. */
   readonly overflows?: string | undefined;
 }
@@ -198,7 +200,7 @@ export function hazard(
   kind: Hazard["kind"],
   condition: Term,
   message: string,
-  more: Pick<Hazard, "mayBeEndless" | "overflows"> = {},
+  more: Pick<Hazard, "mayBeEndless" | "isOfValues" | "overflows"> = {},
 ): void {
   const when = and(execution.path, condition);
   if (when !== FALSE)

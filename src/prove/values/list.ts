@@ -61,6 +61,8 @@ export class List extends ChangingItems implements Listed {
   readonly isArray = true;
   /** If it shows an array of the state: the draft of that. */
   draft: (Thing & Listed) | undefined;
+  /** Whether it was made with holes. Any other array has them only during a loop. */
+  isSparse = false;
 
   static of(items: readonly Value[]): List {
     return new List(items.map((item) => single(item)));
@@ -206,6 +208,10 @@ export class List extends ChangingItems implements Listed {
 
   /** `undefined` outside the array. */
   at(position: Term): Value {
+    return asRead(this.itemOrHoleAt(position));
+  }
+
+  itemOrHoleAt(position: Term): Value {
     if (this.known.has(position)) return this.known.get(position);
     const choices = this.#placed(this.readAt(equals(POSITION, position))).map(({ segment, start, end }) => {
       const { when, item, guard, binders } = segment;
@@ -227,7 +233,7 @@ export class List extends ChangingItems implements Listed {
         value: replaced(item, first),
       };
     });
-    return asRead(firstOf([...choices, { when: TRUE, value: undefined }]));
+    return firstOf([...choices, { when: TRUE, value: undefined }]);
   }
 
   /** The items at the positions of a span, which begins at 0 or later. */

@@ -243,7 +243,7 @@ function namedRemainder(a: Term, divisor: number): Term {
 
 /** `a % b`, which has the sign of `a`. */
 export function remainder(a: Term, b: Term): Term {
-  hazard("limit", atMost(b, ZERO), "a proof needs a positive number after %");
+  hazard("limit", atMost(b, ZERO), "a proof needs a positive number after %", { isOfValues: true });
   const byConstant = execution.isFinite || a.literal !== undefined ? exactRemainder : namedRemainder;
   const known = byValue(b, (divisor) => byConstant(a, Math.max(1, divisor.literal as number)));
   return (known as Term | undefined) ?? unknownRemainder(a, b);

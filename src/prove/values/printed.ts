@@ -86,7 +86,7 @@ export function join(list: List, separator: Value = literal(",")): Value {
 
 /** The text of a template. An array by itself is joined. */
 export function template(parts: readonly Value[]): Value {
-  const [only, ...more] = parts.filter((part) => part !== literal(""));
+  const [only, ...more] = parts;
   return only instanceof List && more.length === 0 ? join(only) : concatenated(parts);
 }
 

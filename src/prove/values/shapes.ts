@@ -298,7 +298,7 @@ export class SequenceShape extends ArrayShape {
       else if (and(hasItems, when) === FALSE && isWhole()) sequence = ite(when, whole!, sequence);
       else {
         const position = variable("Int");
-        return [theory.tabulate(list.length, position, this.item.flatten(list.at(position)))];
+        return [theory.tabulate(list.length, position, this.item.flatten(list.itemOrHoleAt(position)))];
       }
       hasItems = or(hasItems, when);
     }

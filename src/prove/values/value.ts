@@ -221,7 +221,7 @@ export function expecting(value: Value, noun: string, test: (single: Single) => 
     if (test(single)) return single;
     const message = `a proof needs ${noun} here, and this ${value === single ? "is" : "may be"} ${nounOf(single)}`;
     if (value === single && value !== null && value !== undefined) refuse(message);
-    hazard("limit", TRUE, message);
+    hazard("limit", TRUE, message, { isOfValues: single === null || single === undefined });
     return NEVER;
   });
 }

@@ -29,6 +29,7 @@ export class Holes extends Opaque implements Listed {
     super("an array with holes");
     this.#length = length;
     this.#list = positions(length).positioned(() => HOLE);
+    this.#list.isSparse = true;
   }
 
   #byItems(): List {

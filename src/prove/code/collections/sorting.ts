@@ -36,7 +36,7 @@ function compared(compare: Value, [a, b]: readonly [Segment, Segment], are: Term
   );
   for (const one of hazards) {
     const when = existsFor([a, b].flatMap(variablesOf), one.when);
-    execution.hazards.push({ ...one, kind: "limit", happens: when, when, surely: when });
+    execution.hazards.push({ ...one, kind: "limit", isOfValues: false, happens: when, when, surely: when });
   }
   execution.place = place;
   return result;

@@ -1,0 +1,37 @@
+/**
+ * A claim is shown after a step, and assumed before the next one. Those are two translations, and the first knows more: where the
+ * step stores a constant, a loop runs step by step and a fraction is a whole number. So the second may pass a limit that the first
+ * does not have, and be false in a state that a run reaches. Such limits are excluded for a state of which as little is known.
+ */
+
+import { equals, not } from "../logic/formulas.ts";
+import { forall } from "../logic/quantifiers.ts";
+import { FunctionSymbol, type Term } from "../logic/term.ts";
+import { arbitraryTerms } from "../state/layout.ts";
+import { type Leaf, Store } from "../state/store.ts";
+import type { Hazard } from "../values/execution.ts";
+import { blank } from "../values/shapes.ts";
+
+/** Whether another translation of the same code may lack it. */
+export const isOfReading = ({ kind, isOfValues }: Hazard): boolean => kind === "limit" && !isOfValues;
+
+/** The same state with a symbol for each term, so that code is translated for it as for an arbitrary one. */
+export const disguised = (state: Store): Store =>
+  new Store((leaf) =>
+    arbitraryTerms(leaf).map((arbitrary, i) => {
+      const [term, { symbol }] = [state.terms(leaf)[i]!, arbitrary.details];
+      // A generation has no symbol, and matters only to code that writes.
+      return term === arbitrary || symbol === undefined ? arbitrary : named(term, leaf, symbol);
+    }),
+  );
+
+function named(term: Term, { keys, isSet }: Leaf, { name, domain, range, values }: FunctionSymbol): Term {
+  const symbol = new FunctionSymbol(name, domain, range, (world, ...given) =>
+    world.with(keys, given, () => world.value(term)),
+  );
+  const own = symbol.of(...keys);
+  symbol.values = values;
+  symbol.state(forall(keys, equals(own, term), [[own]]));
+  if (isSet) symbol.support = (world) => world.solutions(keys, not(equals(term, blank(range))));
+  return own;
+}
