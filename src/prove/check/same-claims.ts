@@ -120,7 +120,11 @@ export class SameClaims {
     );
     if (broken !== undefined) this.breach(action, `the step breaks ${broken[0]}`);
     if (broken !== undefined || [...answers.values()].includes(false)) return;
-    const wrong = all.at(-1)!.hypotheses.find(({ term, isMinor }) => !isMinor && !scene.world.holds(term));
+    // The errors of a corollary have no obligation here, so nothing else has compared them.
+    const assumed = all
+      .at(-1)!
+      .hypotheses.filter(({ isMinor, premises }) => !isMinor || premises !== undefined);
+    const wrong = assumed.find(({ term }) => !scene.world.holds(term));
     if (wrong !== undefined)
       differ(`all claims hold, and a hypothesis about ${wrong.name || "the step"} does not`);
     this.#shown.add(after);

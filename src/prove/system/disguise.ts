@@ -1,7 +1,7 @@
 /**
- * A claim is shown after a step, and assumed before the next one. Those are two translations, and the first knows more: where the
- * step stores a constant, a loop runs step by step and a fraction is a whole number. So the second may pass a limit that the first
- * does not have, and be false in a state that a run reaches. Such limits are excluded for a state of which as little is known.
+ * A claim is translated twice: for the state after a step, and for the arbitrary one before the next. Each translation may pass a
+ * limit that the other lacks: where the step stores a constant, a loop runs step by step and a fraction is a whole number. So
+ * what is shown of one may be assumed of the other only within the limits of both.
  */
 
 import { equals, not } from "../logic/formulas.ts";

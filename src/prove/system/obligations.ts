@@ -234,7 +234,9 @@ export class Obligations {
       // A corollary that the ADO's rules assume comes before their theorems.
       const follows = implied.includes(claim) && premises?.every((one) => one !== undefined);
       if (!follows) demand(claim, formula);
-      assume(claim, formula, follows ? { premises } : {});
+      // Its implication has excluded only the limits of the translation for an arbitrary state.
+      const isOwnReading = follows && formula.hazards.some(isOfReading);
+      assume(claim, isOwnReading ? claim.of(disguised(after)) : formula, follows ? { premises } : {});
     };
 
     const [theorems, conjuncts] = [this.#ofKind("theorem"), this.#ofKind("conjunct")];

@@ -1,4 +1,4 @@
-/** A step that stores a constant hides a limit of the translation, which the next step must not take for granted. */
+/** A claim may have other limits of the translation after a step than before one. No hypothesis may take them for granted. */
 
 import { expect, test } from "vitest";
 import { instantiate } from "../../model/instance.ts";
@@ -34,6 +34,18 @@ test.for([
       ${claims}`,
   });
   expect(open).toEqual([`jump keeps ${name} without an error`]);
+});
+
+test("a corollary is not assumed beyond a limit that it has only after a step", async () => {
+  const open = await openIn({
+    before:
+      "const top = (length) => Array.from({ length }, (_, i) => i).toSorted((a, b) => [1, 0, -1][a - b + 1])[0] ?? -1;",
+    state: "count: range(0, 2)",
+    parts: `actions: { set: action({ to: id }, (s, { to }) => to <= 2 && void (s.count = to)) },
+      invariant: { natural: (s) => s.count >= 0, last: (s) => top(s.count) === s.count - 1 },
+      restsOn: { last: ["natural'"] }, properties: { few: always((s) => s.count < 2) }`,
+  });
+  expect(open).toEqual(["set keeps few"]);
 });
 
 test("conjuncts that walk up a tree and sort a set are proved", async () => {

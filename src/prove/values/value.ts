@@ -203,9 +203,12 @@ export const isNullish = (value: Value): Term =>
 
 /** Whether a value is exactly `term`. */
 export const is = (value: Value, term: Term): Term =>
-  holdsOf(value, (single) =>
-    single instanceof Term && single.sort === term.sort ? equals(single, term) : FALSE,
-  );
+  holdsOf(value, (single) => {
+    if (typeOf(single) !== typeOf(term)) return FALSE;
+    return single instanceof Term
+      ? equals(single, term)
+      : refuse(`a proof cannot compare ${nounOf(single)} for equality`);
+  });
 
 /** The value without what is `null` or `undefined`. */
 export const present = (value: Value): Value =>
