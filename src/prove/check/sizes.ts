@@ -51,6 +51,11 @@ export function sizesFor(
     .sort((a, b) => a - b);
   const reached = [...beyond.slice(0, MAX_NUMBERS - 1), ...beyond.slice(-1)];
   const reaching = reached.flatMap((number) => eachAndAll((name) => Math.max(number + 2, bounds[name]!)));
+  // A search can get this far, and numbers that grow with a bound may no longer be exact there.
+  const largest = free.flatMap((name) => {
+    const { max } = model.bounds[name]!;
+    return max > LARGE.one && !reached.includes(max) ? [at([name], () => max)] : [];
+  });
   const all = [
     bounds,
     ...eachAndAll(() => -Infinity),
@@ -59,6 +64,7 @@ export function sizesFor(
     ...LARGE.all.map((size) => at(free, (name) => Math.max(size, bounds[name]!))),
     ...free.map((name) => at([name], () => Math.max(LARGE.one, bounds[name]!))),
     ...reaching,
+    ...largest,
   ];
   const near = new Map<Assignments, Assignments[]>();
   const withBuilt = (sizes: readonly Assignments[]): Assignments[] =>

@@ -45,6 +45,12 @@ describe("the check of a translation", () => {
     expect(sizes).toEqual(expect.arrayContaining([{ nodes: 2 }, { nodes: 333 }, { nodes: 334 }]));
   });
 
+  test("tries the largest size that a search takes, however many numbers the code has", async () => {
+    const model = modelWith("s.isOn = [4, 5, 6, 1e6].includes(to);");
+    const wide = { ...model, bounds: { nodes: { ...model.bounds.nodes!, max: 60 } } };
+    expect((await checked(instantiate(wide), { sizes: 0 })).sizes).toContainEqual({ nodes: 60 });
+  });
+
   test("has the solver find a size and a state for a branch that random states miss", async () => {
     const model = modelWith(
       "if (s.a + 2 * s.b === 4242 && s.c - to === s.b && 7 * to === s.a) s.isOn = true;",

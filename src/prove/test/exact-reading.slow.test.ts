@@ -134,6 +134,13 @@ test.for([
   await expect(stepsCompared("bit", body, "const kind = Number;")).rejects.toThrow(message);
 });
 
+test("a message whose type is a joined text is refused", async () => {
+  const body = "return s.sent.ping.has({ type: ['ping'].slice(0, nodes).join() });";
+  await expect(stepsCompared("sent: messages({ ping: {} })", body)).rejects.toThrow(
+    "cannot compare a string",
+  );
+});
+
 test("a getter that counts is refused", async () => {
   const outside = "const own = { count: 0, get next() { return this.count++ % 2; } };";
   await expect(stepsCompared("bit", "s.bit = own.next;", outside)).rejects.toThrow("cannot assign count");
