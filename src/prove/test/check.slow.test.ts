@@ -45,6 +45,12 @@ describe("the check of a translation", () => {
     expect(sizes).toEqual(expect.arrayContaining([{ nodes: 2 }, { nodes: 333 }, { nodes: 334 }]));
   });
 
+  test("tries the largest size that a search takes, however many numbers the code has", async () => {
+    const model = modelWith("s.isOn = [4, 5, 6, 1e6].includes(to);");
+    const wide = { ...model, bounds: { nodes: { ...model.bounds.nodes!, max: 60 } } };
+    expect((await checked(instantiate(wide), { sizes: 0 })).sizes).toContainEqual({ nodes: 60 });
+  });
+
   test("has the solver find a size and a state for a branch that random states miss", async () => {
     const model = modelWith(
       "if (s.a + 2 * s.b === 4242 && s.c - to === s.b && 7 * to === s.a) s.isOn = true;",
@@ -67,6 +73,15 @@ describe("the check of a translation", () => {
   test("does not run a loop that never ends in a state that no run reaches", async () => {
     const model = modelWith("let end = s.b; for (let i = 0; i < end; i++) if (s.isOn) end = i + 2;");
     expect((await checked(instantiate(model))).summary.steps).toBeGreaterThan(100);
+  });
+
+  test("names a property of steps that takes too long in every state", async () => {
+    const parts = `actions: { stay: action({}, () => {}) }, properties: { long: step((was) => {
+      for (let i = 0; i < 1e6 * nodes; i++) if (i % 2 === was.owner + 2) return false;
+      return true;
+    }) }`;
+    const model = modelFrom(sourceOf({ state: "owner: id", parts }));
+    expect((await checked(instantiate(model), { sizes: 1 })).uncompared).toEqual(["long"]);
   });
 
   test("stops a proof if a built-in function is not what it should be", async () => {
