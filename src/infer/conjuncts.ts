@@ -15,6 +15,7 @@ import {
   type Variable,
 } from "./language/expression.ts";
 import { boundCode } from "./language/formulas.ts";
+import { BRANCH_NAMES } from "./language/refinement.ts";
 import type { Signature } from "./language/signature.ts";
 import { singular } from "./language/templates.ts";
 import type { Clause } from "./separate/clause.ts";
@@ -45,6 +46,7 @@ export function conjunctsOf(
   const names = new Set([...taken, ...Object.getOwnPropertyNames(Object.prototype)]);
   const reserved = [
     ...RESERVED,
+    ...(signature.refinement ? BRANCH_NAMES : []),
     ...signature.free.map(boundCode),
     ...signature.hints.map(({ name }) => name),
   ];

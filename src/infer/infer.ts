@@ -71,7 +71,7 @@ export class Inference {
   constructor(instance: Instance, proof: Proof, seed: number) {
     this.#instance = instance;
     this.#sampling = new Sampling(instance, proof, { seed, width: WIDTH.inference });
-    this.#proofs = new SmallProofs(proof, this.#sampling.sizes[0]!);
+    this.#proofs = new SmallProofs(proof, this.#sampling.sizes[0]!, this.#sampling.signature.refinement);
     this.#strengthening = new Strengthening(this.#sampling, this.#proofs);
   }
 

@@ -2,9 +2,11 @@
 
 import { loadModel, type ModelReference } from "../model/load.ts";
 import type { Model } from "../model/model.ts";
+import { matchesBranch } from "../refine/refines-ado.ts";
 import { withConjuncts } from "../refine/with-conjuncts.ts";
 import { node, range } from "../schema/schema.ts";
 import type { InferredConjunct } from "../verdict/proof.ts";
+import { UNTYPED } from "./language/copies.ts";
 import type { Form } from "./language/forms.ts";
 import { boundCode } from "./language/formulas.ts";
 import type { Signature } from "./language/signature.ts";
@@ -22,7 +24,10 @@ export function modelWith(model: Model, { code, isAlone }: Addition): Model {
     ...model,
     system: (bounds, budgets) => ({ ...model.system(bounds, budgets), invariant: {}, restsOn: {} }),
   };
-  return withConjuncts(isAlone ? bare : model, new Function("node", "range", `return ${code}`)(node, range));
+  return withConjuncts(
+    isAlone ? bare : model,
+    new Function("node", "range", "matchesBranch", `return ${code}`)(node, range, matchesBranch),
+  );
 }
 
 export const referenceWith = (reference: ModelReference, addition: Addition): ModelReference => ({
@@ -46,31 +51,36 @@ export function functionCode(
   signature: Signature,
   isTyped: boolean,
 ): string {
-  const lines = conjuncts.map(({ name, code }) => `${name}: ${code},`.replaceAll(/^/gm, "  "));
-  const body = lines.join("\n");
+  const object = block(conjuncts.map(({ name, code }) => `${name}: ${code},`));
+  const refinement = mentions(object, "matchesBranch") ? signature.refinement : undefined;
+  const body = refinement ? block([...refinement.declarations, `return ${object};`]) : `(${object})`;
   const bounds = signature.free
     .filter((name) => mentions(body, boundCode(name)))
     .map((name) => ({ name, code: boundCode(name), type: "number" }));
   const hints = signature.hints
-    .filter(({ name }) => mentions(body, name))
+    .filter(({ name }) => mentions(object, name))
     .map(({ name, given, result }) => {
       const parameters = ["s: State", ...given.map((form, i) => `value${i + 1}: ${typeCode(form)}`)];
       return { name, code: name, type: `(${parameters.join(", ")}) => ${typeCode(result)}` };
     });
   const parameters = [bounds, hints]
-    .slice(0, hints.length > 0 ? 2 : Math.sign(bounds.length))
-    .map((fields) => {
+    .slice(0, hints.length > 0 || refinement ? 2 : Math.sign(bounds.length))
+    .map((fields, i) => {
       const pattern = fields.map(({ name, code }) =>
         name === code ? code : `${JSON.stringify(name)}: ${code}`,
       );
       const type = fields.map(
         ({ name, code, type }) => `${name === code ? name : JSON.stringify(name)}: ${type}`,
       );
-      if (fields.length === 0) return "_";
+      if (fields.length === 0) return "_".repeat(i + 1);
       return `{ ${pattern.join(", ")} }${isTyped ? `: { ${type.join("; ")} }` : ""}`;
     });
-  return `(${parameters.join(", ")})${isTyped ? ": Invariant<State>" : ""} => ({\n${body}\n})`;
+  if (refinement) parameters.push(`system${UNTYPED}`);
+  const code = `(${parameters.join(", ")})${isTyped ? ": Invariant<State>" : ""} => ${body}`;
+  return code.replaceAll(UNTYPED, isTyped ? ": any" : "");
 }
+
+const block = (parts: readonly string[]): string => `{\n${parts.join("\n").replaceAll(/^/gm, "  ")}\n}`;
 
 /** A module that exports the model with its inferred conjuncts.  @param imported what follows `import`, and names it `model` */
 export function moduleCode(
@@ -91,7 +101,9 @@ export function moduleCode(
     `export default withConjuncts(model, ${functionCode(conjuncts, signature, isTyped)});`,
   ].join("\n");
   const types = ["Cells", "Elements", "Invariant", "ListDraft"].filter((name) => body.includes(`${name}<`));
-  const functions = ["node", "range", "withConjuncts"].filter((name) => body.includes(`${name}(`));
+  const functions = ["matchesBranch", "node", "range", "withConjuncts"].filter((name) =>
+    body.includes(`${name}(`),
+  );
   return [
     "// Written by `muchado prove --infer`. Prove this file in place of the model, or move the conjuncts into it.",
     `import { ${[...types.map((name) => `type ${name}`), ...functions].join(", ")} } from "muchado";`,

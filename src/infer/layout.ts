@@ -4,7 +4,7 @@ const WIDTH = 100;
 const INDENT = "  ";
 
 /** The loosest first. */
-const BREAKS = [" => ", " || ", " && "];
+const BREAKS = [" => ", " || ", " && ", ", "];
 
 export function laidOut(code: string, indent = ""): string[] {
   if (indent.length + code.length <= WIDTH) return [indent + code];
@@ -21,7 +21,7 @@ export function laidOut(code: string, indent = ""): string[] {
       return i < ends.length ? lines.with(-1, lines.at(-1) + separator.trimEnd()) : lines;
     });
   }
-  const [longest] = [...outer.matchAll(/\(#+\)/g)].sort((a, b) => b[0].length - a[0].length);
+  const [longest] = [...outer.matchAll(/\(#+\)|\{#+\}/g)].sort((a, b) => b[0].length - a[0].length);
   if (longest === undefined) return [indent + code];
   const [start, end] = [longest.index + 1, longest.index + longest[0].length - 1];
   const [parameters = ""] = /^\([\w, ]*\) =>/.exec(code.slice(start)) ?? [];

@@ -36,7 +36,7 @@ export class Sampling {
   readonly #random: Random;
 
   constructor(instance: Instance, scope: ProofScope, { seed, width }: { seed: number; width: number }) {
-    this.signature = new Signature(instance, scope.free);
+    this.signature = new Signature(instance, scope);
     this.separator = new Separator(this.signature);
     this.#scope = scope;
     this.#random = new Random(seed);

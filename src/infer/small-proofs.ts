@@ -5,6 +5,7 @@ import { withinSteps } from "../prove/logic/work.ts";
 import { Unprovable } from "../prove/values/execution.ts";
 import { entry } from "../schema/plain/entry.ts";
 import type { Proof } from "../verdict/proof.ts";
+import type { Refinement } from "./language/refinement.ts";
 import type { Duty, Support } from "./proof-graph.ts";
 import { type Clause, excludes } from "./separate/clause.ts";
 import type { Sample, Size } from "./separate/sizes.ts";
@@ -14,7 +15,7 @@ export interface Counterexample {
   readonly before: Sample;
   /** `undefined` if the step fails. */
   readonly after: Sample | undefined;
-  /** The first states of further ones. */
+  /** The first states of further ones. Each is near a reachable state, so little is wrong with it but what the step needs. */
   others(): readonly Sample[];
 }
 
@@ -23,6 +24,7 @@ const MAX_STEPS = 20_000_000;
 /** A counterexample is mostly found at once, whereas to exclude all can take long. */
 const CONFLICTS = { firstSize: 3000, others: 700 };
 const OTHERS = 12;
+const GIVING_UP: Attempt = { assuming: () => undefined };
 
 export class SmallProofs {
   /** The actions and faults, and `undefined` for the first states. */
@@ -33,13 +35,15 @@ export class SmallProofs {
   assumesModel = true;
   readonly #proof: Proof;
   readonly #first: Size;
+  readonly #refinement: Refinement | undefined;
   /** `null` for a size that is too large to be written out. */
   readonly #inductions = new Map<Size, FiniteInduction | null>();
 
-  constructor(proof: Proof, first: Size) {
+  constructor(proof: Proof, first: Size, refinement: Refinement | undefined) {
     this.actions = [...first.instance.transitions.map(({ name }) => name), undefined];
     this.#proof = proof;
     this.#first = first;
+    this.#refinement = refinement;
   }
 
   /** @param likely clauses that will probably be needed */
@@ -48,16 +52,16 @@ export class SmallProofs {
     const induction = entry(
       this.#inductions,
       size,
-      () => writtenOut(() => new FiniteInduction(size.instance, this.#proof)) ?? null,
+      () => writtenOut(() => new FiniteInduction(size.instance, this.#proof, this.#refinement)) ?? null,
     );
-    const attempt =
+    const attempts =
       induction &&
       writtenOut(() =>
-        induction.attempt(goal === "model" ? undefined : goal.test, action, this.assumesModel),
+        induction.attempts(goal === "model" ? undefined : goal.test, action, this.assumesModel),
       );
-    if (attempt === undefined) this.#inductions.set(size, null);
+    if (attempts === undefined) this.#inductions.set(size, null);
     const conflicts = this.patience * CONFLICTS[size === this.#first ? "firstSize" : "others"];
-    return new SmallProof(duty, attempt ?? undefined, action === undefined ? [] : likely, conflicts);
+    return new SmallProof(duty, attempts ?? [GIVING_UP], action === undefined ? [] : likely, conflicts);
   }
 }
 
@@ -72,18 +76,20 @@ function writtenOut<T>(code: () => T): T | undefined {
 
 class SmallProof {
   readonly #duty: Duty;
-  readonly #attempt: Attempt | undefined;
+  readonly #attempts: readonly Attempt[];
+  /** The last answer to each attempt that had no counterexample. */
+  readonly #supports = new Map<Attempt, Support>();
   readonly #assumed: Set<Clause>;
   readonly #conflicts: number;
 
   constructor(
     { goal, size, action }: Duty,
-    attempt: Attempt | undefined,
+    attempts: readonly Attempt[],
     likely: readonly Clause[],
     conflicts: number,
   ) {
     this.#duty = { goal, size, action };
-    this.#attempt = attempt;
+    this.#attempts = attempts;
     this.#assumed = new Set(
       goal === "model" || action === undefined || action === NO_STEP ? likely : [goal, ...likely],
     );
@@ -92,10 +98,25 @@ class SmallProof {
 
   /** @param usable the earlier ones are preferred */
   using(usable: readonly Clause[], assumed = this.#assumed): Support | Counterexample {
+    for (const attempt of this.#attempts) {
+      if (this.#supports.get(attempt)?.core.every((clause) => assumed.has(clause))) continue;
+      const outcome = this.#outcomeOf(attempt, usable, assumed);
+      if (!("core" in outcome)) return outcome;
+      this.#supports.set(attempt, outcome);
+    }
+    const all = [...this.#supports.values()];
+    return {
+      ...this.#duty,
+      core: [...new Set(all.flatMap(({ core }) => core))],
+      isGuess: all.some(({ isGuess }) => isGuess),
+    };
+  }
+
+  #outcomeOf(attempt: Attempt, usable: readonly Clause[], assumed: Set<Clause>): Support | Counterexample {
     const { size, action } = this.#duty;
     for (;;) {
       const clauses = [...assumed];
-      const answer = this.#attempt?.assuming(
+      const answer = attempt.assuming(
         clauses.map(({ test }) => test),
         this.#conflicts,
       );
@@ -112,9 +133,10 @@ class SmallProof {
         const state = answer.after();
         let others: Sample[] | undefined;
         const more = (random = new Random(clauses.length)): Sample[] =>
-          Array.from({ length: OTHERS }, () => answer.another(random)).flatMap((one) =>
-            one ? { state: one, size } : [],
-          );
+          size.reached.slice(0, OTHERS).flatMap(() => {
+            const near = answer.near(random.pick(size.reached));
+            return near ? { state: near, size } : [];
+          });
         return { before, after: state && { state, size }, others: () => (others ??= more()) };
       }
       if (assumed.has(clause)) throw new Error("the circuit and the code of an inferred clause disagree");

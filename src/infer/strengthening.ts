@@ -48,6 +48,8 @@ export class Strengthening {
   readonly #bans: ((clause: Clause) => boolean)[] = [];
   /** By the number of sizes: the clauses that it has tried to do without. */
   readonly #examined = new Map<number, Set<Clause>>();
+  /** After how many counterexamples it has last tried that. */
+  readonly #triedWithout = new Map<Clause, number>();
 
   constructor(sampling: Sampling, proofs: SmallProofs) {
     this.#sampling = sampling;
@@ -70,16 +72,19 @@ export class Strengthening {
     const { needed } = this.graph;
     const duty =
       this.#firstOpen([...needed.toReversed(), "model"], sizes) ?? this.#implication(needed, sizes);
-    const examined = entry(this.#examined, sizes.length, () => new Set());
-    const spare = needed
-      .toSorted((a, b) => burdenOf(b) - burdenOf(a))
-      .find((clause) => !examined.has(clause));
-    if (duty !== undefined) this.#discharge(duty);
-    else if (spare !== undefined) {
-      examined.add(spare);
-      this.#tryWithout(spare);
+    if (duty !== undefined) {
+      this.#discharge(duty);
+      return true;
     }
-    return (duty ?? spare) !== undefined;
+    const examined = entry(this.#examined, sizes.length, () => new Set());
+    const [spare] = needed
+      .filter((clause) => !examined.has(clause))
+      .sort((a, b) => burdenOf(b) - burdenOf(a));
+    if (spare === undefined) return false;
+    examined.add(spare);
+    if (this.#triedWithout.get(spare) !== this.counterexamples) this.#tryWithout(spare);
+    this.#triedWithout.set(spare, this.counterexamples);
+    return true;
   }
 
   /** The prover shows a property of quorums far sooner from the conjuncts than by induction. */
@@ -224,13 +229,15 @@ export class Strengthening {
   #tryWithout(spare: Clause): void {
     const { graph } = this;
     const rest = graph.needed.filter((clause) => clause !== spare);
-    const users = ["model" as const, ...rest].flatMap((goal) =>
+    const users = [...rest, "model" as const].flatMap((goal) =>
       graph.supportsOf(goal).filter(({ core }) => core.includes(spare)),
     );
     const usable = rest.filter((clause) => hasInnerQuantifier(spare) || !hasInnerQuantifier(clause));
     const premises = this.#premisesOf(spare, usable);
     const supports: Support[] = [];
-    for (const old of users) {
+    // Most tries fail, and do so soonest at the first size.
+    const { sizes } = this.#sampling;
+    for (const old of users.sort((a, b) => sizes.indexOf(a.size) - sizes.indexOf(b.size))) {
       const kept = old.core.filter((clause) => clause !== spare);
       const outcome = premises
         ? { ...old, core: [...kept, ...premises] }

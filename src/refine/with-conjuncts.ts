@@ -6,16 +6,16 @@ import { requireNew } from "./with-history.ts";
 
 /**
  * The same model with more conjuncts in its invariant.
- * @param conjuncts gets the bounds, and the function of each hint by its name
+ * @param conjuncts gets the bounds, the function of each hint by its name, and the model's system
  */
 export function withConjuncts<M extends Model>(
   model: M,
-  conjuncts: (bounds: never, hints: never) => Invariant<never>,
+  conjuncts: (bounds: never, hints: never, system: never) => Invariant<never>,
 ): M {
   const system: Model["system"] = (bounds, budgets) => {
     const own = model.system(bounds, budgets);
     const hints = Object.entries(own.hints ?? {}).map(([name, { value }]) => [name, value]);
-    const added = conjuncts(bounds as never, Object.fromEntries(hints) as never);
+    const added = conjuncts(bounds as never, Object.fromEntries(hints) as never, own as never);
     const known = Object.keys(own.invariant ?? {});
     requireNew("conjunct", added, known);
     // The entry of a conjunct stays as it is, since further names would keep it from being a corollary.

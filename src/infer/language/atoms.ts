@@ -2,6 +2,7 @@
 
 import { compare, constant, type Expression, type Formula, joined, type Variable } from "./expression.ts";
 import type { NumberForm } from "./forms.ts";
+import { positionAtoms } from "./positions.ts";
 import type { Signature } from "./signature.ts";
 import {
   binderOver,
@@ -28,9 +29,10 @@ const MAX_LOOKUPS = 30;
 
 export const limitOf = (formula: Formula): Expression => ({ kind: "formula", formula });
 
-export function atomsOf(signature: Signature, { terms, tests, collections }: Terms): Atom[] {
+export function atomsOf(signature: Signature, { terms, tests, collections, records }: Terms): Atom[] {
   const sets = collections.filter(({ form }) => form.kind === "set");
   return [
+    ...positionAtoms(signature, records),
     ...tests,
     ...terms.flatMap((term, i) => [
       ...withConstants(signature, term),

@@ -40,6 +40,11 @@ export function codeOf(expression: Expression, style: Style): string {
       return expression.formula.text.replaceAll("$", () => operand(expression.of!, PRIMARY));
     case "hint":
       return `${expression.name}(${["s", ...expression.given.map(code)].join(", ")})`;
+    case "matches": {
+      const [round, index, content] = expression.given.map(code);
+      const held = `{ where: "", at: { round: ${round}, index: ${index} }, content: ${content} }`;
+      return `matchesBranch(view(s).rounds, ${held}, replay) === true`;
+    }
     case "compare":
       return `${operand(expression.left, ARITHMETIC)} ${expression.by} ${operand(expression.right, ARITHMETIC)}`;
     case "not":
@@ -57,7 +62,7 @@ export function codeOf(expression: Expression, style: Style): string {
 const [PRIMARY, ARITHMETIC, COMPARISON, LOOSE] = [0, 1, 2, 3];
 
 function loosenessOf(expression: Expression): number {
-  if (expression.kind === "compare") return COMPARISON;
+  if (expression.kind === "compare" || expression.kind === "matches") return COMPARISON;
   if (expression.kind === "formula") return expression.formula.text.includes("?") ? LOOSE : ARITHMETIC;
   return ["and", "or", "default"].includes(expression.kind) ? LOOSE : PRIMARY;
 }

@@ -66,6 +66,11 @@ export type Expression =
   | { readonly kind: "default"; readonly of: Expression; readonly value: number }
   | { readonly kind: "formula"; readonly formula: Formula; readonly of?: Expression }
   | { readonly kind: "hint"; readonly name: string; readonly given: readonly Expression[] }
+  /** Whether the content is the replay of the ADO's branch up to a position. */
+  | {
+      readonly kind: "matches";
+      readonly given: readonly [round: Expression, index: Expression, content: Expression];
+    }
   | {
       readonly kind: "compare";
       readonly by: Comparison;
@@ -117,6 +122,7 @@ export function operandsOf(expression: Expression): readonly Expression[] {
     case "element":
       return [expression.of, expression.index];
     case "hint":
+    case "matches":
       return expression.given;
     case "compare":
       return [expression.left, expression.right];

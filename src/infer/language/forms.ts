@@ -67,8 +67,9 @@ const OTHER: Form = { kind: "other" };
 
 export function numberForm(probes: Probes, low: number, highs: Readings, prefix?: string): NumberForm {
   const bounds = probes.boundsOf(highs);
-  const sort = `${prefix ?? ""}:${bounds.join() || highs[0]}`;
-  return { kind: "number", sort, prefix, bounds, low, highs, high: probes.fit(highs) };
+  const high = probes.fit(highs);
+  const sort = `${prefix ?? ""}:${high ? bounds.join() || highs[0] : highs}`;
+  return { kind: "number", sort, prefix, bounds, low, highs, high };
 }
 
 /** @param types one type, as it is at each probe */

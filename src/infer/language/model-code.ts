@@ -1,12 +1,12 @@
 /** Reads the arithmetic in a model's guards and helpers, such as `votes * 2 > nodes` and `(ballot - 1) % nodes`. */
 
 import type { AnyNode } from "acorn";
-import { type Instance, systemOf } from "../../model/instance.ts";
-import { type RealFunction, type Reflection, reflect } from "../../prove/code/reflection.ts";
+import type { Instance } from "../../model/instance.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { childrenOf, nodesIn } from "../../schema/plain/function-source.ts";
+import { childrenOf } from "../../schema/plain/function-source.ts";
 import type { Formula } from "./expression.ts";
 import { boundCode, formulaOf, type Probes } from "./formulas.ts";
+import { functionsOf, lastName, type ModelFunction } from "./model-functions.ts";
 
 export interface Arithmetic {
   readonly formula: Formula;
@@ -110,62 +110,4 @@ function formulaText(
   const fixed = fixedCode(node);
   if (fixed === undefined) operands.push(node);
   return fixed ?? "$";
-}
-
-/** `term` in `message.term` and in `s.term.get(at)`. */
-function lastName(node: AnyNode): string {
-  if (node.type === "Identifier") return node.name;
-  if (node.type === "MemberExpression") return lastName(node.computed ? node.object : node.property);
-  if (node.type === "CallExpression" && node.callee.type === "MemberExpression")
-    return lastName(node.callee.object);
-  return "";
-}
-
-interface ModelFunction {
-  readonly syntax: AnyNode;
-  readonly source: string;
-  /** What a name, or a chain of fields after one, stands for outside the function. */
-  outerValue(node: AnyNode): unknown;
-}
-
-const MAX_DEPTH = 5;
-
-/** The functions of the model that its system holds or closes over. */
-function functionsOf({ transitions }: Instance): ModelFunction[] {
-  const [found, seen] = [[] as ModelFunction[], new Set<unknown>()];
-  const visit = (value: unknown, depth: number): void => {
-    if (Object(value) !== value || seen.has(value) || depth > MAX_DEPTH) return;
-    seen.add(value);
-    if (typeof value !== "function") {
-      for (const { value: field } of Object.values(Object.getOwnPropertyDescriptors(value)))
-        visit(field, depth + 1);
-      return;
-    }
-    const reflection = reflect(value as RealFunction);
-    if (reflection === undefined) return;
-    const own = opened(reflection);
-    const isOfModel = reflection.placeOf(reflection.syntax).isOfModel();
-    if (isOfModel) found.push(own);
-    // A function of the engine may wrap one of the model.
-    for (const node of nodesIn(own.syntax))
-      if (node.type === "Identifier")
-        visit(own.outerValue(node), isOfModel ? 2 : Math.max(depth + 1, MAX_DEPTH));
-  };
-  const { init, actions, faults, properties } = systemOf.get(transitions)!;
-  visit([{ init }, actions, faults, properties], 0);
-  return found;
-}
-
-function opened({ syntax, source, scopes }: Reflection): ModelFunction {
-  const patterns = nodesIn(syntax as AnyNode).flatMap((node) =>
-    "params" in node ? node.params : node.type === "VariableDeclarator" ? node.id : [],
-  );
-  const locals = new Set(patterns.flatMap(nodesIn).map(lastName));
-  const outerValue = (node: AnyNode): unknown => {
-    if (node.type === "MemberExpression" && !node.computed)
-      return Object(outerValue(node.object))[lastName(node)];
-    if (node.type !== "Identifier" || locals.has(node.name)) return undefined;
-    return scopes.find((scope) => Object.hasOwn(scope, node.name))?.[node.name];
-  };
-  return { syntax: syntax as AnyNode, source, outerValue };
 }

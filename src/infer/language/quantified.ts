@@ -1,5 +1,6 @@
 /** Atoms with a quantifier of their own: that a set has an element like this, or that some node or a quorum passes a test. */
 
+import { isSame } from "../../schema/plain/same.ts";
 import {
   atomsOf,
   type Condition,
@@ -22,6 +23,7 @@ import {
   type Variable,
 } from "./expression.ts";
 import { formulaOf } from "./formulas.ts";
+import { isUpTo, pairsIn } from "./positions.ts";
 import type { NamedDomain, Signature } from "./signature.ts";
 import {
   binderOver,
@@ -75,7 +77,7 @@ export function groupsOf(signature: Signature, binders: readonly TypedBinder[], 
   return [
     ...found.collections.filter(hasPatterns).map((collection) => patternGroup(signature, collection, near)),
     ...signature.domains.flatMap((domain) =>
-      domain.quorums ? nodeGroup(signature, binders, domain, near) : [],
+      domain.quorums ? nodeGroup(signature, binders, domain, { ...found, terms: near }) : [],
     ),
   ];
 }
@@ -119,7 +121,8 @@ function patternGroup(signature: Signature, collection: Collection, terms: reado
   const fields = fieldsOf(collection).length;
   const some = (equalities: number, isDeep: boolean): Kind => ({
     threshold: 0,
-    cost: isDeep ? 4 : equalities < Math.min(3, fields) ? 3 : 2,
+    // Where there is a tree of the ADO, that says where a value comes from, and the prover has nothing to find.
+    cost: isDeep || signature.refinement ? 4 : equalities < Math.min(3, fields) ? 3 : 2,
     isDeep,
     mayNegate: false,
     rank: -100 * equalities,
@@ -154,8 +157,9 @@ function nodeGroup(
   signature: Signature,
   binders: readonly TypedBinder[],
   named: NamedDomain,
-  terms: readonly Term[],
+  near: Terms,
 ): Group {
+  const { terms } = near;
   const { domain, form, quorums = [] } = named;
   const binder: TypedBinder = { variable: VOTER, over: domain, form };
   const inner = termsOf(signature, [...binders, binder]);
@@ -175,7 +179,11 @@ function nodeGroup(
       )
       .filter(isAboutVoter);
   const wide = patternsWith([...terms, ...termsOfBinders([binder]).terms]);
-  const tests = [...plain, ...(wide.length <= MAX_VOTER_PATTERNS ? wide : patternsWith(known))];
+  const simple = [...plain, ...(wide.length <= MAX_VOTER_PATTERNS ? wide : patternsWith(known))];
+  const reports = !mayHaveReports(signature, binders)
+    ? []
+    : near.collections.filter(hasPatterns).flatMap((one) => reportsIn(signature, one, known, near));
+  const tests = [...simple, ...reports];
   // A counter in the state may stand for the number of nodes that pass a test.
   const counted = terms.flatMap(({ expression, form: own, isNullable }) =>
     own.kind === "number" &&
@@ -220,10 +228,55 @@ function nodeGroup(
   const add = (kinds: readonly Kind[], ...conjuncts: number[]): void => {
     for (const kind of kinds) members.push({ conjuncts, kind });
   };
-  for (let first = 0; first < 2 * tests.length; first++) add(singles!, first);
-  for (let first = 0; first < 2 * plain.length && plain.length * tests.length < MAX_PAIRS; first++)
-    for (let second = (first | 1) + 1; second < 2 * tests.length; second++) add(pairs!, first, second);
+  for (let first = 0; first < 2 * simple.length; first++) add(singles!, first);
+  // A round is elected and commits by such quorums, so they come before the many clauses that are true by the way.
+  const deciding = singles!.slice(1).map((kind) => ({ ...kind, cost: 1, mayNegate: false }));
+  for (let i = simple.length; i < tests.length; i++) add(deciding, 2 * i);
+  for (let first = 0; first < 2 * plain.length && plain.length * simple.length < MAX_PAIRS; first++)
+    for (let second = (first | 1) + 1; second < 2 * simple.length; second++) add(pairs!, first, second);
   return { binder, tests, thresholds: [ONE, ...thresholds], members };
+}
+
+/** Whether the only variable is a round of the ADO. */
+export const mayHaveReports = (signature: Signature, binders: readonly TypedBinder[]): boolean =>
+  binders.length === 1 && signature.isRound(binders[0]!.form);
+
+/** That the voter has sent a message for a round of the ADO, and perhaps that what it reports is at most, or at least, some term. */
+function reportsIn(
+  signature: Signature,
+  collection: Collection,
+  known: readonly Term[],
+  near: Terms,
+): Expression[] {
+  const binder = binderOver(collection, ELEMENT, true);
+  const own = termsOfBinders([binder]);
+  const pairs = pairsIn(signature, near.records).filter(({ isFar }) => !isFar);
+  const ordersOf = (field: Term): Expression[] =>
+    valuesFor(field, near.terms).flatMap((value) =>
+      (["<=", ">="] as const).map((by) => testOf({ field, by, value })),
+    );
+  const upTo = pairsIn(signature, own.records).flatMap((pair) => pairs.map((other) => isUpTo(pair, other)));
+  const isVote = (pattern: readonly Condition[]): boolean =>
+    pattern.length === 2 &&
+    pattern.some(({ value }) => value.expression === VOTER) &&
+    pattern.some(({ value }) => signature.isRound(value.form));
+  return patternsIn(collection, known, () => false)
+    .filter(isVote)
+    .flatMap((pattern) => {
+      const free = own.terms.filter(
+        (term) =>
+          hasOrder(signature, term) &&
+          !pattern.some(({ field }) => isSame(field.expression, term.expression)),
+      );
+      const bounded = [...upTo, ...free.flatMap(ordersOf)].map(
+        (order): Expression => ({
+          kind: "some",
+          binder,
+          body: joined("and", [...pattern.map(testOf), order]),
+        }),
+      );
+      return [patternIn(collection, pattern), ...bounded];
+    });
 }
 
 /** `count >= quorum`; a majority is written as people write it. */

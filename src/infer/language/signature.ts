@@ -2,10 +2,12 @@
 
 import { type Instance, systemOf } from "../../model/instance.ts";
 import { SubsetType } from "../../schema/types/subset.ts";
+import type { ProofScope } from "../../verdict/proof.ts";
 import type { Domain, Formula } from "./expression.ts";
 import { type Form, formOf, formsIn, isWithin, type NumberForm, numberForm } from "./forms.ts";
 import { formulaOf, Probes, type Readings } from "./formulas.ts";
 import { type Arithmetic, type ModelCode, readModelCode } from "./model-code.ts";
+import { type Refinement, refinementOf } from "./refinement.ts";
 
 export interface NamedDomain {
   readonly domain: Domain;
@@ -44,6 +46,7 @@ export class Signature {
   readonly sizing: readonly string[];
   readonly domains: readonly NamedDomain[];
   readonly hints: readonly HintForm[];
+  readonly refinement: Refinement | undefined;
   /** `$ + 1`, and the like for each other number that the model adds or subtracts. */
   readonly offsets: readonly Formula[];
   readonly #probes: Probes;
@@ -52,7 +55,8 @@ export class Signature {
   /** The numbers in fields and parameters, by name. */
   readonly #numbers: readonly (readonly [string, NumberForm])[];
 
-  constructor(instance: Instance, free: readonly string[]) {
+  constructor(instance: Instance, scope: ProofScope) {
+    const { free } = scope;
     const probes = new Probes(instance, free);
     const { instances } = probes;
     this.free = free;
@@ -90,6 +94,7 @@ export class Signature {
       .map((by) => formulaOf(`$ + ${by}`, []));
     this.domains = this.#domains();
     this.hints = hintsOf(probes);
+    this.refinement = refinementOf(instances[0]!, scope);
   }
 
   get hasFirst(): boolean {
@@ -99,6 +104,27 @@ export class Signature {
   /** Whether its values are nodes, also if the model numbers them with a range. */
   isNode(form: NumberForm): boolean {
     return form.prefix !== undefined || this.domains.some((one) => one.quorums && isWithin(form, one.form));
+  }
+
+  /** Whether its values are rounds of the ADO. */
+  isRound(form: Form): boolean {
+    return this.#isCalled(form, this.refinement?.rounds);
+  }
+
+  /** Whether its values count the methods of a round. */
+  isIndex(form: Form): boolean {
+    return this.#isCalled(form, this.refinement?.indices) && !this.isRound(form);
+  }
+
+  get hasIndices(): boolean {
+    return this.#numbers.some(([, form]) => this.isIndex(form));
+  }
+
+  #isCalled(form: Form, names: readonly string[] = []): boolean {
+    return (
+      form.kind === "number" &&
+      this.#numbers.some(([name, { sort }]) => form.sort === sort && names.includes(name))
+    );
   }
 
   /** Numbers are ordered, and nodes only if the model compares their ids. */

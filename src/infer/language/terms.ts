@@ -48,10 +48,15 @@ export interface Collection extends Reached {
   readonly tag?: string | undefined;
 }
 
+export interface RecordTerm extends Reached {
+  readonly form: RecordForm;
+}
+
 export interface Terms {
   readonly terms: Term[];
   readonly tests: Test[];
   readonly collections: Collection[];
+  readonly records: RecordTerm[];
 }
 
 /** A binder with the form of its variable, and that of its position. */
@@ -60,7 +65,7 @@ export interface TypedBinder extends Binder {
   readonly positions?: NumberForm | undefined;
 }
 
-const noTerms = (): Terms => ({ terms: [], tests: [], collections: [] });
+const noTerms = (): Terms => ({ terms: [], tests: [], collections: [], records: [] });
 
 /** Whether a term is always a value of a form. */
 export const fits = ({ form, isNullable }: Term, other: Form): boolean =>
@@ -143,8 +148,9 @@ function collect(form: Form, from: Reached, indices: readonly Term[], found: Ter
   const { expression: of, isNullable = false, isFar } = from;
   const into = (inner: Form, next: Partial<Reached>): void =>
     void collect(inner, { ...from, ...next }, indices, found);
-  const fieldsOf = ({ fields }: RecordForm): void => {
-    for (const [name, field] of fields)
+  const fieldsOf = (record: RecordForm): void => {
+    if (!isNullable) found.records.push({ ...from, form: record });
+    for (const [name, field] of record.fields)
       into(field, { expression: { kind: "field", of, name, isOptional: isNullable }, name });
   };
   if (form.kind === "number" || form.kind === "name") found.terms.push({ ...from, form });

@@ -1,10 +1,12 @@
-/** Samples states by a breadth-first search that keeps only some of each level. */
+/** Samples states by a beam and by random runs. */
 
 import { EnabledSteps } from "../../explore/steps/enabled-steps.ts";
 import { firstStates } from "../../explore/steps/sample.ts";
 import { type Instance, instantiate, pack } from "../../model/instance.ts";
 import type { Random } from "../../prove/check/random.ts";
 import { spend } from "../../prove/logic/work.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { loaderOf, mixed } from "./loader.ts";
 import type { Sample, Size } from "./sizes.ts";
 
 /** A sample that a run has reached from its `parent`. */
@@ -21,6 +23,9 @@ const MAX_DEPTH = 60;
 const MAX_LEVELS_OF_FULL_WIDTH = 30;
 const MAX_FIRST_STATES = 2000;
 const MAX_CHOICES = { state: 100_000, level: 400_000 };
+const WEIGHTS = [1, 6, 36];
+/** One in so many choices of an orderly action is free. */
+const DISORDER = 6;
 const STEPS_PER_STATE = 150;
 
 /** @param from where to begin, instead of the first states.  @returns no states if the model is too large at this size */
@@ -28,36 +33,105 @@ export function beam(size: Size, wanted: number, random: Random, from?: object):
   const choices = choicesOf(size.instance);
   const packed = choices > MAX_CHOICES.state ? undefined : packedStart(size.instance, from);
   if (packed === undefined) return [];
-  const { instance } = packed;
   const width = Math.min(wanted, Math.ceil(MAX_CHOICES.level / choices));
-  const [steps, seen, found] = [new EnabledSteps(instance), new Set<number>(), [] as Reached[]];
-  let level: Candidate[] = packed.starts.map((words) => ({ words, parent: undefined }));
-  for (
-    let depth = 0;
-    level.length > 0 && depth < MAX_DEPTH && found.length < MAX_LEVELS_OF_FULL_WIDTH * width;
-    depth++
-  ) {
-    // Each action gets its share of the next level, so that rare steps, such as a commit, are not crowded out.
-    const shares = instance.transitions.map(() => ({ met: 0, kept: [] as Candidate[] }));
-    for (const { words, parent } of level) {
-      const sample = { state: instance.root.load(words, instance.address), size, parent };
-      found.push(sample);
-      const count = listed(steps, words);
-      spend(STEPS_PER_STATE + choices);
-      for (let step = 0; step < count; step++) {
-        const after = steps.after.subarray(step * words.length, (step + 1) * words.length);
-        if (seen.size === seen.add(hashOf(after)).size) continue;
-        const share = shares[steps.actions[step]!]!;
-        const place = share.met++ < width ? share.kept.length : random.below(share.met);
-        if (place < width) share.kept[place] = { words: after.slice(), parent: sample };
-      }
-    }
-    level = inTurns(
-      shares.map(({ kept }) => shuffled(kept, random)),
-      width,
-    );
+  const sampler = new Sampler(size, packed.instance, random);
+  sampler.beam(packed.starts, Math.ceil(width / 2));
+  for (let run = 0; run < width / 2 && !sampler.isComplete; run++) sampler.walk(random.pick(packed.starts));
+  if (from === undefined) for (const { state } of sampler.found) size.reached.push(state);
+  return sampler.found;
+}
+
+class Sampler {
+  /** Whether the beam has left no state out. */
+  isComplete = true;
+  readonly #size: Size;
+  readonly #random: Random;
+  readonly #steps: EnabledSteps;
+  readonly #load: ReturnType<typeof loaderOf>;
+  readonly #cost: number;
+  /** By their hashes. */
+  readonly #found = new Map<number, Reached>();
+
+  constructor(size: Size, packed: Instance, random: Random) {
+    this.#size = size;
+    this.#random = random;
+    this.#steps = new EnabledSteps(packed);
+    this.#load = loaderOf(packed.root, packed.address, packed.words);
+    this.#cost = STEPS_PER_STATE + choicesOf(packed);
   }
-  return found;
+
+  get found(): Reached[] {
+    return [...this.#found.values()];
+  }
+
+  /** A breadth-first search that keeps only some of each level. */
+  beam(starts: readonly Int32Array[], width: number): void {
+    const [steps, random, seen] = [this.#steps, this.#random, new Set<number>()];
+    let level: Candidate[] = starts.map((words) => ({ words, parent: undefined }));
+    for (let depth = 0; depth < MAX_DEPTH && this.#found.size < MAX_LEVELS_OF_FULL_WIDTH * width; depth++) {
+      // Each action gets its share of the next level, so that rare steps, such as a commit, are not crowded out.
+      const shares = this.#size.instance.transitions.map(() => ({ met: 0, kept: [] as Candidate[] }));
+      for (const candidate of level) {
+        const parent = this.#visit(candidate);
+        for (let step = 0; step < steps.count; step++) {
+          if (seen.size === seen.add(hashOf(steps.after, step, steps.before.length)).size) continue;
+          const share = shares[steps.actions[step]!]!;
+          const place = share.met++ < width ? share.kept.length : random.below(share.met);
+          if (place < width) share.kept[place] = { words: this.#after(step), parent };
+        }
+      }
+      level = inTurns(
+        shares.map(({ kept }) => shuffled(kept, random)),
+        width,
+      );
+    }
+    this.isComplete = [...seen].every((hash) => this.#found.has(hash));
+  }
+
+  /**
+   * One run, in which some actions are rare and some favour their first choices. A beam soon uses up its ballots or terms, and so
+   * seldom sees several of them succeed.
+   */
+  walk(start: Int32Array): void {
+    const [steps, random] = [this.#steps, this.#random];
+    const habits = this.#size.instance.transitions.map(() => ({
+      weight: random.pick(WEIGHTS),
+      isOrderly: random.oneIn(2),
+    }));
+    let next: Candidate = { words: start, parent: undefined };
+    for (let depth = 0; depth < MAX_DEPTH; depth++) {
+      const parent = this.#visit(next);
+      const enabled = new Map<number, number[]>();
+      for (let step = 0; step < steps.count; step++)
+        if (steps.changes(step)) entry(enabled, steps.actions[step]!, () => []).push(step);
+      let [total, chosen] = [0, -1];
+      for (const [action, own] of enabled) {
+        const { weight, isOrderly } = habits[action]!;
+        total += weight;
+        if (random.below(total) < weight)
+          chosen = isOrderly && !random.oneIn(DISORDER) ? own[0]! : random.pick(own);
+      }
+      if (chosen < 0) return;
+      next = { words: this.#after(chosen), parent };
+    }
+  }
+
+  /** Takes a state as a sample, and lists its steps as far as none throws: a capacity may be too small for so many faults. */
+  #visit({ words, parent }: Candidate): Reached {
+    spend(this.#cost);
+    this.#steps.before.set(words);
+    try {
+      this.#steps.list();
+    } catch {}
+    const sample = { state: this.#load(words) as object, size: this.#size, parent };
+    entry(this.#found, hashOf(words, 0, words.length), () => sample);
+    return sample;
+  }
+
+  #after(step: number): Int32Array {
+    const { length } = this.#steps.before;
+    return this.#steps.after.slice(step * length, (step + 1) * length);
+  }
 }
 
 /** About how many bodies run in each state. */
@@ -81,22 +155,10 @@ function packedStart({ model, bounds, budgets }: Instance, from: object | undefi
   }
 }
 
-/** Lists the steps of a state, as far as none throws: a capacity may be too small for so many faults. */
-function listed(steps: EnabledSteps, state: Int32Array): number {
-  steps.before.set(state);
-  try {
-    steps.list();
-  } catch {}
-  return steps.count;
-}
-
-/** Two states may share it, which only loses a sample. */
-function hashOf(words: Int32Array): number {
+/** That of one among some states. Two may share it, which only loses a sample. */
+function hashOf(words: Int32Array, state: number, length: number): number {
   let hash = 0;
-  for (const word of words) {
-    hash = Math.imul(hash ^ word, 0x9e3779b1);
-    hash ^= hash >>> 15;
-  }
+  for (let i = state * length; i < (state + 1) * length; i++) hash = mixed(hash, words[i]!);
   return hash >> 1;
 }
 

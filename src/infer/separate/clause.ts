@@ -1,7 +1,16 @@
 /** A clause: a disjunction of literals under the binders of a template. */
 
 import { limitOf } from "../language/atoms.ts";
-import { compare, type Expression, forAll, joined, mentions, partsOf } from "../language/expression.ts";
+import {
+  compare,
+  type Expression,
+  forAll,
+  joined,
+  mentions,
+  operandsOf,
+  partsOf,
+} from "../language/expression.ts";
+import { ONLY_INDEX } from "../language/positions.ts";
 import type { Signature } from "../language/signature.ts";
 import { hasRoomForMore, type Template } from "../language/templates.ts";
 import { termsOf } from "../language/terms.ts";
@@ -33,14 +42,22 @@ export const excludes = (clause: Clause, sample: Sample): boolean =>
   clause.counterexampleIn(sample) !== undefined;
 
 /** Whether it asserts that something exists, which the prover has to find. An element with given fields is no such thing. */
-export const hasInnerQuantifier = ({ literals }: Clause): boolean =>
-  literals.flatMap(partsOf).some((part) => part.kind === "count" || (part.kind === "some" && !part.isLookup));
+export const hasInnerQuantifier = ({ literals }: Clause): boolean => literals.some(isExistential);
+
+const isExistential = (part: Expression): boolean =>
+  part.kind === "count" || (part.kind === "some" ? !part.isLookup : operandsOf(part).some(isExistential));
 
 /** Whether it speaks of a successor or the like. A chain of such links ends at each small size, but the prover cannot follow it. */
 export const hasLinks = ({ literals }: Clause): boolean =>
   literals
     .flatMap(partsOf)
-    .some((part) => part.kind === "formula" && part.of !== undefined && part.of.kind !== "count");
+    .some(
+      (part) =>
+        part.kind === "formula" &&
+        part.of !== undefined &&
+        part.of.kind !== "count" &&
+        part.formula !== ONLY_INDEX,
+    );
 
 export const isAlike = (a: Clause, b: Clause): boolean =>
   a.template === b.template && JSON.stringify(a.literals) === JSON.stringify(b.literals);

@@ -24,6 +24,8 @@ const ON_PLAIN_DATA: Style = {
         return `${code(expression.of)}.length`;
       case "hint":
         return `hints[${JSON.stringify(expression.name)}](s, ${expression.given.map(code)})`;
+      case "matches":
+        return `$matches(s, ${expression.given.map(code)})`;
       case "every":
       case "some":
       case "count": {

@@ -113,7 +113,15 @@ export class HittingSet {
       for (let at = 0; at < rows.length && bits !== 0; at++) bits &= rows[at]!.plain[word]! ^ bad[word]!;
       if (bits !== 0) atoms.push(...bitsIn(word, bits));
     }
-    return atoms;
+    return this.#rarestFirst(atoms);
+  }
+
+  /** A clause says more if its literals are seldom true. */
+  #rarestFirst(atoms: number[]): number[] {
+    const { shares } = this.#table;
+    const shareOf = (atom: number): number =>
+      hasBit(this.#bad.plain, atom) ? 1 - shares[atom]! : shares[atom]!;
+    return atoms.sort((a, b) => shareOf(a) - shareOf(b));
   }
 
   #missed(rows: readonly Row[], atoms: readonly number[]): readonly Row[] {

@@ -1,11 +1,12 @@
 /**
  * Finds the cheapest clause that holds in all samples and fails in a given state. Each binder and each plain literal
- * costs 1, and a clause may have one quantified literal, which costs 2 to 4.
+ * costs 1, and a clause may have one quantified literal, which costs 1 to 4.
  */
 
 import { spend, stepsTaken } from "../../prove/logic/work.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type Expression, mentions, negated } from "../language/expression.ts";
+import { mayHaveReports } from "../language/quantified.ts";
 import type { Signature } from "../language/signature.ts";
 import { hasRoomForMore, type Template, templatesOf } from "../language/templates.ts";
 import { type Clause, clauseOf, excludes } from "./clause.ts";
@@ -38,6 +39,7 @@ const MIN_QUANTIFIED_COST = 2;
 const STRONGEST = { members: 400, rows: 60 };
 /** Each refuted clause leaves a row that refutes it, except where a set has more elements than a word has bits. */
 const MAX_REFUTED = 3000;
+const TYPICAL_SAMPLES = 64;
 const FURTHER_STEPS = 2_000_000;
 
 const STRICTER = { "!==": ["<", ">"], "<=": ["<", "==="], ">=": [">", "==="] } as const;
@@ -57,29 +59,42 @@ export class Separator {
   }
 
   /** Once it has a clause, it looks a little further for one that excludes more of the `others`. */
-  separate(state: Sample, { maxCost, mayBeDeep, deadEnds, isBanned, others }: Sought): Clause | undefined {
+  separate(state: Sample, sought: Sought): Clause | undefined {
+    const { maxCost, mayBeDeep, others } = sought;
     const start = stepsTaken();
     let best: { clause: Clause; score: number; maxCost: number; maxSteps: number } | undefined;
-    const scoreOf = (clause: Clause): number => others().filter((other) => excludes(clause, other)).length;
-    const isBetter = (clause: Clause): boolean => best === undefined || scoreOf(clause) > best.score;
     for (let cost = 1; cost <= Math.min(maxCost, best?.maxCost ?? maxCost); cost++)
-      for (const isDeep of [false, true]) {
-        if (isDeep && !(best?.clause.isDeep ?? mayBeDeep)) continue;
+      for (const isDeep of mayBeDeep ? [false, true] : [false])
         for (const family of this.#families(state, cost, isDeep))
           for (const bad of badRows(family, state)) {
             if (best && (best.score === others().length || stepsTaken() > best.maxSteps)) return best.clause;
-            const clause = this.#clauseAgainst(bad, family, deadEnds, isBetter);
-            if (clause === undefined || isBanned(clause) || !usesAllVariables(clause)) continue;
+            const found = this.#clauseAgainst([bad], family, sought, best ? best.score + 1 : 0);
+            if (found === undefined) continue;
+            const clause = this.#widest(found, bad, family, sought);
             const maxSteps = stepsTaken() + Math.max(FURTHER_STEPS, stepsTaken() - start);
-            best = { maxCost: cost + 1, maxSteps, ...best, clause, score: scoreOf(clause) };
+            best = { maxCost: cost + 1, maxSteps, ...best, clause, score: scoreOf(clause, sought) };
           }
-      }
     return best?.clause;
+  }
+
+  /** A clause of the same family that excludes more of the `others`. */
+  #widest(first: Clause, bad: Row, family: Family, sought: Sought): Clause {
+    let clause = first;
+    for (const other of sought.others())
+      for (const row of badRows(family, other)) {
+        if (excludes(clause, other)) break;
+        clause = this.#clauseAgainst([bad, row], family, sought, scoreOf(clause, sought) + 1) ?? clause;
+      }
+    return clause;
   }
 
   *#families(state: Sample, cost: number, isDeep: boolean): Generator<Family> {
     for (const template of this.templates.filter((one) => one.cost <= cost)) {
-      const table = entry(this.#tables, template, () => new Table(this.#signature, template));
+      const table = entry(
+        this.#tables,
+        template,
+        () => new Table(this.#signature, template, this.samples.slice(-TYPICAL_SAMPLES)),
+      );
       const left = cost - template.cost;
       const plain = { table, cost, hasFarAtoms: false, tier: undefined };
       if (table.rowsOf(state).length === 0) continue;
@@ -88,21 +103,25 @@ export class Separator {
       const literals = left - Math.max(1, template.cost);
       if (!isDeep && literals > 0 && literals <= MAX_LITERALS.alone)
         yield { ...plain, literals, hasFarAtoms: true };
-      for (const tier of left < MIN_QUANTIFIED_COST ? [] : table.quantified.tiers)
+      const least = mayHaveReports(this.#signature, template.binders) ? 1 : MIN_QUANTIFIED_COST;
+      for (const tier of left < least ? [] : table.quantified.tiers)
         if (tier.isDeep === isDeep && tier.cost <= left && left - tier.cost <= MAX_LITERALS.withQuantified)
           yield { ...plain, tier, literals: left - tier.cost };
     }
   }
 
   #clauseAgainst(
-    bad: Row,
+    [bad, also = bad]: readonly [Row, Row?],
     family: Family,
-    deadEnds: readonly DeadEnd[],
-    isWanted: (clause: Clause) => boolean,
+    sought: Sought,
+    leastScore: number,
   ): Clause | undefined {
+    const { deadEnds, isBanned } = sought;
     const { table, tier, hasFarAtoms } = family;
-    const allowed = hasFarAtoms ? table.all : table.near;
-    const members = tier && falseMembers(table, tier, bad);
+    const allowed = (hasFarAtoms ? table.all : table.near).map(
+      (bits, i) => bits & ~(bad.plain[i]! ^ also.plain[i]!),
+    );
+    const members = tier && falseMembers(table, tier, bad, also);
     const known = entry(this.#deadEnds, table, () => []);
     const relevant = known.filter((step) => deadEnds.includes(step));
     const search = new HittingSet(table, bad, relevant);
@@ -110,10 +129,13 @@ export class Separator {
       const choice = search.extend({ atoms: [], members }, table.refuting, family.literals, allowed);
       if (choice === undefined) break;
       const clause = clauseIn(family, literalsOf(table, bad, choice));
-      if (!isWanted(clause)) break;
+      if (leastScore > 0 && scoreOf(clause, sought) < leastScore) break;
       const step = deadEnds.find((one) => leadsOut(clause, one));
       if (step !== undefined) for (const steps of [known, relevant]) steps.push(step);
-      else if (this.#holds(table, clause)) return this.#strictest(family, clause, choice, deadEnds);
+      else if (this.#holds(table, clause)) {
+        const strictest = this.#strictest(family, clause, choice, deadEnds);
+        return isBanned(strictest) || !usesAllVariables(strictest) ? undefined : strictest;
+      }
     }
     return undefined;
   }
@@ -151,6 +173,9 @@ export class Separator {
 
 const STEPS_PER_SAMPLE = 50;
 
+const scoreOf = (clause: Clause, { others }: Sought): number =>
+  others().filter((other) => excludes(clause, other)).length;
+
 const leadsOut = (clause: Clause, { before, after }: DeadEnd): boolean =>
   excludes(clause, after) && !excludes(clause, before);
 
@@ -164,11 +189,12 @@ function badRows({ table, tier }: Family, state: Sample): Iterable<Row> {
 }
 
 /** The members of a tier that give a literal which is false in a row. */
-function falseMembers({ quantified }: Table, { bits }: Tier, row: Row): number[] {
+function falseMembers({ quantified }: Table, { bits }: Tier, row: Row, also: Row): number[] {
   const members: number[] = [];
   const own = quantified.bitsOf(row);
+  const other = quantified.bitsOf(also);
   for (let word = 0; word < own.length; word++) {
-    const usable = (~own[word]! | quantified.negatable[word]!) & bits[word]!;
+    const usable = (~own[word]! | quantified.negatable[word]!) & bits[word]! & ~(own[word]! ^ other[word]!);
     if (usable !== 0) members.push(word, usable);
   }
   return members;

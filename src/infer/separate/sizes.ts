@@ -1,20 +1,26 @@
 /** The small sizes at which states are sampled and induction is tried. */
 
+import { branch, exists } from "../../ado/ado-r.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { type Instance, instantiateUnpacked, systemOf } from "../../model/instance.ts";
 import { draftOf } from "../../model/plain.ts";
+import type { AdoView } from "../../refine/ado-view.ts";
 import { show } from "../../schema/drafts/errors.ts";
-import { distinct } from "../../schema/plain/same.ts";
+import { entry } from "../../schema/plain/entry.ts";
+import { distinct, isSameData } from "../../schema/plain/same.ts";
 import { valuesOf } from "../language/expression.ts";
 import { formsIn } from "../language/forms.ts";
 import { boundCode } from "../language/formulas.ts";
+import type { Refinement } from "../language/refinement.ts";
 import type { Signature } from "../language/signature.ts";
 
 export interface Size {
   /** The model as a proof takes it, but with a few of each fault. */
   readonly instance: Instance;
-  /** What generated code reads besides the state: the bounds, the values of each domain, and the hints. */
+  /** What generated code reads besides the state: the bounds, the values of each domain, the hints, and the test of a branch. */
   readonly names: { readonly [name: string]: unknown };
+  /** The states that runs have reached so far. */
+  readonly reached: object[];
 }
 
 /** A state, which need not be reachable. */
@@ -32,6 +38,7 @@ export const namesIn = ({ free, domains }: Signature): string[] => [
   ...free.map(boundCode),
   ...domains.map(({ domain }) => domain.id),
   "hints",
+  "$matches",
 ];
 
 /** `undefined` if the model throws for these bounds. */
@@ -64,8 +71,28 @@ export function sizeAt(
     ...signature.free.map((name) => bounds[name]),
     ...signature.domains.map(({ domain }) => valuesOf(domain, bounds)),
     Object.fromEntries(hints),
+    signature.refinement && matcherAt(instance, signature.refinement),
   ];
-  return { instance, names: Object.fromEntries(namesIn(signature).map((name, i) => [name, values[i]])) };
+  return {
+    instance,
+    reached: [],
+    names: Object.fromEntries(namesIn(signature).map((name, i) => [name, values[i]])),
+  };
+}
+
+function matcherAt(instance: Instance, refinement: Refinement) {
+  const { view, replay } = refinement.at(instance);
+  const views = new WeakMap<object, AdoView>();
+  return (state: object, round: number, index: number, content: unknown): boolean => {
+    try {
+      const { rounds } = entry(views, state, () => view(draftOf(instance, { state })));
+      const at = { round, index };
+      return exists(rounds, at) && isSameData(content, replay(branch(rounds, at)));
+    } catch {
+      // In a state that no run reaches, the rounds may be no tree.
+      return false;
+    }
+  };
 }
 
 /**
@@ -119,7 +146,16 @@ export function sizesFor(instance: Instance, signature: Signature): { tried: Siz
     ),
     ...[2, 1].map((value) => changed(first, free, () => value)),
   ]);
-  const all = distinct([...tried, ...[1, 2].map((by) => changed(first, free, (value) => value + by))]);
+  const all = distinct([
+    ...tried,
+    ...[1, 2].map((by) => changed(first, free, (value) => value + by)),
+    // Where ballots are dealt out in turn, each node must get several.
+    changed(
+      changed(first, main, () => 2),
+      ordered.slice(0, 1),
+      (value) => value + FIRST_VALUE,
+    ),
+  ]);
   const isSmall = (bounds: Assignments): boolean =>
     bounds === first ||
     domains.every(({ domain, quorums }) => !quorums || (domain.count.at(bounds) as number) <= MAX_NODES);

@@ -35,7 +35,9 @@ export class Table {
   /** The bits of all atoms, and of those that are not far. */
   readonly all: Int32Array;
   readonly near: Int32Array;
-  /** Rows of samples. There is one for each clause that a sample has refuted. */
+  /** How often each atom is true. */
+  readonly shares: readonly number[];
+  /** Rows of samples. There are some typical ones, and one for each clause that a sample has refuted. */
   readonly refuting: Row[] = [];
   readonly #signature: Signature;
   readonly #terms: Terms;
@@ -44,7 +46,7 @@ export class Table {
   readonly #rows = new WeakMap<Sample, Row[]>();
   #quantified: QuantifiedAtoms | undefined;
 
-  constructor(signature: Signature, template: Template) {
+  constructor(signature: Signature, template: Template, typical: readonly Sample[] = []) {
     this.template = template;
     this.generator = new Generator(template.binders, namesIn(signature));
     this.#signature = signature;
@@ -54,6 +56,14 @@ export class Table {
     this.near = bitsWhere(this.atoms, ({ isFar }) => !isFar);
     this.#tuples = this.generator.tuples();
     this.#bits = this.generator.bits(this.atoms.map(({ test }) => test));
+    const rows = typical.flatMap((sample, i) => {
+      const tuples = this.#tuples(sample.state, sample.size.names);
+      return tuples.length === 0 ? [] : this.rowOf(sample, tuples[(31 * i) % tuples.length]!);
+    });
+    this.refuting.push(...rows);
+    this.shares = this.atoms.map(
+      (_, atom) => rows.filter(({ plain }) => hasBit(plain, atom)).length / (rows.length || 1),
+    );
     spend(STEPS_PER_ATOM * this.atoms.length);
   }
 

@@ -18,6 +18,8 @@ import type { Data, Items } from "./term-wires.ts";
 export interface WiredState {
   readonly data: Data;
   hint(name: string, given: readonly Primitive[]): Data;
+  /** The replay of the branch up to a position; `undefined` outside the tree. */
+  replayTo(round: number, index: number): Data;
 }
 
 const COMPARISONS: { readonly [By in Comparison]: (a: unknown, b: unknown) => boolean } = {
@@ -114,6 +116,14 @@ class Evaluation {
         );
       case "hint":
         return this.#hint(expression, []);
+      case "matches": {
+        const [rounds, indices, content] = expression.given.map((part) => this.#dataOf(part));
+        return circuit.flatMap(rounds!, (round) =>
+          circuit.flatMap(indices!, (index) =>
+            truthCases(this.#areSame(content!, this.#state.replayTo(round as number, index as number))),
+          ),
+        );
+      }
       case "compare":
         return truthCases(
           circuit.related(
@@ -129,6 +139,22 @@ class Evaluation {
       default:
         return this.#quantified(expression);
     }
+  }
+
+  #areSame(some: Data, others: Data): Wire {
+    const circuit = this.#circuit;
+    const areSame = (a: unknown, b: unknown): Wire => {
+      if (a instanceof Map && b instanceof Map && a.size === b.size)
+        return circuit.and([...a].map(([name, field]) => this.#areSame(field, b.get(name) ?? NOTHING)));
+      if (!Array.isArray(a) || !Array.isArray(b)) return a === b ? ON : OFF;
+      const longer = a.length > b.length ? a : b;
+      return circuit.and(longer.map((_, i) => this.#areSame(this.#itemAt(a, i), this.#itemAt(b, i))));
+    };
+    return circuit.or(
+      [...some].flatMap(([a, one]) =>
+        [...others].map(([b, other]) => circuit.both(one, circuit.both(other, areSame(a, b)))),
+      ),
+    );
   }
 
   #hint(call: Expression & { kind: "hint" }, given: readonly Primitive[]): Data {

@@ -1,18 +1,22 @@
 /** Induction at one small size, as questions about a circuit. The prover translates the model's steps and properties. */
 
+import { branch, exists, type Position } from "../../ado/ado-r.ts";
 import { type Instance, systemOf } from "../../model/instance.ts";
-import type { Random } from "../../prove/check/random.ts";
-import { and, not as negation, or } from "../../prove/logic/formulas.ts";
+import { field } from "../../prove/code/members.ts";
+import { and, not as negation } from "../../prove/logic/formulas.ts";
 import { asState } from "../../prove/stages/plain-state.ts";
 import type { Store } from "../../prove/state/store.ts";
 import { claimsOf } from "../../prove/system/claims.ts";
 import { Obligations } from "../../prove/system/obligations.ts";
 import { SymbolicSystem } from "../../prove/system/symbolic-system.ts";
+import { call } from "../../prove/values/callable.ts";
 import { execute, isDefined } from "../../prove/values/execution.ts";
 import type { Value } from "../../prove/values/value.ts";
+import type { AdoView } from "../../refine/ado-view.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { Proof } from "../../verdict/proof.ts";
 import type { Expression } from "../language/expression.ts";
+import type { Refinement, Replay } from "../language/refinement.ts";
 import { Circuit, not, OFF, type Wire } from "./circuit.ts";
 import { type WiredState, wireOfClause } from "./clause-wires.ts";
 import { Question } from "./question.ts";
@@ -39,26 +43,28 @@ export interface Attempt {
     | {
         readonly before: object;
         after(): object | undefined;
-        /** Another state before such a step. Ask for `after` first. */
-        another(random: Random): object | undefined;
+        /** Another state before such a step, as like a given one as is easily possible. Ask for `after` first. */
+        near(state: object): object | undefined;
       }
     | undefined;
 }
 
 export class FiniteInduction {
   readonly #instance: Instance;
+  readonly #refinement: Refinement | undefined;
   readonly #isRoomChecked: boolean;
   readonly #circuit = new Circuit();
   readonly #wires = new TermWires(this.#circuit);
   readonly #system: SymbolicSystem;
   readonly #obligations: Obligations;
   readonly #states = new Map<Store, KnownState>();
-  readonly #failures = new Map<string | undefined, Wire>();
+  readonly #failures = new Map<string | undefined, Wire[]>();
 
   /** @throws Unprovable if the model cannot be written out at this size, as the methods do */
-  constructor(instance: Instance, proof: Proof) {
+  constructor(instance: Instance, proof: Proof, refinement?: Refinement) {
     const { fixed, properties, unlimited } = proof;
     this.#instance = instance;
+    this.#refinement = refinement;
     this.#isRoomChecked = unlimited.length === 0;
     this.#system = new SymbolicSystem(instance.model, {
       fixed: { ...fixed, ...instance.bounds },
@@ -71,35 +77,42 @@ export class FiniteInduction {
   }
 
   /**
+   * One for each way in which the goal may fail.
    * @param goal a clause; without one, the properties and the author's conjuncts
    * @param action `undefined` for the first states
    * @param assumesModel whether those properties and conjuncts hold before the step
    */
-  attempt(goal: Expression | undefined, action: string | undefined, assumesModel: boolean): Attempt {
-    const failure =
+  attempts(goal: Expression | undefined, action: string | undefined, assumesModel: boolean): Attempt[] {
+    const failures =
       goal === undefined
-        ? entry(this.#failures, action, () => this.#failure(action))
-        : this.#breach(goal, action);
-    if (failure === OFF) return { assuming: () => ({ core: [] }) };
-    const question = new Question(this.#circuit);
+        ? entry(this.#failures, action, () => this.#failuresOf(action))
+        : [this.#breach(goal, action)];
+    if (failures.every((wire) => wire === OFF)) return [];
     const implied = action === NO_STEP ? this.#obligations.properties : [];
     const hypotheses = assumesModel && action !== undefined ? this.#obligations.hypotheses(implied) : [];
-    for (const { term } of [this.#system.setup, ...hypotheses]) question.require(this.#wires.wireOf(term));
-    question.require(failure);
+    const givens = [this.#system.setup, ...hypotheses].map(({ term }) => this.#wires.wireOf(term));
+    const after = action === NO_STEP ? this.#system.arbitrary : this.#obligations.step(action).after;
+    return failures.flatMap((failure) => (failure === OFF ? [] : this.#attempt(failure, givens, after)));
+  }
+
+  #attempt(failure: Wire, givens: readonly Wire[], after: Store): Attempt {
+    let question: Question;
     const before = this.#system.arbitrary;
-    const after = action === NO_STEP ? before : this.#obligations.step(action).after;
     const read = (store: Store) => asState(this.#instance.root, plainOf(this.#stateOf(store).data, question));
     return {
       assuming: (clauses, conflicts) => {
+        question ??= new Question(this.#circuit, failure, givens);
         const wires = clauses.map((clause) => this.#wireOf(clause, before));
         const answer = question.ask(wires, conflicts);
         if (answer === "unsat") return { core: clauses.filter((_, i) => question.isInCore(wires[i]!)) };
         const state = answer === "sat" ? read(before) : undefined;
+        const near = (other: object) =>
+          question.approach(wires, wishesFor(this.#stateOf(before).data, other)) ? read(before) : undefined;
         return (
           state && {
             before: state,
             after: () => read(after),
-            another: (random) => (question.vary(wires, random) ? read(before) : undefined),
+            near,
           }
         );
       },
@@ -114,7 +127,7 @@ export class FiniteInduction {
     return this.#circuit.both(this.#wires.wireOf(and(term, isDefined(hazards))), not(holds));
   }
 
-  #failure(action: string | undefined): Wire {
+  #failuresOf(action: string | undefined): Wire[] {
     const obligations = this.#obligations;
     const all =
       action === NO_STEP
@@ -124,8 +137,8 @@ export class FiniteInduction {
     const limits = all
       .flatMap(({ hazards }) => hazards)
       .filter(({ kind }) => kind === "limit" || (kind === "room" && !this.#isRoomChecked));
-    return this.#wires.wireOf(
-      and(isDefined(limits), or(...open.map(({ premise, goal }) => and(premise, negation(goal))))),
+    return open.map(({ premise, goal }) =>
+      this.#wires.wireOf(and(isDefined(limits), premise, negation(goal))),
     );
   }
 
@@ -140,9 +153,23 @@ export class FiniteInduction {
     const system = this.#system;
     const dataOf = (code: () => Value): Data => execute(true, () => this.#wires.dataOf(code())).result;
     const [{ hints }, asked] = [systemOf.get(this.#instance.transitions)!, new Map<string, Data>()];
+    let view: Value;
     return entry(this.#states, store, () => ({
       data: dataOf(() => system.draft(store).contents()),
       clauses: new Map(),
+      replayTo: (round, index) =>
+        entry(asked, `${round} ${index}`, () =>
+          dataOf(() => {
+            const { property, at } = this.#refinement!;
+            view ??= call(field(system.find(property, "properties"), "view"), system.draftOfModel(store));
+            return system.run(
+              replayTo,
+              view,
+              system.valueOf({ round, index }),
+              system.valueOf(at(this.#instance).replay),
+            );
+          }),
+        ),
       hint: (name, given) =>
         entry(asked, JSON.stringify([name, given]), () =>
           dataOf(() =>
@@ -151,6 +178,35 @@ export class FiniteInduction {
         ),
     }));
   }
+}
+
+const replayTo = ({ rounds }: AdoView, at: Position, replay: Replay): unknown =>
+  exists(rounds, at) ? replay(branch(rounds, at)) : undefined;
+
+/** The wires that are on if some data is a plain value. */
+function wishesFor(data: Data, plain: unknown): Wire[] {
+  return [...data]
+    .flatMap(([value, wire]) => {
+      if (Object(value) !== value || Object(plain) !== plain) return value === plain ? wire : [];
+      if (value instanceof Map)
+        return [wire, ...[...value].flatMap(([name, own]) => wishesFor(own, Object(plain)[name]))];
+      const left = [...(plain as unknown[])];
+      return (value as Items).flatMap(({ when, item }) => {
+        const at = left.findIndex((one) => mayBe(item, one));
+        return at < 0 ? not(when) : [when, ...wishesFor(item, left.splice(at, 1)[0])];
+      });
+    })
+    .filter((wire) => wire > OFF);
+}
+
+function mayBe(data: Data, plain: unknown): boolean {
+  if (Object(plain) !== plain) return data.has(plain as never);
+  return (
+    Array.isArray(plain) ||
+    [...data.keys()].some(
+      (value) => value instanceof Map && [...value].every(([name, own]) => mayBe(own, Object(plain)[name])),
+    )
+  );
 }
 
 function plainOf(data: Data, question: Question): unknown {

@@ -1,16 +1,14 @@
 /** A series of related questions about a circuit. The solver gets only the gates that they need. */
 
-import type { Random } from "../../prove/check/random.ts";
 import { type Circuit, not, type Wire } from "./circuit.ts";
 import { type Answer, SatSolver } from "./sat.ts";
 
-/** The conflicts that may be spent on making a solution simple. */
-const SIMPLIFYING = 300;
-/** One in so many. */
-const VARIED_INPUTS = 5;
+/** The conflicts that may be spent on a better solution. */
+const APPROACHING = 300;
 
 export class Question {
   readonly #circuit: Circuit;
+  readonly #givens: readonly Wire[];
   readonly #solver = new SatSolver();
   readonly #literals = new Map<number, number>();
   /** The wires whose literals imply that they are on. */
@@ -18,42 +16,48 @@ export class Question {
   #facts = 0;
   #solution = new Map<number, boolean>();
 
-  constructor(circuit: Circuit) {
+  /** @param sought must be on in each solution.  @param givens must too, but the solver gets one only if it has to */
+  constructor(circuit: Circuit, sought: Wire, givens: readonly Wire[]) {
     this.#circuit = circuit;
+    this.#givens = givens;
+    this.#require(sought);
   }
 
   /** Makes a wire be on in all questions. */
-  require(wire: Wire): void {
+  #require(wire: Wire): void {
     const operands = this.#circuit.operands[wire >> 1];
     if (operands === undefined) this.#solver.add([this.#literal(wire)]);
-    else if (wire % 2 === 0) for (const operand of operands) this.require(operand);
+    else if (wire % 2 === 0) for (const operand of operands) this.#require(operand);
     else this.#solver.add(operands.map((operand) => this.#literal(not(operand))));
   }
 
   /** Whether some wires can be on together. A solution has as many inputs at their defaults as is easily possible. */
   ask(wires: readonly Wire[], conflicts: number): Answer {
     const { facts } = this.#circuit;
-    while (this.#facts < facts.length) this.require(facts[this.#facts++]!);
+    while (this.#facts < facts.length) this.#require(facts[this.#facts++]!);
     const answer = this.#solve(wires, conflicts);
-    if (answer === "sat") this.#solve(wires, SIMPLIFYING, (wire) => wire);
-    return answer;
+    if (answer !== "sat") return answer;
+    this.approach(wires, []);
+    const broken = this.#givens.find((wire) => !this.isOn(wire));
+    if (broken === undefined) return answer;
+    this.#require(broken);
+    return this.ask(wires, conflicts);
   }
 
-  /** After `sat`: looks for another solution, in which some inputs are not at their defaults.  @returns whether it has one */
-  vary(wires: readonly Wire[], random: Random): boolean {
-    return (
-      this.#solve(wires, SIMPLIFYING, (wire) => (random.oneIn(VARIED_INPUTS) ? not(wire) : wire)) === "sat"
-    );
+  /** After `sat`: looks for a solution in which many of the `wishes` are on, the first above all.  @returns whether it has one */
+  approach(wires: readonly Wire[], wishes: readonly Wire[]): boolean {
+    return this.#solve(wires, APPROACHING, wishes) === "sat";
   }
 
-  /** @param wish gives the wire that should be on, for the default of an input */
-  #solve(wires: readonly Wire[], conflicts: number, wish?: (wire: Wire) => Wire): Answer {
+  /** @param wishes if they are given, the defaults of the inputs follow them */
+  #solve(wires: readonly Wire[], conflicts: number, wishes?: readonly Wire[]): Answer {
     const assumptions = wires.map((wire) => this.#literal(wire));
+    const wished = wishes?.map((wire) => this.#literal(wire));
     const inputs = this.#circuit.defaults.filter((wire) => this.#literals.has(wire >> 1));
     const answer = this.#solver.solve(
       assumptions,
       conflicts,
-      wish && inputs.map((wire) => this.#named(wish(wire))),
+      wished?.concat(inputs.map((wire) => this.#named(wire))),
     );
     if (answer === "sat")
       this.#solution = new Map(inputs.map((wire) => [wire >> 1, !this.#solver.isTrue(this.#named(wire))]));

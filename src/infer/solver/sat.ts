@@ -3,14 +3,20 @@
  * this takes in all. No proof rests on its answers. Literal 2v is variable v, and 2v + 1 is its negation.
  */
 
+import { grown } from "../../explore/steps/words.ts";
 import { spend } from "../../prove/logic/work.ts";
 import { ActivityQueue } from "./activity-queue.ts";
 
 export type Answer = "sat" | "unsat" | "unknown";
 
-/** The first two literals are the watched ones. */
-type Clause = number[];
+/** Where its length is in the arena. Its literals follow, the two watched ones first. */
+type Clause = number;
 
+const NONE: Clause = 0;
+
+const FIRST_ROOM = 16;
+/** After so many conflicts, the solver chooses for itself. */
+const PREFERRING = 40;
 const FIRST_RESTART = 100;
 const RESTART_GROWTH = 1.1;
 
@@ -18,12 +24,16 @@ export class SatSolver {
   /** After `unsat`: the assumptions that cannot hold together. */
   core = new Set<number>();
   /** For each literal: 1 if it is true, −1 if it is false, and else 0. */
-  readonly #values: number[] = [];
-  /** For each literal, the clauses that watch it. Each has a literal of its own that, while it is true, spares a look. */
-  readonly #watchers: Clause[][] = [];
-  readonly #blockers: number[][] = [];
+  #values = new Int8Array(FIRST_ROOM);
+  #arena: Int32Array = new Int32Array(FIRST_ROOM);
+  #arenaEnd = NONE + 1;
+  /**
+   * For each literal, the clauses that watch it, negated if they have only two. Each follows a literal of its own that, while it is
+   * true, spares a look.
+   */
+  readonly #watchers: number[][] = [];
   readonly #levels: number[] = [];
-  readonly #reasons: (Clause | undefined)[] = [];
+  readonly #reasons: Clause[] = [];
   /** The literal that each variable had last. */
   readonly #phases: number[] = [];
   readonly #isSeen: boolean[] = [];
@@ -37,10 +47,13 @@ export class SatSolver {
   /** The positive literal of a new variable, which is first tried as false. */
   newLiteral(): number {
     const variable = this.#levels.push(0) - 1;
-    this.#values.push(0, 0);
+    if (2 * variable === this.#values.length) {
+      const old = this.#values;
+      this.#values = new Int8Array(2 * old.length);
+      this.#values.set(old);
+    }
     this.#watchers.push([], []);
-    this.#blockers.push([], []);
-    this.#reasons.push(undefined);
+    this.#reasons.push(NONE);
     this.#phases.push(2 * variable + 1);
     this.#isSeen.push(false);
     this.#queue.offer(variable);
@@ -58,11 +71,11 @@ export class SatSolver {
     if (literals.some((literal) => this.isTrue(literal))) return;
     const open = literals.filter((literal) => this.#values[literal] === 0);
     if (open.length > 1) this.#watch(open);
-    else if (open.length === 1) this.#assign(open[0]!, undefined);
+    else if (open.length === 1) this.#assign(open[0]!, NONE);
     else this.#isContradictory = true;
   }
 
-  /** @param conflicts how many it may meet.  @param preferred literals that are made true, in their order, where that is possible */
+  /** @param conflicts how many it may meet.  @param preferred literals that are made true, in their order, where that is easy */
   solve(assumptions: readonly number[], conflicts: number, preferred: readonly number[] = []): Answer {
     this.#backtrack(0);
     this.core = new Set();
@@ -71,7 +84,7 @@ export class SatSolver {
       const conflict = this.#propagate();
       if (conflict !== undefined) {
         this.#learn(conflict);
-        next = 0;
+        next = met < PREFERRING ? 0 : preferred.length;
         if (++met > conflicts) return "unknown";
         if (met < restart) continue;
         interval *= RESTART_GROWTH;
@@ -80,14 +93,14 @@ export class SatSolver {
         continue;
       }
       while (next < preferred.length && this.#values[preferred[next]!] !== 0) next++;
-      const literal = assumptions[this.#starts.length] ?? preferred[next] ?? this.#mostActive();
+      const literal = assumptions.at(this.#starts.length) ?? preferred.at(next) ?? this.#mostActive();
       if (literal === undefined) return "sat";
       if (this.#values[literal] === -1) {
         this.core = this.#assumptionsAgainst(literal);
         break;
       }
       this.#starts.push(this.#trail.length);
-      if (this.#values[literal] === 0) this.#assign(literal, undefined);
+      if (this.#values[literal] === 0) this.#assign(literal, NONE);
     }
     return "unsat";
   }
@@ -98,14 +111,17 @@ export class SatSolver {
     return undefined;
   }
 
-  #watch(clause: Clause): void {
-    for (let i = 0; i < 2; i++) {
-      this.#watchers[clause[i]!]!.push(clause);
-      this.#blockers[clause[i]!]!.push(clause[1 - i]!);
-    }
+  #watch(literals: readonly number[]): Clause {
+    const clause = this.#arenaEnd;
+    while (clause + literals.length >= this.#arena.length) this.#arena = grown(this.#arena);
+    this.#arena[this.#arenaEnd++] = literals.length;
+    for (const literal of literals) this.#arena[this.#arenaEnd++] = literal;
+    for (let i = 0; i < 2; i++)
+      this.#watchers[literals[i]!]!.push(literals[1 - i]!, literals.length === 2 ? -clause : clause);
+    return clause;
   }
 
-  #assign(literal: number, reason: Clause | undefined): void {
+  #assign(literal: number, reason: Clause): void {
     this.#values[literal] = 1;
     this.#values[literal ^ 1] = -1;
     this.#levels[literal >> 1] = this.#starts.length;
@@ -140,30 +156,32 @@ export class SatSolver {
   #visitWatchers(gone: number): Clause | undefined {
     const values = this.#values;
     const watchers = this.#watchers[gone]!;
-    const blockers = this.#blockers[gone]!;
-    for (let i = watchers.length - 1; i >= 0; i--) {
-      if (values[blockers[i]!] === 1) continue;
-      const clause = watchers[i]!;
-      const other = clause[0]! ^ clause[1]! ^ gone;
-      blockers[i] = other;
+    const arena = this.#arena;
+    for (let i = watchers.length - 2; i >= 0; i -= 2) {
+      let other = watchers[i]!;
       if (values[other] === 1) continue;
-      let at = 2;
-      while (at < clause.length && values[clause[at]!] === -1) at++;
-      if (at === clause.length) {
-        if (values[other] === -1) return clause;
-        this.#assign(other, clause);
-        continue;
+      const clause = watchers[i + 1]!;
+      if (clause > 0) {
+        other = arena[clause + 1]! ^ arena[clause + 2]! ^ gone;
+        watchers[i] = other;
+        if (values[other] === 1) continue;
+        const last = clause + arena[clause]!;
+        let at = clause + 3;
+        while (at <= last && values[arena[at]!] === -1) at++;
+        if (at <= last) {
+          this.#watchers[arena[at]!]!.push(other, clause);
+          arena[clause + 1] = other;
+          arena[clause + 2] = arena[at]!;
+          arena[at] = gone;
+          watchers[i] = watchers[watchers.length - 2]!;
+          watchers[i + 1] = watchers[watchers.length - 1]!;
+          watchers.pop();
+          watchers.pop();
+          continue;
+        }
       }
-      const next = clause[at]!;
-      clause[0] = other;
-      clause[1] = next;
-      clause[at] = gone;
-      this.#watchers[next]!.push(clause);
-      this.#blockers[next]!.push(other);
-      watchers[i] = watchers[watchers.length - 1]!;
-      blockers[i] = blockers[blockers.length - 1]!;
-      watchers.pop();
-      blockers.pop();
+      if (values[other] === -1) return Math.abs(clause);
+      this.#assign(other, Math.abs(clause));
     }
     return undefined;
   }
@@ -173,10 +191,12 @@ export class SatSolver {
     const [levels, isSeen, level] = [this.#levels, this.#isSeen, this.#starts.length];
     this.#isContradictory = level === 0;
     if (this.#isContradictory) return;
+    const arena = this.#arena;
     const earlier: number[] = [];
     let [clause, pivot, open, at] = [conflict, -1, 0, this.#trail.length];
     do {
-      for (const literal of clause) {
+      for (let i = 1; i <= arena[clause]!; i++) {
+        const literal = arena[clause + i]!;
         const variable = literal >> 1;
         if (literal === pivot || isSeen[variable] || levels[variable] === 0) continue;
         isSeen[variable] = true;
@@ -191,16 +211,20 @@ export class SatSolver {
     } while (--open > 0);
 
     const isImplied = (literal: number): boolean =>
-      this.#reasons[literal >> 1]?.every((other) => isSeen[other >> 1] || levels[other >> 1] === 0) === true;
+      this.#reasonOf(literal >> 1)?.every((other) => isSeen[other >> 1] || levels[other >> 1] === 0) === true;
     const kept = earlier
       .filter((literal) => !isImplied(literal))
       .sort((a, b) => levels[b >> 1]! - levels[a >> 1]!);
     for (const literal of earlier) isSeen[literal >> 1] = false;
     const learnt = [pivot ^ 1, ...kept];
     this.#backtrack(kept.length === 0 ? 0 : levels[kept[0]! >> 1]!);
-    if (kept.length > 0) this.#watch(learnt);
-    this.#assign(pivot ^ 1, learnt);
+    this.#assign(pivot ^ 1, kept.length > 0 ? this.#watch(learnt) : NONE);
     this.#queue.decay();
+  }
+
+  #reasonOf(variable: number): Int32Array | undefined {
+    const clause = this.#reasons[variable]!;
+    return clause === NONE ? undefined : this.#arena.subarray(clause + 1, clause + 1 + this.#arena[clause]!);
   }
 
   /** An assumption that is false, and those from which that follows. */
@@ -208,7 +232,7 @@ export class SatSolver {
     const [core, reached] = [new Set([assumption]), new Set([assumption >> 1])];
     for (const variable of reached) {
       if (this.#levels[variable] === 0) continue;
-      const reason = this.#reasons[variable];
+      const reason = this.#reasonOf(variable);
       if (reason === undefined) core.add(2 * variable + Number(!this.isTrue(2 * variable)));
       else for (const literal of reason) reached.add(literal >> 1);
     }

@@ -79,7 +79,7 @@ describe("a random clause", () => {
     let found = 0;
     for (const clause of randomClauses(random, 150)) {
       const { name } = random.pick(instance.transitions);
-      const answer = induction.attempt(clause.test, name, true).assuming([clause.test], 200);
+      const answer = induction.attempts(clause.test, name, true)[0]?.assuming([clause.test], 200);
       if (answer === undefined || "core" in answer) continue;
       found++;
       const states = [answer.before, answer.after()!];

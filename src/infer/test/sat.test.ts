@@ -67,8 +67,11 @@ describe("a question about a circuit", () => {
     const values = Array.from({ length }, (_, i) => i);
     const [free, counted] = [circuit.choice(values), circuit.choice(values)];
     const inputs = values.slice(0, 4).map(() => circuit.input());
-    const question = new Question(circuit);
-    question.require(circuit.related(counted, circuit.count(inputs), (a, b) => a === b));
+    const question = new Question(
+      circuit,
+      circuit.related(counted, circuit.count(inputs), (a, b) => a === b),
+      [],
+    );
     expect(question.ask([counted.get(3)!], Infinity)).toBe("sat");
     expect([free.get(0)!, ...inputs].map((wire) => question.isOn(wire))).toEqual([
       true,

@@ -1,0 +1,76 @@
+/** What clauses can take from a refinement of the ADO: its view, and how the model replays the methods of a branch. */
+
+import { type Instance, systemOf } from "../../model/instance.ts";
+import type { Refines } from "../../model/property.ts";
+import type { AdoView } from "../../refine/ado-view.ts";
+import { adoOptionsOf, matchesBranch } from "../../refine/refines-ado.ts";
+import { nodesIn } from "../../schema/plain/function-source.ts";
+import type { ProofScope } from "../../verdict/proof.ts";
+import { Copies, UNTYPED } from "./copies.ts";
+import { boundCode } from "./formulas.ts";
+import { functionsOf, lastName, type ModelFunction } from "./model-functions.ts";
+
+export type Replay = Parameters<typeof matchesBranch>[2];
+
+export interface Refinement {
+  readonly property: string;
+  /** The names of what the model takes for rounds and indices, as in `{ round: ballot, index }`. */
+  readonly rounds: readonly string[];
+  readonly indices: readonly string[];
+  /** Statements that declare `view` and `replay`, given the bounds and the `system`. */
+  readonly declarations: readonly string[];
+  /** Those two at a size. */
+  at(instance: Instance): { view(state: unknown): AdoView; replay: Replay };
+}
+
+/** The names that the code of a clause about a branch needs. */
+export const BRANCH_NAMES = ["matchesBranch", "view", "replay"];
+
+export function refinementOf(instance: Instance, { free, properties }: ProofScope): Refinement | undefined {
+  const own = systemOf.get(instance.transitions)!.properties ?? {};
+  const optionsOf = (name: string) =>
+    own[name]?.kind === "refines"
+      ? adoOptionsOf((own[name] as Refines<unknown, AdoView>).specification)
+      : undefined;
+  const property = properties.find(optionsOf);
+  if (property === undefined) return undefined;
+  const functions = functionsOf(instance);
+  const copies = new Copies(instance, free, [...BRANCH_NAMES, "system", "node", "range"]);
+  const { result = (methods) => methods } = optionsOf(property)!;
+  const replay = replayIn(functions, copies) ?? copies.codeOfValue(result);
+  const declarations = [
+    `const { view } = system.properties[${JSON.stringify(property)}];`,
+    ...copies.declarations,
+    `const replay${UNTYPED} = ${replay};`,
+  ];
+  const make = new Function(
+    "system",
+    ...free.map(boundCode),
+    `${declarations.join("\n")} return { view, replay };`,
+  );
+  const nodes = functions.flatMap(({ syntax }) => nodesIn(syntax));
+  const namesFor = (key: string): string[] =>
+    nodes.flatMap((node) =>
+      node.type === "Property" && lastName(node.key) === key ? lastName(node.value) : [],
+    );
+  return {
+    property,
+    rounds: namesFor("round"),
+    indices: namesFor("index"),
+    declarations,
+    at: ({ transitions, bounds }) => make(systemOf.get(transitions), ...free.map((name) => bounds[name])),
+  };
+}
+
+/** The code of what the model passes to `matchesBranch`. */
+function replayIn(functions: readonly ModelFunction[], copies: Copies): string | undefined {
+  for (const own of functions)
+    for (const node of nodesIn(own.syntax)) {
+      const replay =
+        node.type === "CallExpression" && own.outerValue(node.callee) === matchesBranch && node.arguments[2];
+      if (!replay) continue;
+      if ("params" in replay) return copies.codeOf(replay, own);
+      if (own.outerValue(replay)) return copies.codeOfValue(own.outerValue(replay));
+    }
+  return undefined;
+}
