@@ -15,7 +15,14 @@ import { conjunctsOf } from "./conjuncts.ts";
 import { type Addition, functionCode, moduleCode } from "./invariant-code.ts";
 import { laidOut } from "./layout.ts";
 import { type Breach, Sampling } from "./samples.ts";
-import { type Clause, hasInnerQuantifier, hasLinks, isAlike, lengthClauses } from "./separate/clause.ts";
+import {
+  type Clause,
+  hasInnerQuantifier,
+  hasLinks,
+  isAlike,
+  lengthClauses,
+  needsTree,
+} from "./separate/clause.ts";
 import { type Sample, type Size, sizeAt } from "./separate/sizes.ts";
 import { SmallProofs } from "./small-proofs.ts";
 import { Strengthening, Stuck } from "./strengthening.ts";
@@ -77,6 +84,11 @@ export class Inference {
 
   get counterexamples(): number {
     return this.#strengthening.counterexamples;
+  }
+
+  /** Whether other clauses are found sooner than the prover gives up. With the ADO's tree they take minutes. */
+  get isQuick(): boolean {
+    return !this.#clauses.some(needsTree);
   }
 
   get samples(): number {
@@ -189,7 +201,7 @@ export class Inference {
   keepInductive(): void {
     const [proofs, sizes] = [this.#proofs, this.#sampling.sizes];
     proofs.assumesModel = false;
-    let clauses = this.#strengthening.graph.clauses;
+    let clauses = this.#strengthening.graph.clauses.filter((clause) => !needsTree(clause));
     const isKept = (goal: Clause): boolean =>
       sizes.every((size) =>
         proofs.actions.every((action) => "core" in proofs.begin({ goal, size, action }, []).using(clauses)),

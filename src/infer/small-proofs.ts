@@ -7,7 +7,7 @@ import { entry } from "../schema/plain/entry.ts";
 import type { Proof } from "../verdict/proof.ts";
 import type { Refinement } from "./language/refinement.ts";
 import type { Duty, Support } from "./proof-graph.ts";
-import { type Clause, excludes } from "./separate/clause.ts";
+import { type Clause, excludes, needsTree } from "./separate/clause.ts";
 import type { Sample, Size } from "./separate/sizes.ts";
 import { type Attempt, FiniteInduction, NO_STEP } from "./solver/finite-induction.ts";
 
@@ -74,7 +74,7 @@ function writtenOut<T>(code: () => T): T | undefined {
   }
 }
 
-class SmallProof {
+export class SmallProof {
   readonly #duty: Duty;
   readonly #attempts: readonly Attempt[];
   /** The last answer to each attempt that had no counterexample. */
@@ -94,6 +94,11 @@ class SmallProof {
       goal === "model" || action === undefined || action === NO_STEP ? likely : [goal, ...likely],
     );
     this.#conflicts = conflicts;
+  }
+
+  /** One for each obligation. */
+  get parts(): SmallProof[] {
+    return this.#attempts.map((one) => new SmallProof(this.#duty, [one], [], this.#conflicts));
   }
 
   /** @param usable the earlier ones are preferred */
@@ -120,7 +125,8 @@ class SmallProof {
         clauses.map(({ test }) => test),
         this.#conflicts,
       );
-      if (answer === undefined) return { ...this.#duty, core: clauses, isGuess: true };
+      const guess = { ...this.#duty, core: clauses, isGuess: true };
+      if (answer === undefined) return guess;
       if ("core" in answer)
         return {
           ...this.#duty,
@@ -139,6 +145,7 @@ class SmallProof {
           });
         return { before, after: state && { state, size }, others: () => (others ??= more()) };
       }
+      if (assumed.has(clause) && needsTree(clause)) return guess;
       if (assumed.has(clause)) throw new Error("the circuit and the code of an inferred clause disagree");
       assumed.add(clause);
     }

@@ -11,11 +11,11 @@ import { withinSteps } from "../prove/logic/work.ts";
 import { entry } from "../schema/plain/entry.ts";
 import { type Duty, type Goal, ProofGraph, type Support } from "./proof-graph.ts";
 import type { Sampling } from "./samples.ts";
-import { type Clause, excludes, hasInnerQuantifier } from "./separate/clause.ts";
+import { type Clause, excludes, hasInnerQuantifier, needsTree } from "./separate/clause.ts";
 import type { DeadEnd } from "./separate/hitting-set.ts";
 import type { Sought } from "./separate/separator.ts";
 import type { Sample, Size } from "./separate/sizes.ts";
-import type { Counterexample, SmallProofs } from "./small-proofs.ts";
+import type { Counterexample, SmallProof, SmallProofs } from "./small-proofs.ts";
 import { NO_STEP } from "./solver/finite-induction.ts";
 
 /** A state that no clause excludes, and from which a step breaks a claim of the model. */
@@ -28,7 +28,8 @@ export class Stuck extends Error {
   }
 }
 
-const MAX_COST = { trusted: 8, onTrial: 6, implying: 3 };
+const MAX_COST = { trusted: 8, onTrial: 6, implying: 3, shortcut: 4 };
+const MAX_SHORTCUTS = 8;
 /** The work for one clause. Beyond it, there is taken to be none. */
 const MAX_STEPS = 3e8;
 /** A deep clause is examined as soon as it is learnt, at so many sizes. So many also decide whether a clause can be spared. */
@@ -50,6 +51,8 @@ export class Strengthening {
   readonly #examined = new Map<number, Set<Clause>>();
   /** After how many counterexamples it has last tried that. */
   readonly #triedWithout = new Map<Clause, number>();
+  /** The supports that have their shortcuts. From then on, no clause is spared. */
+  readonly #shortened = new Set<Support>();
 
   constructor(sampling: Sampling, proofs: SmallProofs) {
     this.#sampling = sampling;
@@ -64,7 +67,7 @@ export class Strengthening {
     const first = sizes.slice(0, FIRST_SIZES);
     const duty = this.#firstOpen(deep, first);
     if (duty !== undefined) this.#discharge(duty);
-    return duty !== undefined || this.#advanceAt(first) || this.#advanceAt(sizes);
+    return duty !== undefined || this.#advanceAt(first) || this.#advanceAt(sizes) || this.#addShortcuts();
   }
 
   /** Discharges a duty at some sizes; if there is none, tries to do without a clause. */
@@ -80,7 +83,7 @@ export class Strengthening {
     const [spare] = needed
       .filter((clause) => !examined.has(clause))
       .sort((a, b) => burdenOf(b) - burdenOf(a));
-    if (spare === undefined) return false;
+    if (spare === undefined || this.#shortened.size > 0) return false;
     examined.add(spare);
     if (this.#triedWithout.get(spare) !== this.counterexamples) this.#tryWithout(spare);
     this.#triedWithout.set(spare, this.counterexamples);
@@ -91,6 +94,46 @@ export class Strengthening {
   #implication(needed: readonly Clause[], sizes: readonly Size[]): Duty | undefined {
     const duties = sizes.map((size): Duty => ({ goal: "model", size, action: NO_STEP }));
     return needed.some(({ isDeep }) => isDeep) ? duties.find((duty) => this.graph.isOpen(duty)) : undefined;
+  }
+
+  /**
+   * A plain fact may follow by way of a quorum: a round has a commit, so some node has voted, so the round is elected. Beside the
+   * ADO's tree the prover does not find such a way. So an obligation also gets plain clauses, if those are enough for it.
+   * @returns whether there was a support to do that for
+   */
+  #addShortcuts(): boolean {
+    const { graph } = this;
+    const { needed } = graph;
+    const support = [...needed, "model" as const]
+      .flatMap((goal) => graph.supportsOf(goal))
+      .filter(
+        (one) => one.size === this.#sampling.sizes[0] && one.action !== NO_STEP && !this.#shortened.has(one),
+      )
+      .find(({ goal, core }) => core.some((clause) => clause.isDeep && clause !== goal));
+    if (support === undefined || !needed.some(needsTree)) return false;
+    const plain = this.#proofs.begin(support, []).parts.flatMap((part) => this.#plainCore(part));
+    const shortened = { ...support, core: [...new Set([...support.core, ...plain])] };
+    this.#shortened.add(shortened);
+    graph.close(shortened);
+    return true;
+  }
+
+  /** Empty if it finds none. */
+  #plainCore(proof: SmallProof): readonly Clause[] {
+    const { graph } = this;
+    const old = graph.needed.filter(({ isDeep }) => !isDeep);
+    for (let count = 0; count < MAX_SHORTCUTS; count++) {
+      const others = graph.clauses
+        .filter((clause) => !hasInnerQuantifier(clause))
+        .sort((a, b) => a.cost - b.cost);
+      const outcome = proof.using([...old, ...others]);
+      if ("core" in outcome) return proof.withFewBesides(old, outcome).core;
+      const limits = { maxCost: MAX_COST.shortcut, mayBeDeep: false, deadEnds: this.#openDeadEnds("model") };
+      const clause = this.#separate(outcome, limits);
+      if (clause === undefined) break;
+      if (hasInnerQuantifier(clause)) old.push(clause);
+    }
+    return [];
   }
 
   /** Does without some clauses from now on. */

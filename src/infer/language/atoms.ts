@@ -30,7 +30,10 @@ const MAX_LOOKUPS = 30;
 export const limitOf = (formula: Formula): Expression => ({ kind: "formula", formula });
 
 export function atomsOf(signature: Signature, { terms, tests, collections, records }: Terms): Atom[] {
-  const sets = collections.filter(({ form }) => form.kind === "set");
+  // In a refinement, that a message was sent is a last resort; see `quantified.ts`.
+  const sets = collections.filter(
+    ({ form, item }) => form.kind === "set" && !(signature.refinement && item.kind === "record"),
+  );
   return [
     ...positionAtoms(signature, records),
     ...tests,
@@ -104,7 +107,7 @@ function comparisonsOf(signature: Signature, a: Term, b: Term): Atom[] {
   const apart = (one: Expression, other: Expression): Atom[] =>
     signature.offsets.flatMap((formula) =>
       (["===", "<="] as const).map((by) => ({
-        test: compare(one, by, { kind: "formula", formula, of: other }),
+        test: compare(one, by, { kind: "formula", formula, of: other, isLink: true }),
         isFar: true,
       })),
     );

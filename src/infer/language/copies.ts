@@ -44,14 +44,14 @@ export class Copies {
       }
       return code + within.source.slice(at, node.end) + (parameters.includes(node) ? UNTYPED : "");
     };
-    const code = copied(root);
+    const code = dedented(copied(root));
     return root.type === "FunctionExpression" && code.startsWith("(") ? `function ${code}` : code;
   }
 
-  /** The code of a function or of plain data. */
+  /** The code of a function of the model, or of plain data. */
   codeOfValue(value: unknown): string {
     const own = opened(value);
-    if (own !== undefined) return this.codeOf(own.syntax, own);
+    if (own?.isOfModel) return this.codeOf(own.syntax, own);
     if (Array.isArray(value)) return `[${value.map((item) => this.codeOfValue(item)).join(", ")}]`;
     if (value?.constructor?.name !== "Object")
       return Object(value) === value ? "undefined" : literalOf(value);
@@ -85,6 +85,9 @@ export class Copies {
     });
   }
 }
+
+/** The last line of a function tells how deep it stood. */
+const dedented = (code: string): string => code.replaceAll(/\n[ \t]*(?=.*$)/.exec(code)?.[0] ?? "\n", "\n");
 
 const literalOf = (value: unknown): string =>
   typeof value === "string" ? JSON.stringify(value) : String(value);

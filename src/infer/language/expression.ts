@@ -64,7 +64,13 @@ export type Expression =
   | { readonly kind: "values"; readonly of: Expression }
   | { readonly kind: "size"; readonly of: Expression; readonly name: "size" | "length" }
   | { readonly kind: "default"; readonly of: Expression; readonly value: number }
-  | { readonly kind: "formula"; readonly formula: Formula; readonly of?: Expression }
+  | {
+      readonly kind: "formula";
+      readonly formula: Formula;
+      readonly of?: Expression;
+      /** Whether it leads to another value of the same sort. */
+      readonly isLink?: boolean;
+    }
   | { readonly kind: "hint"; readonly name: string; readonly given: readonly Expression[] }
   /** Whether the content is the replay of the ADO's branch up to a position. */
   | {

@@ -15,7 +15,7 @@ interface Position {
 }
 
 /** The index in a protocol whose rounds have one method each. */
-export const ONLY_INDEX = formulaOf("Math.min($, 1)", []);
+const ONLY_INDEX = formulaOf("Math.min($, 1)", []);
 
 export function positionAtoms(signature: Signature, records: readonly RecordTerm[]): Test[] {
   const pairs = pairsIn(signature, records);

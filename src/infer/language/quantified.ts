@@ -67,6 +67,8 @@ export const MAX_CONJUNCTS = 4;
 const MAX_PATTERNS = 6000;
 const MAX_VOTER_PATTERNS = 60;
 const MAX_PAIRS = 12_000;
+/** The cost of a pattern in a refinement. The tree says where a value comes from, and the prover loses itself among messages. */
+const LAST_RESORT = 6;
 
 const [ONE, TWO] = [constant(1), constant(2)];
 const VOTER: Variable = { kind: "variable", id: "voter", noun: "q" };
@@ -121,8 +123,7 @@ function patternGroup(signature: Signature, collection: Collection, terms: reado
   const fields = fieldsOf(collection).length;
   const some = (equalities: number, isDeep: boolean): Kind => ({
     threshold: 0,
-    // Where there is a tree of the ADO, that says where a value comes from, and the prover has nothing to find.
-    cost: isDeep || signature.refinement ? 4 : equalities < Math.min(3, fields) ? 3 : 2,
+    cost: signature.refinement ? LAST_RESORT : isDeep ? 4 : equalities < Math.min(3, fields) ? 3 : 2,
     isDeep,
     mayNegate: false,
     rank: -100 * equalities,

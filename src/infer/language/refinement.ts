@@ -43,11 +43,19 @@ export function refinementOf(instance: Instance, { free, properties }: ProofScop
     ...copies.declarations,
     `const replay${UNTYPED} = ${replay};`,
   ];
-  const make = new Function(
-    "system",
-    ...free.map(boundCode),
-    `${declarations.join("\n")} return { view, replay };`,
-  );
+  const at: Refinement["at"] = ({ transitions, bounds }) => {
+    const code = `${declarations.join("\n")} return { view, replay };`;
+    return new Function("system", ...free.map(boundCode), code)(
+      systemOf.get(transitions),
+      ...free.map((name) => bounds[name]),
+    );
+  };
+  try {
+    at(instance);
+  } catch {
+    // Not all code can be copied.
+    return undefined;
+  }
   const nodes = functions.flatMap(({ syntax }) => nodesIn(syntax));
   const namesFor = (key: string): string[] =>
     nodes.flatMap((node) =>
@@ -58,7 +66,7 @@ export function refinementOf(instance: Instance, { free, properties }: ProofScop
     rounds: namesFor("round"),
     indices: namesFor("index"),
     declarations,
-    at: ({ transitions, bounds }) => make(systemOf.get(transitions), ...free.map((name) => bounds[name])),
+    at,
   };
 }
 

@@ -135,10 +135,10 @@ export const productOf = <T>(choices: readonly (readonly T[])[]): T[][] =>
 
 function resultsFor(signature: Signature, { expression, form, isNullable }: Term): Term[] {
   if (form.kind !== "number" || isNullable) return [];
-  return signature.functionsOn(form).map(({ formula, form }) => ({
-    expression: { kind: "formula", formula, of: expression },
+  return signature.functionsOn(form).map(({ formula, form: result }) => ({
+    expression: { kind: "formula", formula, of: expression, isLink: result.sort === form.sort },
     name: "",
-    form,
+    form: result,
     isFar: true,
   }));
 }

@@ -10,7 +10,6 @@ import {
   operandsOf,
   partsOf,
 } from "../language/expression.ts";
-import { ONLY_INDEX } from "../language/positions.ts";
 import type { Signature } from "../language/signature.ts";
 import { hasRoomForMore, type Template } from "../language/templates.ts";
 import { termsOf } from "../language/terms.ts";
@@ -48,16 +47,11 @@ const isExistential = (part: Expression): boolean =>
   part.kind === "count" || (part.kind === "some" ? !part.isLookup : operandsOf(part).some(isExistential));
 
 /** Whether it speaks of a successor or the like. A chain of such links ends at each small size, but the prover cannot follow it. */
-export const hasLinks = ({ literals }: Clause): boolean =>
-  literals
-    .flatMap(partsOf)
-    .some(
-      (part) =>
-        part.kind === "formula" &&
-        part.of !== undefined &&
-        part.of.kind !== "count" &&
-        part.formula !== ONLY_INDEX,
-    );
+export const hasLinks = ({ test }: Clause): boolean =>
+  partsOf(test).some((part) => part.kind === "formula" && part.isLink);
+
+/** Whether it means something only where the view is defined, and its rounds form a tree. */
+export const needsTree = ({ test }: Clause): boolean => partsOf(test).some(({ kind }) => kind === "matches");
 
 export const isAlike = (a: Clause, b: Clause): boolean =>
   a.template === b.template && JSON.stringify(a.literals) === JSON.stringify(b.literals);

@@ -116,12 +116,12 @@ export class HittingSet {
     return this.#rarestFirst(atoms);
   }
 
-  /** A clause says more if its literals are seldom true. */
-  #rarestFirst(atoms: number[]): number[] {
-    const { shares } = this.#table;
-    const shareOf = (atom: number): number =>
-      hasBit(this.#bad.plain, atom) ? 1 - shares[atom]! : shares[atom]!;
-    return atoms.sort((a, b) => shareOf(a) - shareOf(b));
+  /** A clause says more if its literals are seldom true. But a comparison is plainer than a look into a set. */
+  #rarestFirst(some: number[]): number[] {
+    const { shares, atoms } = this.#table;
+    const rankOf = (i: number): number =>
+      (hasBit(this.#bad.plain, i) ? 1 - shares[i]! : shares[i]!) + Number(atoms[i]!.test.kind === "some");
+    return some.sort((a, b) => rankOf(a) - rankOf(b));
   }
 
   #missed(rows: readonly Row[], atoms: readonly number[]): readonly Row[] {

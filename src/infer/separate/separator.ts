@@ -1,6 +1,6 @@
 /**
  * Finds the cheapest clause that holds in all samples and fails in a given state. Each binder and each plain literal
- * costs 1, and a clause may have one quantified literal, which costs 1 to 4.
+ * costs 1, and a clause may have one quantified literal, which costs 1 to 6.
  */
 
 import { spend, stepsTaken } from "../../prove/logic/work.ts";

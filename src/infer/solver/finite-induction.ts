@@ -51,7 +51,7 @@ export interface Attempt {
 
 export class FiniteInduction {
   readonly #instance: Instance;
-  readonly #refinement: Refinement | undefined;
+  readonly #refinement: { readonly property: string; readonly replay: Replay } | undefined;
   readonly #isRoomChecked: boolean;
   readonly #circuit = new Circuit();
   readonly #wires = new TermWires(this.#circuit);
@@ -64,7 +64,7 @@ export class FiniteInduction {
   constructor(instance: Instance, proof: Proof, refinement?: Refinement) {
     const { fixed, properties, unlimited } = proof;
     this.#instance = instance;
-    this.#refinement = refinement;
+    this.#refinement = refinement && { ...refinement, ...refinement.at(instance) };
     this.#isRoomChecked = unlimited.length === 0;
     this.#system = new SymbolicSystem(instance.model, {
       fixed: { ...fixed, ...instance.bounds },
@@ -90,7 +90,10 @@ export class FiniteInduction {
     if (failures.every((wire) => wire === OFF)) return [];
     const implied = action === NO_STEP ? this.#obligations.properties : [];
     const hypotheses = assumesModel && action !== undefined ? this.#obligations.hypotheses(implied) : [];
-    const givens = [this.#system.setup, ...hypotheses].map(({ term }) => this.#wires.wireOf(term));
+    // The prover's quick strategies do without the minor ones.
+    const givens = [this.#system.setup, ...hypotheses.filter(({ isMinor }) => !isMinor)].map(({ term }) =>
+      this.#wires.wireOf(term),
+    );
     const after = action === NO_STEP ? this.#system.arbitrary : this.#obligations.step(action).after;
     return failures.flatMap((failure) => (failure === OFF ? [] : this.#attempt(failure, givens, after)));
   }
@@ -160,14 +163,9 @@ export class FiniteInduction {
       replayTo: (round, index) =>
         entry(asked, `${round} ${index}`, () =>
           dataOf(() => {
-            const { property, at } = this.#refinement!;
+            const { property, replay } = this.#refinement!;
             view ??= call(field(system.find(property, "properties"), "view"), system.draftOfModel(store));
-            return system.run(
-              replayTo,
-              view,
-              system.valueOf({ round, index }),
-              system.valueOf(at(this.#instance).replay),
-            );
+            return system.run(replayTo, view, system.valueOf({ round, index }), system.valueOf(replay));
           }),
         ),
       hint: (name, given) =>

@@ -10,7 +10,7 @@ import { functionCode, modelWith } from "../invariant-code.ts";
 import { negated } from "../language/expression.ts";
 import { hasRoomForMore } from "../language/templates.ts";
 import { laidOut } from "../layout.ts";
-import { Sampling } from "../samples.ts";
+import { pathTo, Sampling } from "../samples.ts";
 import { type Clause, clauseOf, excludes } from "../separate/clause.ts";
 import { Table } from "../separate/table.ts";
 import { FiniteInduction } from "../solver/finite-induction.ts";
@@ -50,6 +50,11 @@ describe("the signature of a model", () => {
     expect(functions).toEqual([["($ - 1) % nodes", nodes!.form.sort]]);
     expect(signature.isOrdered(nodes!.form)).toBe(true);
   });
+});
+
+test("each sample is a step away from its parent", () => {
+  const random = new Random(3);
+  for (let i = 0; i < 10; i++) expect(pathTo(random.pick(reachable)).steps).not.toContain(undefined);
 });
 
 describe("a random clause", () => {

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { prove } from "../../index.ts";
 import { modelFrom } from "../../prove/test/fixtures/random-program.ts";
 import { OPTIONS } from "../../prove/test/fixtures/solver.ts";
-import { evenSteps, LATE_DEFECT, LENGTHS, RING } from "./fixtures/models.ts";
+import { evenSteps, LATE_DEFECT, LENGTHS, NOTES, RING } from "./fixtures/models.ts";
 
 const inferred = (source: string, options = {}) =>
   prove(modelFrom(source), { ...OPTIONS, infer: true, ...options });
@@ -36,6 +36,12 @@ describe("inference", () => {
     const result = await inferred(LENGTHS);
     expect(result.verdict).toBe("proved");
     expect(String(result)).toContain("s.log.length <= nodes");
+  });
+
+  test("proves a refinement of the ADO, by saying that values are those of their branches", async () => {
+    const result = await inferred(NOTES);
+    expect(result.verdict).toBe("proved");
+    expect(String(result)).toContain("content: note.color");
   });
 
   test("gives a false model its trace", async () => {

@@ -21,7 +21,7 @@ const KEEPS_NOTHING = "the model keeps nothing from one size to the next, as `op
 /** Turns the result of a search into that of a proof.  @throws Error if the solver breaks */
 export async function induce(
   search: Run,
-  { scope, overridden, solver: start, isHasty = false }: ProofPlan,
+  { scope, overridden, solver: start, isHasty = false, isInner }: ProofPlan,
   context: RunContext,
 ): Promise<Run> {
   const { plan, settings, resources, ending } = context;
@@ -44,7 +44,8 @@ export async function induce(
   setMaxListeners(0, signal);
   const [solver, memory] = [
     start(settings.workers),
-    new AnswerFile(plan.instance.model.name, settings.isFresh === true),
+    // The proof before inference has forgotten the old answers.
+    new AnswerFile(plan.instance.model.name, settings.isFresh === true && !isInner),
   ];
   const queries = new Queries(solver, { threads: settings.workers, memory, signal });
   const counts = Object.entries({ ...search.coverage.actions, ...search.coverage.faults });

@@ -78,7 +78,7 @@ class Rounds {
   readonly #context: RunContext;
   readonly #prove: (plan: Plan) => Promise<Run>;
   readonly #pace: Pace;
-  /** By their code, the conjuncts that the prover has tried in haste. */
+  /** By their code, the conjuncts that the prover has tried. */
   readonly #tried = new Map<string, Run>();
 
   constructor(failed: Run, context: RunContext, prove: (plan: Plan) => Promise<Run>) {
@@ -97,7 +97,7 @@ class Rounds {
       const ending = await this.#search(inference);
       if (ending.kind === "violated") return this.#violated(ending, inference.samples);
       if (ending.kind === "stuck" && undecided.length === 0) return this.#stuck(inference, ending.sample);
-      let last = ending.kind === "stuck" ? undefined : await this.#inHaste(inference.written(isTyped(plan)));
+      let last = ending.kind === "stuck" ? undefined : await this.#atFirst(inference);
       if (last === undefined || isUndecided(last.run)) {
         if (last && undecided.push(last) <= MAX_UNDECIDED && inference.avoid(last.run.proof!.open)) continue;
         last = await this.#thoroughly(undecided);
@@ -109,11 +109,13 @@ class Rounds {
     return this.#stuck(inference, undefined);
   }
 
-  async #inHaste(written: Written): Promise<Try> {
+  async #atFirst(inference: Inference): Promise<Try> {
+    const { plan } = this.#context;
+    const written = inference.written(isTyped(plan));
     const { code } = written.addition;
     if (written.conjuncts.length === 0) return { written, run: this.#failed };
     const run =
-      this.#tried.get(code) ?? (await this.#prove(planWith(this.#context.plan, written, { isHasty: true })));
+      this.#tried.get(code) ?? (await this.#prove(planWith(plan, written, { isHasty: inference.isQuick })));
     this.#tried.set(code, run);
     return { written, run };
   }
