@@ -3,7 +3,7 @@
  * that excludes it and holds in all samples.
  *
  * The enemy is the clause that is true and useless, since keeping it takes ever dearer ones. So a clause is *on trial*: if no
- * simple clause excludes a counterexample to it, it goes, and that step becomes a dead end for all like it. Only when nothing
+ * simple clause excludes a counterexample to it, it goes, and that step becomes a dead end for all like it. Only when little
  * else is left is a clause *trusted*, and supported at any cost.
  */
 
@@ -218,9 +218,13 @@ export class Strengthening {
     this.counterexamples++;
     if (goal === "model") this.latest = before;
     let clause = this.#separate(counterexample, sought);
-    if (clause === undefined && isTrusted && deadEnds.length > 0) {
-      clause = this.#separate(counterexample, { ...sought, deadEnds: [] });
-      if (clause !== undefined) this.#trusted.add(clause);
+    // There are too many dear plain clauses to try them all before a cheap one is trusted.
+    const isDear = clause !== undefined && !clause.isDeep && clause.cost > MAX_COST.onTrial;
+    if ((clause === undefined || isDear) && isTrusted && deadEnds.length > 0) {
+      const limits = isDear ? { maxCost: MAX_COST.onTrial, mayBeDeep: false } : sought;
+      const trusted = this.#separate(counterexample, { ...limits, deadEnds: [] });
+      if (trusted !== undefined) this.#trusted.add(trusted);
+      clause = trusted ?? clause;
     }
     if (clause !== undefined) return clause;
     if (goal === "model") throw new Stuck(before);
