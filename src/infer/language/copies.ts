@@ -23,7 +23,7 @@ export class Copies {
   constructor(instance: Instance, free: readonly string[], taken: readonly string[]) {
     this.#instance = instance;
     this.#free = free;
-    this.#taken = new Set([...free, ...taken]);
+    this.#taken = new Set(taken);
   }
 
   /** The code of an expression within a function. */

@@ -27,15 +27,19 @@ export interface Refinement {
 export const BRANCH_NAMES = ["matchesBranch", "view", "replay"];
 
 export function refinementOf(instance: Instance, { free, properties }: ProofScope): Refinement | undefined {
-  const own = systemOf.get(instance.transitions)!.properties ?? {};
+  const { properties: own = {}, hints = {} } = systemOf.get(instance.transitions)!;
   const optionsOf = (name: string) =>
     own[name]?.kind === "refines"
       ? adoOptionsOf((own[name] as Refines<unknown, AdoView>).specification)
       : undefined;
   const property = properties.find(optionsOf);
-  if (property === undefined) return undefined;
+  const [needed, taken] = [
+    [...BRANCH_NAMES, "system"],
+    [...free, ...Object.keys(hints)],
+  ];
+  if (property === undefined || needed.some((name) => taken.includes(name))) return undefined;
   const functions = functionsOf(instance);
-  const copies = new Copies(instance, free, [...BRANCH_NAMES, "system", "node", "range"]);
+  const copies = new Copies(instance, free, [...needed, ...taken, "node", "range"]);
   const { result = (methods) => methods } = optionsOf(property)!;
   const replay = replayIn(functions, copies) ?? copies.codeOfValue(result);
   const declarations = [
