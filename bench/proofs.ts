@@ -25,7 +25,7 @@ const withoutInvariant = readdirSync(new URL("bench/inference", root), { recursi
   .map((file) => join("bench/inference", file));
 const usual =
   mode === "infer"
-    ? ["two-phase-commit", "paxos", ...withoutInvariant.sort()]
+    ? ["two-phase-commit", "paxos", "single-paxos", "cas-paxos", ...withoutInvariant.sort()]
     : catalog.flatMap(({ model, proof, mutant }) => (proof && !mutant ? [model.name] : []));
 const protocols = named.length > 0 ? named : usual;
 const folder = mkdtempSync(join(tmpdir(), "muchado-proofs-"));
@@ -80,7 +80,7 @@ async function mutants(protocol: string): Promise<void> {
 
 async function infer(protocol: string): Promise<void> {
   for (const seed of (process.env.SEEDS ?? "1").split(",")) {
-    const words = ["--infer", "--seed", seed, "--workers", "1", "--no-types", "--max-seconds", "300"];
+    const words = ["--infer", "--seed", seed, "--workers", "1", "--no-types", "--max-seconds", "600"];
     const { verdict, conjuncts, cpuSeconds } = await run(protocol, ...words);
     console.log(
       `${protocol}, seed ${seed}: ${verdict}, ${conjuncts.length} conjuncts, ${cpuSeconds.toFixed(0)} CPU s`,
