@@ -113,7 +113,15 @@ export class HittingSet {
       for (let at = 0; at < rows.length && bits !== 0; at++) bits &= rows[at]!.plain[word]! ^ bad[word]!;
       if (bits !== 0) atoms.push(...bitsIn(word, bits));
     }
-    return atoms;
+    return this.#rarestFirst(atoms);
+  }
+
+  /** A clause says more if its literals are seldom true. But a comparison is plainer than a look into a set. */
+  #rarestFirst(some: number[]): number[] {
+    const { shares, atoms } = this.#table;
+    const rankOf = (i: number): number =>
+      (hasBit(this.#bad.plain, i) ? 1 - shares[i]! : shares[i]!) + Number(atoms[i]!.test.kind === "some");
+    return some.sort((a, b) => rankOf(a) - rankOf(b));
   }
 
   #missed(rows: readonly Row[], atoms: readonly number[]): readonly Row[] {

@@ -10,7 +10,7 @@ import { functionCode, modelWith } from "../invariant-code.ts";
 import { negated } from "../language/expression.ts";
 import { hasRoomForMore } from "../language/templates.ts";
 import { laidOut } from "../layout.ts";
-import { Sampling } from "../samples.ts";
+import { pathTo, Sampling } from "../samples.ts";
 import { type Clause, clauseOf, excludes } from "../separate/clause.ts";
 import { Table } from "../separate/table.ts";
 import { FiniteInduction } from "../solver/finite-induction.ts";
@@ -52,6 +52,11 @@ describe("the signature of a model", () => {
   });
 });
 
+test("each sample is a step away from its parent", () => {
+  const random = new Random(3);
+  for (let i = 0; i < 10; i++) expect(pathTo(random.pick(reachable)).steps).not.toContain(undefined);
+});
+
 describe("a random clause", () => {
   test("means the same on plain data and as the code that is printed", () => {
     const [random, outcomes] = [new Random(1), new Set<boolean>()];
@@ -79,7 +84,7 @@ describe("a random clause", () => {
     let found = 0;
     for (const clause of randomClauses(random, 150)) {
       const { name } = random.pick(instance.transitions);
-      const answer = induction.attempt(clause.test, name, true).assuming([clause.test], 200);
+      const answer = induction.attempts(clause.test, name, true)[0]?.assuming([clause.test], 200);
       if (answer === undefined || "core" in answer) continue;
       found++;
       const states = [answer.before, answer.after()!];
