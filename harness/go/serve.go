@@ -176,7 +176,9 @@ func (s *server[Message, Request]) give(in *input) {
 	case "timer":
 		s.node.Timer(in.Name)
 	case "request":
-		s.node.Request(in.ID, decoded[Request](in.Request))
+		var request Request
+		s.host.decode(in.Request, &request)
+		s.node.Request(in.ID, request)
 	case "job":
 		s.worker().Work(in.Queue, Job{in.Job, s.host})
 	case "sendFailed":
