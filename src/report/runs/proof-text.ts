@@ -67,9 +67,12 @@ export function proofLines({ theorem, limit, vacuous }: Run, proof: Proof, optio
       ]),
     ...(open.length > MAX_OPEN ? [`- and ${count(open.length - MAX_OPEN)} more`] : []),
     ...(open.some(({ errors }) => errors.length > 0) ? listing("taken to have no capacity", unlimited) : []),
+    ...(limit === "time" && open.length > 0 ? [AFTER_TIME_LIMIT] : []),
   ]);
 }
 
+const AFTER_TIME_LIMIT =
+  "Run it again with more time: the solver's answers are kept, and each open obligation then gets advice. restsOn makes obligations smaller, and --bound tries a size that you suspect.";
 const MAX_OPEN = 12;
 const MAX_ITEMS = 6;
 

@@ -52,7 +52,7 @@ describe("muchado prove", () => {
     const here = project("", { "election.ts": election({ conjuncts: { voted: CONJUNCTS.voted } }) });
     const { verdict, conjuncts, inferred } = await proof(here, "election.ts", "--infer", "--out", "out");
     expect([verdict, conjuncts]).toEqual(["proved", ["voted", inferred.conjuncts[0].name]]);
-    const again = await muchado(["prove", "out/election-inferred.ts"], here);
+    const again = await muchado(["prove", "out/election-inferred.ts", "--quiet"], here);
     expect([again.exitCode, again.stderr]).toEqual([0, ""]);
     expect(again.stdout).toMatch(/^proved .*: 2 conjuncts, /);
     expect(again.stdout).not.toContain("warning");
