@@ -36,7 +36,7 @@ const emptyLane = (weight: number): Lane => ({ weight, waiting: new Set(), secon
 const LANE_WEIGHTS = [4, 3, 1, 0.5];
 const MIX_WEIGHT = 4;
 /** The part of the time for probes. They begin when the least choices have had their time. */
-const [PROBE_PART, PROBE_DELAY_SECONDS] = [0.3, 3];
+const [PROBE_PART, PROBE_DELAY_SECONDS] = [0.5, 3];
 /** A choice that costs more than this is also tried with restrictions, which are guessed to save this factor. */
 const [COSTLY_SECONDS, RESTRICTION_SAVING] = [2, 8];
 /** A mix may cost this part of what all earlier ones have. */

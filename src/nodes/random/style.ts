@@ -1,6 +1,6 @@
 /**
  * Each scenario has a style of its own. A defect needs much of one or two kinds of trouble and little of the others, so runs that
- * differ find more than runs that all have some of each (Groce et al., "Swarm testing", 2012).
+ * differ find more than runs that all have some of each.
  */
 
 import type { Random } from "../../explore/steps/random.ts";

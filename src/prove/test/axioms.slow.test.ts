@@ -51,7 +51,8 @@ const model = modelFrom(`model({
   },
 })`);
 
-const KINDS = `append branch count empty first fold length product reduce remainder repeats same sequence set size take text trace within`;
+/** `leader` and `rounds.parent` define the fields of a disguised state. */
+const KINDS = `append branch count empty first fold leader length product reduce remainder repeats rounds.parent same sequence set size take text trace within`;
 
 const NUMBERS = [-1, 0, 1, 2, 3];
 
