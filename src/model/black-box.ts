@@ -2,7 +2,7 @@
 
 import { type Instance, systemOf } from "./instance.ts";
 import type { System } from "./model.ts";
-import type { PlainStep, StepLabel } from "./plain.ts";
+import type { NamedStep, PlainStep, StepLabel } from "./plain.ts";
 
 interface Path {
   readonly first: object;
@@ -14,6 +14,8 @@ export interface BlackBox {
   readonly unnamedFaults: { readonly [fault: string]: 0 };
   /** Whether its bounds leave out runs, by deviations or a prepared start. */
   readonly isRestricted: boolean;
+  /** Its settings and queues, as a text. */
+  readonly setup: string;
   /** From now on, calls may take their outcomes from other instances on this thread. Such a search can give no verdict. */
   shareCalls(): void;
   /** From now on, steps drop each message that its receiver ignores, unless {@link verify} has objected or every message counts. */
@@ -41,18 +43,12 @@ export interface BlackBox {
   notesOn(before: object, step: Pick<StepLabel, "action" | "choice">): string[];
 }
 
-/** The index of a transition, and its choice. */
-interface Step {
-  readonly action: number;
-  readonly choice: StepLabel["choice"];
-}
-
 /** What random runs need of the nodes. States are packed. */
 export interface Stepper {
   /** Writes the state after a step.  @returns whether the step is enabled */
-  take(step: Step, before: Int32Array, after: Int32Array): boolean;
+  take(step: NamedStep, before: Int32Array, after: Int32Array): boolean;
   /** The steps of a random run from the first state. The caller takes each in `state` before it asks for the next. */
-  scenario(state: Int32Array, seed: number): Iterable<Step>;
+  scenario(state: Int32Array, seed: number): Iterable<NamedStep>;
 }
 
 /** One input of one node, with what the node did. Inputs and effects are JSON, as a harness reads and writes them. */

@@ -27,6 +27,13 @@ export interface StepLabel {
   readonly text: string;
 }
 
+/** An action with the values of its parameters. It identifies a step independently of the state. */
+export interface NamedStep {
+  /** Index of the instance's transition. */
+  readonly action: number;
+  readonly choice: StepLabel["choice"];
+}
+
 export interface PlainStep {
   readonly label: StepLabel;
   readonly after: object;

@@ -90,6 +90,10 @@ export class RunningNodes implements BlackBox {
     return this.#world.network === "bags" ? { duplicate: 0 } : {};
   }
 
+  get setup(): string {
+    return JSON.stringify([this.#nodes.settings, this.#nodes.queues]);
+  }
+
   shareCalls(): void {
     this.calls.recall = sharedCalls(this.#nodes);
   }

@@ -50,7 +50,7 @@ export function asObservation(given: unknown, nodes: number): Observation {
     return { term: entry!.term!, value: entry!.value ?? null };
   });
   const own = Object.entries(fields).filter(([name]) => !OBSERVED.includes(name));
-  for (const [name, value] of own) refuseNearMiss(name, value, fields);
+  for (const [name, value] of own) if (name !== "members") refuseNearMiss(name, value, fields);
   const known = Object.entries({ term, leads, log: entries, compacted, committed, applied });
   const seen = Object.fromEntries([...known, ...own].filter(([, value]) => value !== undefined));
   const members = membersOf(fields);

@@ -2,9 +2,10 @@
 
 import { spread } from "../explore/search/visited-states.ts";
 import type { Activity } from "../explore/steps/activity.ts";
-import { EnabledSteps, type NamedStep } from "../explore/steps/enabled-steps.ts";
+import { EnabledSteps } from "../explore/steps/enabled-steps.ts";
 import { Audit, WHOLE_WORK } from "../model/audit/audit.ts";
 import type { Instance } from "../model/instance.ts";
+import type { NamedStep } from "../model/plain.ts";
 import { type PackedPath, Walker } from "./walker.ts";
 
 /** The steps of this many states are computed twice at the start, to check that bodies are deterministic. */

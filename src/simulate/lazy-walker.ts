@@ -1,7 +1,7 @@
 /** A walker for black-box nodes, where each step costs a real call: it runs only the step that the strategy has chosen. */
 
-import type { NamedStep } from "../explore/steps/enabled-steps.ts";
 import { blackBoxOf } from "../model/black-box.ts";
+import type { NamedStep } from "../model/plain.ts";
 import { choices, Stage } from "../model/plain.ts";
 import { type PackedPath, Walker } from "./walker.ts";
 

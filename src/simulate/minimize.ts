@@ -1,7 +1,7 @@
 /** Shrinks the path to a finding: fewest steps first, then fewest faults, then fewest switches between agents. */
 
 import fc from "fast-check";
-import type { NamedStep } from "../explore/steps/enabled-steps.ts";
+import type { NamedStep } from "../model/plain.ts";
 import { type Finding, type Given, GivenWalk, type Goal, runWalk, type Walk, Walks } from "./walk.ts";
 import type { PackedPath, Walker } from "./walker.ts";
 

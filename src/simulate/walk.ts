@@ -4,8 +4,8 @@
  */
 
 import fc from "fast-check";
-import type { NamedStep } from "../explore/steps/enabled-steps.ts";
 import { hasScenarios } from "../model/black-box.ts";
+import type { NamedStep } from "../model/plain.ts";
 import { MAX_SEED } from "./shared.ts";
 import { type Choose, chooser, type StrategyName } from "./strategy.ts";
 import type { PackedPath, Walker } from "./walker.ts";

@@ -1,10 +1,10 @@
 /** Walks through a model: holds the current state, offers its steps to a strategy, and records the path. */
 
 import type { Activity } from "../explore/steps/activity.ts";
-import type { NamedStep } from "../explore/steps/enabled-steps.ts";
 import { grown } from "../explore/steps/words.ts";
 import { watching } from "../model/audit/audit.ts";
 import { type Instance, pack } from "../model/instance.ts";
+import type { NamedStep } from "../model/plain.ts";
 import { initialStates } from "../model/plain.ts";
 import { Agents } from "./agents.ts";
 import { type Found, PropertyMonitor } from "./property-monitor.ts";

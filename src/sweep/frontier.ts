@@ -8,7 +8,7 @@
  * the time goes to probes.
  */
 
-import { randomBelow } from "../explore/steps/sample.ts";
+import { Random } from "../explore/steps/random.ts";
 import { type Axis, type Choice, covers, isAtLeast, isFeature } from "./axes.ts";
 import { type Cost, Growth } from "./growth.ts";
 import { Probes } from "./probes.ts";
@@ -58,7 +58,7 @@ export class Frontier {
   readonly #known = new Map<string, Candidate>();
   /** The finished choices without a feature that are not dull. Mixes add their features to these. */
   #bases: Candidate[] = [];
-  readonly #below = randomBelow();
+  readonly #random = new Random(0);
   /** The finished choices that no other covers. */
   #largest: Choice[] = [];
   /** The choices that were cut or have failed. Larger ones cost at least as much, and larger budgets fail too. */
@@ -181,13 +181,12 @@ export class Frontier {
     const bases = this.#bases.filter(({ guess }) => guess.seconds <= most);
     if (bases.length === 0) return;
     // The smaller of two bases has room for more features.
-    const [one, other] = [bases[this.#below(bases.length)]!, bases[this.#below(bases.length)]!];
+    const [one, other] = [this.#random.pick(bases), this.#random.pick(bases)];
     let { choice, guess } = one.guess.states < other.guess.states ? one : other;
-    const left = [...this.#axes.entries()].filter(
+    const features = [...this.#axes.entries()].filter(
       ([, axis]) => axis.usual < axis.max && isFeature(axis, axis.usual + 1),
     );
-    for (let draws = Math.ceil(left.length / 2); draws > 0; draws--) {
-      const [i, { usual }] = left.splice(this.#below(left.length), 1)[0]!;
+    for (const [i, { usual }] of this.#random.order(features).slice(0, Math.ceil(features.length / 2))) {
       const larger = choice.with(i, usual + 1);
       const cost = this.#growth.guess(larger, i, guess);
       if (cost.seconds <= most) [choice, guess] = [larger, cost];

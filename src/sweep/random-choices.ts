@@ -2,49 +2,76 @@
 
 import type { Random } from "../explore/steps/random.ts";
 import type { Assignments } from "../model/assignments.ts";
-import { type Axis, type Choice, isFeature } from "./axes.ts";
+import type { Axis, Choice } from "./axes.ts";
 import { MIN_SHARE_SECONDS, type Turn } from "./turn.ts";
+
+/** The features of a target, by what they change. */
+export interface Switches {
+  /** They only allow more inputs. Each run picks among those, so all can be on at once. */
+  readonly inputs: readonly Axis[];
+  /** They make the nodes behave differently. */
+  readonly options: readonly Axis[];
+  /** They add a property, which may be off because it is costly. */
+  readonly properties: readonly Axis[];
+}
 
 const MORE_BUDGET = 4;
 /** The budget of a feature that is switched on. */
 const FEATURE_BUDGET = 2;
-/** How much larger than usual a system with features is. Small ones have edges such as a single voter. */
-const SIZE_STEPS = [-2, -1, -1, 0, 0, 0, 0, 1];
 /** The calls of a longer turn would take too much memory. */
 const MAX_SECONDS = 30;
+/** How much smaller than usual a system with features is, and its seconds. Small ones have edges such as a single voter. */
+const FEATURE_TURNS = [
+  { sizeStep: -2, seconds: 0.4 },
+  { sizeStep: -1, seconds: 1 },
+  { sizeStep: 0, seconds: 3 },
+];
 
-/**
- * Goes round three kinds of turn, with twice the time in each round: the usual system, a larger one, and short turns with
- * features drawn at random.
- */
-export function* randomTurns(axes: readonly Axis[], random: Random): Generator<Turn, never> {
-  const features = axes.filter(isSwitch).length;
+/** Goes round three kinds of turn, with twice the time in each round: the usual system, short turns with features, and a larger system. */
+export function* randomTurns(
+  axes: readonly Axis[],
+  switches: Switches,
+  random: Random,
+): Generator<Turn, never> {
+  const all = Object.values(switches).flat();
+  const generous = (sizeStep: number, on: readonly Axis[]): Choice => {
+    const steps = {
+      size: sizeStep,
+      budget: MORE_BUDGET,
+      feature: FEATURE_BUDGET,
+      variant: 1,
+      restriction: 0,
+    };
+    return axes.map((axis) => {
+      const { kind, min, max, usual } = axis;
+      return all.includes(axis) && !on.includes(axis)
+        ? usual
+        : Math.max(min, Math.min(max, usual + steps[kind]));
+    });
+  };
+  const features = featureSets(switches, random);
   for (let seconds = 2 * MIN_SHARE_SECONDS; ; seconds = Math.min(MAX_SECONDS, 2 * seconds)) {
-    yield { choice: generous(axes, () => 0), seconds: seconds / 2 };
-    yield { choice: generous(axes, () => 2), seconds };
-    for (let turn = 0; turn < (Math.sqrt(features + 1) * seconds) / 8; turn++) {
-      const share = random.pick([0.2, 0.35, 0.5]);
-      const choice = generous(axes, () => random.pick(SIZE_STEPS)).map((value, i) =>
-        isSwitch(axes[i]!) && random.chance(Math.max(share, 1 / features)) ? switchedOn(axes[i]!) : value,
-      );
-      yield { choice, seconds: MIN_SHARE_SECONDS };
+    yield { choice: generous(0, []), seconds: seconds / 2 };
+    for (let draw = 0; draw < ((1 + all.length) * seconds) / 10; draw++) {
+      const on = features.next().value;
+      for (const { sizeStep, seconds } of FEATURE_TURNS) yield { choice: generous(sizeStep, on), seconds };
     }
+    yield { choice: generous(2, []), seconds };
   }
 }
 
-/** Faults are always on. */
-const isSwitch = (axis: Axis): boolean =>
-  !axis.isFault && axis.usual < axis.max && isFeature(axis, axis.usual + 1);
-
-const switchedOn = ({ kind, usual, max }: Axis): number =>
-  Math.min(max, usual + (kind === "variant" ? 1 : FEATURE_BUDGET));
-
-function generous(axes: readonly Axis[], sizeStep: () => number): Choice {
-  return axes.map((axis) => {
-    const { kind, min, max, usual } = axis;
-    const step = kind === "size" ? sizeStep() : kind === "budget" && !isSwitch(axis) ? MORE_BUDGET : 0;
-    return Math.max(min, Math.min(max, usual + step));
-  });
+/** Deals out the options a few at a time, since one may hide the defect of another. Costly runs are few, and get half of them. */
+function* featureSets({ inputs, options, properties }: Switches, random: Random): Generator<Axis[], never> {
+  for (;;) {
+    const left = random.order(options);
+    yield [...inputs];
+    if (properties.length > 0) yield [...inputs, ...properties];
+    while (left.length > 0) {
+      yield [...inputs, ...left.splice(0, random.pick([1, 2, 3, 4]))];
+      if (properties.length > 0 && random.oneIn(2))
+        yield [...inputs, ...properties, ...options.filter(() => random.oneIn(2))];
+    }
+  }
 }
 
 /** A choice with no more of each budget than a run has used, as far as its last state tells that. */

@@ -5,6 +5,7 @@
 
 import { BROKEN } from "../../model/audit/breach.ts";
 import type { Instance } from "../../model/instance.ts";
+import type { NamedStep } from "../../model/plain.ts";
 import { unswallowed } from "../../schema/drafts/alarm.ts";
 import { Unforeseen } from "../../schema/drafts/replaced.ts";
 import { type Notes, Unit } from "../../schema/drafts/unit.ts";
@@ -13,13 +14,6 @@ import { choiceLoops } from "./choice-loops.ts";
 import { answerSource, breach, breachSource } from "./contract.ts";
 import { draftSource, each } from "./word-source.ts";
 import { grown, offHeap } from "./words.ts";
-
-/** An action with the values of its parameters. It identifies a step independently of the state. */
-export interface NamedStep {
-  /** Index of the instance's transition. */
-  readonly action: number;
-  readonly choice: Choice;
-}
 
 /** A step from a state: the index of its transition, and the state it leads to. */
 export interface Successor {

@@ -1,9 +1,9 @@
 /** Takes single steps of a cluster on packed states, for random runs. */
 
-import type { NamedStep } from "../../explore/steps/enabled-steps.ts";
 import { Random } from "../../explore/steps/random.ts";
 import type { Stepper } from "../../model/black-box.ts";
 import type { Instance } from "../../model/instance.ts";
+import type { NamedStep } from "../../model/plain.ts";
 import type { Actions } from "../steps/actions.ts";
 import type { Cluster } from "../steps/cluster.ts";
 import { PackedCluster } from "../steps/packed-cluster.ts";

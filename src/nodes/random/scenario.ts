@@ -6,11 +6,13 @@
 
 import type { Random } from "../../explore/steps/random.ts";
 import type { StepLabel } from "../../model/plain.ts";
+import { committedCount } from "../../refine/observation.ts";
+import type { Call } from "../calls/calls.ts";
 import { choiceOf, crashPointOf } from "../steps/actions.ts";
 import { type Cluster, kindsOf, type NetworkFault, RECEIVE, RESTART } from "../steps/cluster.ts";
 import type { NodeMove } from "../steps/moves.ts";
 import { drawStyle, type Style } from "./style.ts";
-import { type Offer, type Partition, Turns } from "./turns.ts";
+import { ELECTION, type Offer, type Partition, type Turn, Turns } from "./turns.ts";
 
 type Step = Pick<StepLabel, "action" | "choice">;
 type Steps = Generator<Step, void>;
@@ -40,6 +42,7 @@ export class Scenario {
   readonly #due: Sent[] = [];
   readonly #held = new Set<Sent>();
   #partition: Partition;
+  #turn: Turn | undefined;
 
   /** @param cluster is in the first state. The caller takes each step in it before it asks for the next. */
   constructor(cluster: Cluster, random: Random, isLeft: (fault: string) => boolean) {
@@ -47,9 +50,9 @@ export class Scenario {
     this.#random = random;
     this.#isLeft = isLeft;
     this.#nodes = [...cluster.locals.keys()];
-    this.#style = drawStyle(random, this.#nodes, cluster.world.budgets.length);
+    this.#style = drawStyle(random);
     this.#actions = new Map(kindsOf(cluster.world).map(([name, kind]) => [kind, name]));
-    this.#partition = { group: this.#nodes };
+    this.#partition = { group: this.#nodes, waits: () => false };
   }
 
   *steps(): Steps {
@@ -63,19 +66,20 @@ export class Scenario {
       );
     }
     yield* this.#settle();
-    const turns = new Turns(cluster, random, style);
-    for (let turn = turns.next(); turn !== undefined; turn = turns.next()) {
+    const someNode = (actor: number): number => (random.oneIn(3) ? random.pick(this.#nodes) : actor);
+    for (const turn of new Turns(cluster, random, style).all()) {
+      this.#turn = turn;
       this.#partition = turn.partition;
-      const someNode = (actor: number): number => (random.oneIn(3) ? random.pick(this.#nodes) : actor);
       yield* this.#give(turn.offer, 0);
       if (random.chance(style.lateness)) yield* this.#release(someNode(turn.offer.at));
       yield* this.#settle(turn.hops);
+      if (turn.endsInCrash) yield* this.#crash(turn.offer.at);
       if (random.chance(style.faultiness)) yield* this.#crash(someNode(turn.offer.at));
       if (random.chance(style.faultiness)) yield* this.#resend(someNode(turn.offer.at));
       yield* this.#settle();
     }
-    this.#partition = healed;
-    if (style.turns === Infinity && random.oneIn(2)) this.#send([...this.#held], 0);
+    [this.#turn, this.#partition] = [undefined, healed];
+    if (style.isWild && random.oneIn(2)) this.#send([...this.#held], 0);
     yield* this.#settle();
   }
 
@@ -90,7 +94,7 @@ export class Scenario {
       }
       const [sent] = due.splice({ oldest: 0, latest: -1, any: random.below(due.length) }[order], 1);
       if (sent === undefined) return;
-      const { group } = this.#partition;
+      const { group } = sent.partition;
       const arrives = sent.hop === 0 || (group.includes(sent.to) && sent.hop <= hops && !random.chance(loss));
       if (arrives) yield* this.#deliver(sent);
       else this.#held.add(sent);
@@ -99,24 +103,28 @@ export class Scenario {
 
   /** A job or a restart. */
   #nextChore(): Offer | undefined {
-    const { slow } = this.#partition;
+    const { waits } = this.#partition;
     for (let kind = RESTART; this.#actions.has(kind); kind--)
       for (const at of this.#nodes) {
         const [input] = this.#cluster.offers(at, kind);
-        if (input !== undefined && !(slow?.kind === kind && slow.nodes.includes(at)))
-          return { at, kind, input };
+        if (input !== undefined && !waits(at, kind)) return { at, kind, input };
       }
     return undefined;
   }
 
-  /** Some messages to a node from earlier partitions arrive, at once or among the new ones. */
+  /** Some messages to a node from earlier partitions arrive. Those that it would ignore stay for a later turn. */
   *#release(at: number): Steps {
-    const old = [...this.#held].filter(({ to, partition }) => to === at && partition !== this.#partition);
-    const isAtOnce = this.#random.oneIn(2);
-    for (const sent of this.#random.order(old).slice(0, MAX_LATE)) {
+    const held = [...this.#held].filter(({ to, partition }) => to === at && partition !== this.#partition);
+    const { moves, locals } = this.#cluster;
+    const old = this.#style.isWild ? this.#random.order(held) : held;
+    let left = MAX_LATE;
+    for (const sent of old) {
+      if (left === 0 || !moves.isUp(locals[at]!)) return;
+      if (moves.of(locals[at]!, sent.message).isIgnored) continue;
+      left--;
       this.#held.delete(sent);
-      if (isAtOnce) yield* this.#deliver({ ...sent, hop: 0 });
-      else this.#due.push({ ...sent, hop: 0 });
+      if (this.#style.order === "any") this.#due.push({ ...sent, hop: 0 });
+      else yield* this.#deliver({ ...sent, hop: 0 });
     }
   }
 
@@ -136,8 +144,9 @@ export class Scenario {
   /** Perhaps keeps a copy of a message that is about to arrive. The network `messages` needs no fault for that. */
   *#copy(sent: Sent): Steps {
     const [{ world, calls, locals }, random] = [this.#cluster, this.#random];
-    const isEcho =
-      calls.nodes.locals.decode(locals[sent.to]!).leads === true && random.chance(this.#style.echo);
+    const isToLeader =
+      this.#turn?.offer.kind !== ELECTION && calls.nodes.locals.decode(locals[sent.to]!).leads;
+    const isEcho = isToLeader === true && random.chance(this.#style.echo);
     if (!isEcho && !random.chance(this.#style.copying)) return;
     if (this.#isLeft("duplicate")) yield this.#fault("duplicate", sent.message);
     else if (world.network !== "messages") return;
@@ -155,9 +164,17 @@ export class Scenario {
       this.#send(moves.crashWithin(options, cut).sends, hop + 1);
       yield { action: "crash", choice: { point: crashPointOf(at, { action, input, options, cut }) } };
     } else {
+      if (at === this.#turn?.offer.at && this.#isSuccess(options.call))
+        this.#partition = this.#turn.afterSuccess;
       this.#send(options.whole.sends, hop + 1);
       yield { action, choice: choiceOf(at, kind, input) };
     }
+  }
+
+  #isSuccess({ local, next }: Call): boolean {
+    const { locals } = this.#cluster.calls.nodes;
+    const [before, after] = [locals.decode(local), locals.decode(next)];
+    return (after.leads === true && !before.leads) || committedCount(after) > committedCount(before);
   }
 
   *#crash(at: number): Steps {

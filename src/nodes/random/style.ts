@@ -5,20 +5,39 @@
 
 import type { Random } from "../../explore/steps/random.ts";
 
-export interface Style {
+/** Whom a node reaches. A `handover` is a minority with the former leader, or those two. Other groups leave that leader out. */
+export type Reach = "all" | "majority" | "minority" | "handover";
+
+/** An election, and the turns until the next one. */
+export interface Reign {
+  /** Without one, the leader of the last reign goes on. */
+  readonly electorate?: Reach;
+  readonly reach: Reach;
   readonly turns: number;
-  /** The power to which the odds of nodes are raised. */
-  readonly strictness: number;
-  /** The nodes that stand for election most often. */
-  readonly rivals: readonly number[];
-  /** The odds of each timer and of requests. */
-  readonly odds: readonly number[];
+  /** How many turns the former leader gets afterwards, if it still leads. */
+  readonly staleTurns?: number;
+  /** The turn whose success the leader keeps to itself: it neither sends nor stores anything after it. */
+  readonly silentAfter?: "election" | "last turn";
+  readonly endsInCrash?: boolean;
+}
+
+export interface Style {
+  readonly reigns: readonly Reign[];
+  /** A wild run repeats its reigns until the budgets are used up, and prefers no nodes. */
+  readonly isWild: boolean;
+  /** The chance that a turn within a reign is a timer and no request, and the chance that it is the same timer as last time. */
+  readonly ticking: number;
+  readonly repeating: number;
   /** Which of the due messages arrives next. With `latest`, a node hears one answer before the next peer is asked. */
   readonly order: "oldest" | "latest" | "any";
+  /** The chance that a turn goes to a node that does not lead. */
+  readonly straying: number;
   /** The chance that a turn has another partition than the last one. */
   readonly unrest: number;
   /** The chance that a turn is cut short. */
   readonly haste: number;
+  /** The chance that some jobs or restarts wait during the whole run. */
+  readonly slowness: number;
   /** The chance that old messages arrive in a turn. */
   readonly lateness: number;
   /** The chance that a message is held back within a partition. */
@@ -32,27 +51,109 @@ export interface Style {
   readonly echo: number;
 }
 
-/** The other runs are *tame*: short, and so alike that most of their calls are remembered. A wild run costs as much as many of them. */
-const WILD_ONCE_IN = 12;
+/** What is special about a kind of run. */
+type Plot = (random: Random) => Partial<Style> & Pick<Style, "reigns">;
 
-export function drawStyle(random: Random, nodes: readonly number[], budgets: number): Style {
-  const isWild = random.oneIn(WILD_ONCE_IN);
-  const trouble = (...chances: number[]): number =>
-    random.oneIn(isWild ? 2 : 12) ? random.pick(chances) : 0;
-  const hasOldMessages = !random.oneIn(3);
+export const REACHES: readonly Reach[] = ["all", "majority", "minority", "handover"];
+
+const reign = (reach: Reach, turns: number): Reign => ({ electorate: "all", reach, turns });
+
+const some = <T>(count: number, draw: () => T): T[] => Array.from({ length: count }, draw);
+
+/** Two leaders take turns, and overwrite what the other could not commit. */
+const rivalry: Plot = (random) => ({
+  reigns: [
+    reign("minority", random.pick([1, 2])),
+    reign(random.pick([...REACHES, "handover"]), random.pick([1, 1, 2])),
+    reign(random.pick(["all", "all", "majority", "handover"]), 1),
+    ...some(Number(random.oneIn(4)), () => reign("all", 1)),
+  ],
+});
+
+/** A leader is cut off, and goes on after the others have replaced it. */
+const split: Plot = (random) => ({
+  reigns: [
+    reign("all", random.pick([0, 1, 1, 2])),
+    { electorate: "majority", reach: "majority", turns: 1, staleTurns: random.pick([1, 2]) },
+  ],
+  straying: random.pick([0, 0.5]),
+  slowness: 0.5,
+});
+
+/** A leader fails right after a commit, and the next one may get work before it has caught up. */
+const failover: Plot = (random) => ({
+  reigns: [
+    { ...reign("all", random.pick([1, 1, 2])), silentAfter: "last turn", endsInCrash: random.oneIn(2) },
+    { ...reign("all", random.pick([1, 2])), ...(!random.oneIn(3) && { silentAfter: "election" }) },
+  ],
+  lateness: random.pick([0, 0, 0.5]),
+});
+
+/** Turns end halfway, and nodes crash. */
+const interruption: Plot = (random) => ({
+  reigns: some(random.pick([2, 2, 3]), () => reign(random.pick(["all", "majority"]), random.pick([1, 1, 2]))),
+  haste: 0.5,
+  lateness: random.pick([0, 0, 0.5]),
+  faultiness: random.pick([0, 0.4]),
+  tearing: random.pick([0, 0, 0.2]),
+});
+
+/** A leader gets timers, such as snapshots and changes of members, while some nodes lag. Then it reaches them. */
+const catchingUp: Plot = (random) => ({
+  reigns: [
+    reign(random.pick(["all", "majority", "majority"]), random.pick([1, 2, 3])),
+    { reach: "all", turns: random.pick([1, 2, 3]) },
+  ],
+  ticking: 0.8,
+  repeating: 0,
+});
+
+const wild: Plot = (random) => {
+  const trouble = (): number => random.pick([0, 0, 0.1, 0.3]);
   return {
-    turns: isWild ? Infinity : 6 + random.below(3),
-    strictness: isWild ? 1 : 4,
-    rivals: isWild && random.oneIn(2) ? nodes : [0, nodes.length - 1],
-    odds: Array.from({ length: budgets }, () => random.pick([1, 1, 4])),
-    order: isWild ? random.pick(["oldest", "latest", "any"]) : "latest",
-    unrest: random.pick([0, 0, 0.5]),
-    haste: random.pick([0, 0.15, 0.3]),
-    lateness: hasOldMessages ? random.pick([0.5, 1]) : 0,
-    loss: isWild ? trouble(0.1) : 0,
-    faultiness: trouble(0.1, 0.3),
-    tearing: trouble(0.1, 0.3),
-    copying: trouble(0.1, 0.3),
-    echo: hasOldMessages ? random.pick([0, 0.5, 1]) : 0,
+    reigns: some(4, () => ({
+      electorate: random.pick(["all", "majority"]),
+      reach: random.pick(["all", ...REACHES]),
+      turns: random.below(5),
+      staleTurns: random.below(2),
+    })),
+    isWild: true,
+    order: random.pick(["oldest", "latest", "any"]),
+    ticking: random.pick([0.25, 0.75]),
+    straying: 0.2,
+    unrest: random.pick([0, 0.5]),
+    haste: trouble(),
+    lateness: random.pick([0, 0.5, 1]),
+    loss: random.pick([0, 0.1]),
+    faultiness: trouble(),
+    tearing: trouble(),
+    copying: trouble(),
+  };
+};
+
+/** The other runs are short, and so alike that most of their calls are remembered. A wild run costs as much as many of them. */
+const WILD_ONCE_IN = 20;
+
+export function drawStyle(random: Random): Style {
+  const plot = random.oneIn(WILD_ONCE_IN)
+    ? wild
+    : random.pick([rivalry, split, failover, interruption, catchingUp]);
+  const hasOldMessages = random.oneIn(2);
+  return {
+    isWild: false,
+    ticking: random.pick([0, 0.5]),
+    repeating: 0.5,
+    order: "latest",
+    straying: 0,
+    unrest: 0,
+    haste: 0,
+    slowness: 0.2,
+    lateness: Number(hasOldMessages),
+    loss: 0,
+    faultiness: 0,
+    tearing: 0,
+    copying: 0,
+    echo: Number(hasOldMessages),
+    ...plot(random),
   };
 }

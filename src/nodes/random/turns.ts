@@ -3,7 +3,7 @@
 import type { Random } from "../../explore/steps/random.ts";
 import { majorityOf } from "../../refine/members.ts";
 import { type Cluster, RESTART } from "../steps/cluster.ts";
-import type { Style } from "./style.ts";
+import { REACHES, type Reach, type Reign, type Style } from "./style.ts";
 
 /** An input that a node can get now. */
 export interface Offer {
@@ -16,67 +16,138 @@ export interface Offer {
 export interface Partition {
   /** The nodes that hear each other. */
   readonly group: readonly number[];
-  /** Restarts, or the jobs of one queue, that wait at some nodes. */
-  readonly slow?: { readonly kind: number; readonly nodes: readonly number[] };
+  /** Whether a node's restart, or its jobs of one queue, must wait. */
+  readonly waits: (at: number, kind: number) => boolean;
 }
 
 export interface Turn {
   readonly offer: Offer;
   readonly partition: Partition;
+  /** The partition from the moment at which the node is elected or commits. */
+  readonly afterSuccess: Partition;
   /** How long a chain of messages may get. With 1, no answer arrives. */
   readonly hops: number;
+  readonly endsInCrash?: boolean;
 }
 
-const ELECTION = 0;
-/** The odds of an election against all other inputs: without a leader, and by the number of turns since the last one. */
-const ELECTION_ODDS = { leaderless: 8, after: [0.2, 0.7, 1.2, 2] };
-/** The odds of a node to get an input, against 1 for any other. */
-const NODE_ODDS = { first: 64, rival: 16, latestLeader: 12, oldLeader: 8 };
-/** A node is this many times as likely to be in a group as the next one further away, so that the same groups recur. */
-const NEARNESS = 3;
-const SHORT_CHAINS = [0, 1, 1, 1, 2, 2, 3, 4];
+export const ELECTION = 0;
+const SILENCE: Partition = { group: [], waits: (_at, kind) => kind !== RESTART };
+const MAX_CAMPAIGNS = 3;
+const SHORT_CHAINS = [0, 1, 1, 1, 2, 3];
 /** An ignored request may have to be used up, since the next one is different. */
 const IGNORED_ONCE_IN = 32;
+/** A run may pass over a node that it prefers. */
+const OTHER_NODE_ONCE_IN = 8;
 
 export class Turns {
   readonly #cluster: Cluster;
   readonly #random: Random;
   readonly #style: Style;
   readonly #nodes: readonly number[];
-  #partition: Partition | undefined;
+  /** The kind of requests, if there are any, and the kinds of the timers but the first, in the order of preference. */
+  readonly #requests: readonly number[];
+  #timers: readonly number[];
+  #waits: Partition["waits"];
+  /** The latest candidate, and that of the reign before. */
+  #leader: number | undefined;
+  #former: number | undefined;
   #taken = 0;
-  #sinceElection = 0;
 
   constructor(cluster: Cluster, random: Random, style: Style) {
     this.#cluster = cluster;
     this.#random = random;
     this.#style = style;
     this.#nodes = [...cluster.locals.keys()];
+    const { budgets } = cluster.world;
+    this.#requests = budgets.flatMap(([name], kind) => (name === "request" ? kind : []));
+    this.#timers = random.order(
+      [...budgets.keys()].slice(1).filter((kind) => !this.#requests.includes(kind)),
+    );
+    this.#waits = this.#drawWaits();
   }
 
-  /** `undefined` after the last, or if the nodes ignore all timers and requests that are left. */
-  next(): Turn | undefined {
-    const offer = this.#taken++ < this.#style.turns ? this.#nextOffer() : undefined;
-    if (offer === undefined) return undefined;
-    this.#sinceElection = offer.kind === ELECTION ? 0 : this.#sinceElection + 1;
-    const lasts = this.#sinceElection > 1 && !this.#random.chance(this.#style.unrest);
-    if (!lasts || !this.#partition?.group.includes(offer.at)) this.#partition = this.#partitionFor(offer);
-    const isShort = this.#random.chance(this.#style.haste);
-    const hops = isShort ? this.#random.pick(SHORT_CHAINS) + Number(offer.kind === ELECTION) : Infinity;
-    return { offer, partition: this.#partition, hops };
+  /** The caller plays each turn before it asks for the next. */
+  *all(): Generator<Turn> {
+    const { reigns, isWild } = this.#style;
+    let before: number;
+    do {
+      before = this.#taken;
+      for (const reign of reigns) yield* this.#reign(reign);
+      if (isWild) yield* this.#work(this.#leader ?? 0, this.#partition(0, "all"), 1);
+    } while (isWild && this.#taken > before);
   }
 
-  #nextOffer(): Offer | undefined {
+  *#reign(reign: Reign): Generator<Turn> {
+    const { turns, staleTurns = 0, silentAfter, endsInCrash = false } = reign;
+    const former = this.#leader;
+    this.#former = former;
+    if (this.#style.isWild) this.#waits = this.#drawWaits();
+    const partition = yield* this.#elect(reign);
+    const last = { endsInCrash, ...(silentAfter === "last turn" && { afterSuccess: SILENCE }) };
+    yield* this.#work(this.#leader ?? 0, partition, turns, last);
+    if (former === undefined || !this.#leads(former)) return;
+    const group = this.#nodes.filter((at) => at === former || !partition.group.includes(at));
+    yield* this.#work(former, { group, waits: this.#waits }, staleTurns);
+  }
+
+  /** @returns the partition of the reign */
+  *#elect({ electorate, reach, silentAfter }: Reign): Generator<Turn, Partition> {
+    for (let campaign = 0; electorate !== undefined && campaign < MAX_CAMPAIGNS; campaign++) {
+      const offer = this.#offer([ELECTION], this.#candidates(campaign));
+      if (offer === undefined) break;
+      this.#leader = offer.at;
+      const partition = this.#partition(offer.at, reach);
+      const afterSuccess = silentAfter === "election" ? SILENCE : partition;
+      yield this.#turn(offer, this.#partition(offer.at, electorate), afterSuccess);
+      if (this.#leads(offer.at)) return partition;
+    }
+    return this.#partition(this.#leader ?? 0, reach);
+  }
+
+  /** @param last what is special about the last turn */
+  *#work(leader: number, first: Partition, turns: number, last?: Partial<Turn>): Generator<Turn> {
+    const [random, { straying, unrest }] = [this.#random, this.#style];
+    let partition = first;
+    for (let turn = 1; turn <= turns; turn++) {
+      if (random.chance(unrest)) partition = this.#partition(leader, random.pick(REACHES));
+      const others = partition.group.filter((at) => at !== leader);
+      const nodes = random.chance(straying) ? [...others, leader] : [leader, ...others];
+      const offer = this.#offer(this.#kindsOfWork(), nodes);
+      if (offer !== undefined)
+        yield { ...this.#turn(offer, partition, partition), ...(turn === turns && last) };
+    }
+  }
+
+  #kindsOfWork(): number[] {
+    const [random, { ticking, repeating }] = [this.#random, this.#style];
+    if (!random.chance(ticking)) return [...this.#requests, ...this.#timers];
+    if (!random.chance(repeating)) this.#timers = random.order(this.#timers);
+    return [...this.#timers, ...this.#requests];
+  }
+
+  #turn(offer: Offer, partition: Partition, afterSuccess: Partition): Turn {
+    const whole = { offer, partition, afterSuccess, hops: Infinity };
+    this.#taken++;
+    if (!this.#random.chance(this.#style.haste)) return whole;
+    if (this.#random.oneIn(3)) return { ...whole, hops: this.#random.pick(SHORT_CHAINS) };
+    return { ...whole, afterSuccess: SILENCE };
+  }
+
+  /** The first and the last node are rivals, so that runs share their calls. One that has lost may give way to its neighbour. */
+  #candidates(campaign: number): readonly number[] {
+    const [nodes, former] = [this.#nodes, this.#former];
+    const isAny = former !== undefined && this.#random.oneIn(OTHER_NODE_ONCE_IN);
+    if (isAny || this.#style.isWild) return this.#random.order(nodes);
+    const inOrder = former === 0 ? nodes.toReversed() : nodes;
+    const passed = this.#random.below(campaign + 1);
+    return [...inOrder.slice(passed), ...inOrder.slice(0, passed)];
+  }
+
+  /** The first input that a node does not ignore. */
+  #offer(kinds: readonly number[], nodes: readonly number[]): Offer | undefined {
     const [cluster, random] = [this.#cluster, this.#random];
-    const ledTerms = this.#nodes.map((at) => {
-      const { leads, term = 1 } = cluster.calls.nodes.locals.decode(cluster.locals[at]!);
-      return leads ? term : 0;
-    });
-    for (const kind of this.#kindsInOrder(ledTerms.some((term) => term > 0)))
-      for (const at of random.order(
-        this.#nodes,
-        (at) => this.#oddsOfNode(at, kind, ledTerms) ** this.#style.strictness,
-      ))
+    for (const kind of kinds.filter((kind) => kind < cluster.world.budgets.length))
+      for (const at of nodes)
         for (const input of random.order(cluster.offers(at, kind))) {
           if (cluster.moveFor(at, kind, input) === undefined) continue;
           const { isIgnored } = cluster.moves.of(cluster.locals[at]!, input);
@@ -85,43 +156,30 @@ export class Turns {
     return undefined;
   }
 
-  /** The more is left of a budget, the likelier its input is. */
-  #kindsInOrder(hasLeader: boolean): number[] {
-    const { world, state, used } = this.#cluster;
-    const odds = world.budgets.map(
-      ([, most], kind) => (most - state[used + kind]!) * this.#style.odds[kind]!,
-    );
-    const ofOthers = odds.reduce((sum, one, kind) => (kind === ELECTION ? sum : sum + one), 0);
-    const { leaderless, after } = ELECTION_ODDS;
-    const factor = hasLeader ? (after[this.#sinceElection] ?? after.at(-1)!) : leaderless;
-    return this.#random.order([...odds.keys()], (kind) =>
-      kind === ELECTION ? factor * (ofOthers || 1) : odds[kind]!,
-    );
+  #leads(at: number): boolean {
+    return this.#cluster.calls.nodes.locals.decode(this.#cluster.locals[at]!).leads === true;
   }
 
-  #oddsOfNode(at: number, kind: number, ledTerms: readonly number[]): number {
-    if (this.#partition === undefined) return at === 0 ? NODE_ODDS.first : 1;
-    if (kind === ELECTION) return this.#style.rivals.includes(at) ? NODE_ODDS.rival : 1;
-    if (ledTerms[at] === 0) return 1;
-    return ledTerms[at] === Math.max(...ledTerms) ? NODE_ODDS.latestLeader : NODE_ODDS.oldLeader;
+  #partition(at: number, reach: Reach): Partition {
+    const [all, majority] = [this.#nodes.length, majorityOf(this.#nodes.length)];
+    const size = { all, majority, minority: Math.max(1, majority - 1), handover: Math.max(2, majority - 1) }[
+      reach
+    ];
+    const distanceOf = (peer: number): number =>
+      peer !== this.#former ? Math.abs(peer - at) : reach === "handover" ? 0 : all;
+    const peers = this.#nodes.toSpliced(at, 1);
+    const inOrder = this.#style.isWild
+      ? this.#random.order(peers)
+      : peers.sort((a, b) => distanceOf(a) - distanceOf(b));
+    return { group: [at, ...inOrder].slice(0, size), waits: this.#waits };
   }
 
-  #partitionFor({ at, kind }: Offer): Partition {
-    const [random, nodes] = [this.#random, this.#nodes];
-    const [all, majority] = [nodes.length, majorityOf(nodes.length)];
-    const size = random.pick(
-      kind === ELECTION ? [all, majority] : [all, all, majority, majority - 1, majority - 1],
-    );
-    const peers = random.order(
-      nodes.toSpliced(at, 1),
-      (peer) => NEARNESS ** (-Math.abs(peer - at) * this.#style.strictness),
-    );
-    const queues = this.#cluster.world.queues.length;
-    return {
-      group: [at, ...peers].slice(0, Math.max(1, size)),
-      ...(random.oneIn(2) && {
-        slow: { kind: RESTART - random.below(1 + queues), nodes: nodes.filter(() => random.oneIn(2)) },
-      }),
-    };
+  /** Slows one queue, or else restarts: at the first node, at all others, or at some. */
+  #drawWaits(): Partition["waits"] {
+    const [random, nodes, { queues }] = [this.#random, this.#nodes, this.#cluster.world];
+    if (!random.chance(this.#style.slowness)) return () => false;
+    const slowKind = queues.length === 0 ? RESTART : RESTART - 1 - random.below(queues.length);
+    const slow = random.pick([[0], nodes.slice(1), nodes.filter(() => random.oneIn(2))]);
+    return (at, kind) => kind === slowKind && slow.includes(at);
   }
 }

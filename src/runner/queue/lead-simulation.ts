@@ -47,7 +47,7 @@ async function shareOut(
     const list = new BatchList(server, announcement.id);
     const jobs = new Jobs(list, options, plan.instance.transitions.length);
     await gather(announcement, plan, { list, jobs, idleThreads, server, threads: options.workers }, sharing);
-    const again = runAgain(plan, options, idleThreads, sharing.signal);
+    const again = runAgain(plan, announcement, idleThreads, sharing.signal);
     return { result: await withPaths(jobs.tally.finish(), again, sharing.signal), workers: jobs.workers };
   } finally {
     await idleThreads.dismiss();
@@ -98,7 +98,7 @@ type Again = (run: number) => Promise<SimulationResult>;
 /** Returns a function that repeats one run on this machine, and shrinks a violation while there is time. */
 function runAgain(
   { instance, reference, properties }: PlannedRun,
-  { seed, strategy = defaultStrategy(instance), steps, stepSeconds }: SimulationSettings,
+  { seed, strategy, steps, stepSeconds }: SimulationAnnouncement,
   idleThreads: IdleThreads,
   signal: AbortSignal,
 ): Again {

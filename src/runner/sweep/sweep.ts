@@ -21,6 +21,7 @@ import { startClock } from "../run/clock.ts";
 import type { Resources, RunSettings } from "../run/run-context.ts";
 import { type Entry, KeptResults, type Result } from "./kept-results.ts";
 import { Searches } from "./searches.ts";
+import { switchesOf } from "./switches.ts";
 import { type CheckCost, type Scouted, Table } from "./table.ts";
 
 /** The part of the time for checks of what scouts have finished. */
@@ -71,7 +72,7 @@ class Sweeper {
   /** The choices that have been searched to their end. */
   readonly #searched = new Set<string>();
   #checkSeconds = 0;
-  readonly #randomTurns: Generator<Turn, never>;
+  readonly #randomTurns = this.#drawRandomTurns();
   readonly #random = { seconds: 0, runs: 0 };
 
   constructor(plan: PlannedRun, means: Means) {
@@ -83,7 +84,6 @@ class Sweeper {
     );
     this.#frontier = new Frontier(this.#sweep.axes, !isAboutProgress);
     this.#table = new Table(this.#sweep.axes, blackBoxOf(plan.instance) ? LIBRARY_CHECK : MODEL_CHECK);
-    this.#randomTurns = randomTurns(this.#sweep.axes, new Random(randomInt(MAX_SEED)));
     this.#searches = new Searches(means.settings, means.resources);
     this.#clock = startClock(means.settings.limits);
     this.#cancel = AbortSignal.any([means.resources.signal, this.#answered.signal]);
@@ -155,17 +155,24 @@ class Sweeper {
     this.#frontier.settle(turn, result);
   }
 
+  *#drawRandomTurns(): Generator<Turn, never> {
+    const switches = switchesOf(this.#plan, (choice) => this.#planAt(choice, "simulate"));
+    return yield* randomTurns(this.#sweep.axes, switches, new Random(randomInt(MAX_SEED)));
+  }
+
   /** @param left the seconds until the sweep ends */
   async #runAtRandom({ choice, seconds }: Turn, left: number): Promise<void> {
     const plan = this.#planAt(choice, "simulate");
     // A refusal takes no time, and must not be drawn without end.
     this.#random.seconds += plan === undefined ? seconds / 10 : seconds;
     if (plan === undefined) return;
+    const start = this.#seconds;
     const { runs, repeat } = await this.#searches.runAtRandom(
       plan,
       Math.min(seconds, 0.9 * left),
       this.#ending,
     );
+    this.#random.seconds += Math.max(0, this.#seconds - start - seconds);
     this.#random.runs += runs;
     if (repeat === undefined) return;
     this.#suspects++;

@@ -12,7 +12,7 @@ const axes: Axis[] = [
 ];
 
 test("random runs get every size and feature within the ranges, large budgets and no restriction", () => {
-  const turns = randomTurns(axes, new Random(1));
+  const turns = randomTurns(axes, { inputs: [], options: [axes[2]!], properties: [] }, new Random(1));
   const choices = Array.from({ length: 100 }, () => turns.next().value.choice);
   const values = axes.map((_, i) => [...new Set(choices.map((choice) => choice[i]))].sort());
   expect(values).toEqual([[2, 3, 4], [6], [0, 1], [0], [2]]);

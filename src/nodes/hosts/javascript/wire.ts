@@ -32,12 +32,12 @@ export class Wire {
    * @throws Unsendable
    */
   encode(value: unknown, path: string): Json {
-    return this.#encode(value, { path, around: [], isForDisplay: false });
+    return this.#encode(value, { root: path, keys: [], around: [], isForDisplay: false });
   }
 
   /** The JSON of a value that is only compared and shown: big integers become numbers if they fit, and instances plain objects. */
   display(value: unknown, path: string): Json {
-    return this.#encode(value, { path, around: [], isForDisplay: true });
+    return this.#encode(value, { root: path, keys: [], around: [], isForDisplay: true });
   }
 
   /** The keys and values of an object whose class does not travel. */
@@ -61,7 +61,7 @@ export class Wire {
   }
 
   #fields(json: Json): object {
-    return Object.fromEntries(Object.entries(json!).map(([key, item]) => [key, this.decode(item)]));
+    return mapFields(json as object, (item) => this.decode(item as Json));
   }
 
   #revive(tag: string, content: Json): unknown {
@@ -97,10 +97,13 @@ export class Wire {
       return at.isForDisplay && Number.isSafeInteger(Number(value))
         ? Number(value)
         : { $BigInt: String(value) };
-    if (typeof value !== "object") throw new Unsendable(`${at.path} is a ${typeof value}, which is no data`);
-    if (at.around.includes(value)) throw new Unsendable(`${at.path} contains itself`);
+    if (typeof value !== "object")
+      throw new Unsendable(`${pathOf(at)} is a ${typeof value}, which is no data`);
+    if (at.around.includes(value)) throw new Unsendable(`${pathOf(at)} contains itself`);
     this.#noteLost(value, lostFields(value, at.isForDisplay));
-    const json = this.#encodeObject(value, { ...at, around: [...at.around, value] });
+    at.around.push(value);
+    const json = this.#encodeObject(value, at);
+    at.around.pop();
     return at.isForDisplay ? this.#withoutClass(value, json) : this.#withClass(value, json);
   }
 
@@ -126,15 +129,18 @@ export class Wire {
     return json;
   }
 
+  #encodePart(value: unknown, key: string | number, at: Position): Json {
+    at.keys.push(key);
+    const json = this.#encode(value, at);
+    at.keys.pop();
+    return json;
+  }
+
   #encodeObject(value: object, at: Position): Json {
     const items = (list: Iterable<unknown>): Json =>
-      Array.from(list, (item, i) => this.#encode(item, { ...at, path: `${at.path}[${i}]` }));
+      [...list].map((item, i) => this.#encodePart(item, i, at));
     const fields = (object: object): { [key: string]: Json } =>
-      Object.fromEntries(
-        Object.entries(object)
-          .filter(([, item]) => item !== undefined)
-          .map(([key, item]) => [key, this.#encode(item, { ...at, path: `${at.path}.${key}` })]),
-      );
+      mapFields(object, (item, key) => this.#encodePart(item, key, at));
     if (Array.isArray(value)) return items(value);
     const prototype = Object.getPrototypeOf(value);
     if (prototype === Object.prototype || prototype === null) {
@@ -152,15 +158,27 @@ export class Wire {
     }
     if (value instanceof Error)
       return { $Error: fields({ ...value, name: value.name, message: value.message }) };
-    if (value instanceof Promise) throw new Unsendable(`${at.path} is a promise; await it first`);
+    if (value instanceof Promise) throw new Unsendable(`${pathOf(at)} is a promise; await it first`);
     if (at.isForDisplay) return fields(value);
     const listed = this.#classes.find((one) => one.prototype === prototype);
     if (listed !== undefined) return { [`$${listed.name}`]: fields(value) };
     const { name } = value.constructor;
     throw new Unsendable(
-      `${at.path} is an instance of ${name}; list \`classes: [${name}]\` in the harness, or convert it to plain data`,
+      `${pathOf(at)} is an instance of ${name}; list \`classes: [${name}]\` in the harness, or convert it to plain data`,
     );
   }
+}
+
+/** Converts the fields that are not `undefined`. `Object.fromEntries` would take several times as long. */
+function mapFields<V>(object: object, convert: (item: unknown, key: string) => V): { [key: string]: V } {
+  let fields: { [key: string]: V } = {};
+  for (const key of Object.keys(object)) {
+    const item: unknown = object[key as never];
+    if (item === undefined) continue;
+    if (key === "__proto__") fields = { ...fields, [key]: convert(item, key) };
+    else fields[key] = convert(item, key);
+  }
+  return fields;
 }
 
 /** The name of an object's class, unless decoding gives it that class anyway. */
@@ -178,8 +196,9 @@ function ownClassOf(value: object): string | undefined {
 function lostFields(value: object, isForDisplay: boolean): string[] {
   if (value instanceof Promise) return [];
   const keys = Reflect.ownKeys(value);
-  if (types.isTypedArray(value)) return keys.slice(value.length).map(String);
   if (Array.isArray(value)) return keys.slice(keys.indexOf("length") + 1).map(String);
+  if (isPlainData(value, keys)) return [];
+  if (types.isTypedArray(value)) return keys.slice(value.length).map(String);
   if (types.isMap(value) || types.isSet(value) || types.isDate(value) || types.isArrayBuffer(value))
     return keys.map(String);
   const kept =
@@ -201,6 +220,13 @@ function lostFields(value: object, isForDisplay: boolean): string[] {
   ];
 }
 
+/** Most objects are, and this is quick to tell. */
+function isPlainData(value: object, keys: readonly PropertyKey[]): boolean {
+  if (Object.getPrototypeOf(value) !== Object.prototype || stampsOn(value).length > 0) return false;
+  const items = Object.values(value);
+  return items.length === keys.length && !items.includes(undefined);
+}
+
 function gettersOf(prototype: object | null): string[] {
   if (prototype === null || prototype === Object.prototype) return [];
   const members = Object.entries(Object.getOwnPropertyDescriptors(prototype));
@@ -211,11 +237,15 @@ function gettersOf(prototype: object | null): string[] {
 }
 
 interface Position {
-  readonly path: string;
-  /** The objects that contain the value. */
-  readonly around: readonly object[];
+  readonly root: string;
+  /** The keys that lead from the root to the value, and the objects on that way. */
+  readonly keys: (string | number)[];
+  readonly around: object[];
   readonly isForDisplay: boolean;
 }
+
+const pathOf = ({ root, keys }: Position): string =>
+  root + keys.map((key) => (typeof key === "number" ? `[${key}]` : `.${key}`)).join("");
 
 function reviveError({ name, message, ...fields }: Error): Error {
   const error = new (ERRORS[name as keyof typeof ERRORS] ?? Error)(message);

@@ -1,6 +1,7 @@
 /** The host of programs that speak the protocol of `docs/harness-programs.md`, however they are built. */
 
 import { foreignExecutables } from "../../../model/foreign-code.ts";
+import { entry } from "../../../schema/plain/entry.ts";
 import { lostInParsing, parseExactly, printExactly } from "../exact-json.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
 import { brokerAddress } from "./broker.ts";
@@ -74,7 +75,7 @@ export class ProgramHost implements Host {
     const outcome = this.run(inputs);
     if ("failure" in outcome || outcome.dump === undefined) return undefined;
     if (!this.#describes) return linesOfDump(outcome.dump);
-    const heard = this.#ask({ describe: part, inputs }, this.#callSeconds);
+    const heard = this.#ask(printExactly({ describe: part, inputs }), this.#callSeconds);
     const { description } = (typeof heard === "string" && objectIn(heard)) || {};
     if (typeof description === "string") return description;
     // A description only adds to a message, so a program that gives none is no error.
@@ -91,7 +92,7 @@ export class ProgramHost implements Host {
     const isNew = this.#running === undefined;
     const failedStart = isNew ? this.#start(inputs[0]!) : undefined;
     if (failedStart !== undefined) return failedStart;
-    const heard = this.#ask({ inputs }, this.#callSeconds);
+    const heard = this.#ask(lineOf(inputs), this.#callSeconds);
     if (typeof heard === "string") return this.#parse(heard);
     if (heard === undefined)
       return { failure: `the call did not return within ${this.#callSeconds} s`, exits: true };
@@ -109,7 +110,7 @@ export class ProgramHost implements Host {
     this.#running = new RunningProgram({ command, folder, env });
     const seconds = Math.max(START_SECONDS, this.#callSeconds);
     for (const when of ["", " after one reply, but must reply to every line"]) {
-      const heard = this.#ask({ inputs: [{ ...first, stored: {} }] }, seconds);
+      const heard = this.#ask(printExactly({ inputs: [{ ...first, stored: {} }] }), seconds);
       if (heard === undefined) {
         const advice = "It must end each reply with a newline and flush stdout";
         this.#refuse(`was silent for ${seconds} s${when}. ${advice}${tailOf(this.#running.kill())}`);
@@ -121,11 +122,11 @@ export class ProgramHost implements Host {
     return undefined;
   }
 
-  #ask(call: object, seconds: number): string | Ending | undefined {
+  #ask(line: string, seconds: number): string | Ending | undefined {
     const unasked = this.#running!.read(0);
     if (typeof unasked === "string") this.#refuseLine(unasked, "follows its reply");
     if (unasked !== undefined) return unasked;
-    this.#running!.write(printExactly(call));
+    this.#running!.write(line);
     return this.#running!.read(seconds);
   }
 
@@ -164,6 +165,12 @@ export class ProgramHost implements Host {
     throw new HostError(`the harness \`${name}\` ${what}`);
   }
 }
+
+const texts = new WeakMap<Input, string>();
+
+/** Each input comes again in all later calls of its node, so its text is kept. */
+const lineOf = (inputs: readonly Input[]): string =>
+  `{"inputs":[${inputs.map((input) => entry(texts, input, () => printExactly(input))).join()}]}`;
 
 function objectIn(line: string): { readonly [name: string]: unknown } | undefined {
   try {
