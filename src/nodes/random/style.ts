@@ -89,13 +89,14 @@ const failover: Plot = (random) => ({
   lateness: random.pick([0, 0, 0.5]),
 });
 
-/** Turns end halfway, and nodes crash. */
+/** Turns end halfway, nodes crash, and messages come twice. */
 const interruption: Plot = (random) => ({
   reigns: some(random.pick([2, 2, 3]), () => reign(random.pick(["all", "majority"]), random.pick([1, 1, 2]))),
   haste: 0.5,
   lateness: random.pick([0, 0, 0.5]),
   faultiness: random.pick([0, 0.4]),
   tearing: random.pick([0, 0, 0.2]),
+  copying: random.pick([0, 0, 0.5]),
 });
 
 /** A leader gets timers, such as snapshots and changes of members, while some nodes lag. Then it reaches them. */

@@ -156,7 +156,7 @@ class Sweeper {
   }
 
   *#drawRandomTurns(): Generator<Turn, never> {
-    const switches = switchesOf(this.#plan, (choice) => this.#planAt(choice, "simulate"));
+    const switches = switchesOf(this.#sweep.axes, (choice) => this.#planAt(choice, "simulate"));
     return yield* randomTurns(this.#sweep.axes, switches, new Random(randomInt(MAX_SEED)));
   }
 

@@ -5,20 +5,22 @@ import { type Axis, type Choice, isFeature } from "../../sweep/axes.ts";
 import type { Switches } from "../../sweep/random-choices.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
+type Built = Pick<PlannedRun, "instance" | "properties">;
+
 /** @param planAt gives `undefined` for a choice that the model refuses */
-export function switchesOf(usual: PlannedRun, planAt: (choice: Choice) => PlannedRun | undefined): Switches {
-  const { axes } = usual.sweep!;
-  const built = axes.filter(isSwitch).map((axis) => {
+export function switchesOf(axes: readonly Axis[], planAt: (choice: Choice) => Built | undefined): Switches {
+  const withOnly = (axis?: Axis) => {
     const plan = planAt(axes.map((one) => one.usual + Number(one === axis)));
-    const addsProperty = plan !== undefined && plan.properties.length > usual.properties.length;
-    return { axis, addsProperty, setup: plan && blackBoxOf(plan.instance)?.setup };
-  });
-  const setups = [blackBoxOf(usual.instance)?.setup, ...built.map(({ setup }) => setup)];
+    return { properties: plan?.properties.length ?? 0, setup: plan && blackBoxOf(plan.instance)?.setup };
+  };
+  const usual = withOnly();
+  const built = axes.filter(isSwitch).map((axis) => ({ axis, ...withOnly(axis) }));
+  const setups = [usual, ...built].map(({ setup }) => setup);
   const switches: Record<keyof Switches, Axis[]> = { inputs: [], options: [], properties: [] };
-  for (const { axis, addsProperty, setup } of built) {
+  for (const { axis, properties, setup } of built) {
     // If another choice has the same setup, the nodes are not told of this feature.
     const isInput = setup !== undefined && setups.indexOf(setup) !== setups.lastIndexOf(setup);
-    switches[addsProperty ? "properties" : isInput ? "inputs" : "options"].push(axis);
+    switches[properties > usual.properties ? "properties" : isInput ? "inputs" : "options"].push(axis);
   }
   return switches;
 }

@@ -18,6 +18,14 @@ test("random runs get every size and feature within the ranges, large budgets an
   expect(values).toEqual([[2, 3, 4], [6], [0, 1], [0], [2]]);
 });
 
+test("inputs are on with every option, and a further property is on in some turns only", () => {
+  const features = ["reads", "preVote", "recovers"].map((name) => ({ ...axes[2]!, name }));
+  const switches = { inputs: [features[0]!], options: [features[1]!], properties: [features[2]!] };
+  const turns = randomTurns(features, switches, new Random(1));
+  const choices = new Set(Array.from({ length: 200 }, () => turns.next().value.choice.join("")));
+  expect([...choices].sort()).toEqual(["000", "100", "101", "110", "111"]);
+});
+
 test("budgets are lowered to what a run has used, within their ranges", () => {
   const last = { used: { election: 0, nodes: 2 }, spent: { crash: 1 } };
   expect(fittedTo(axes, [4, 6, 1, 0, 2], last)).toEqual([4, 1, 1, 0, 1]);
