@@ -10,6 +10,7 @@ const PRECAUTIONS = {
   dropsSendsToNobody: true,
   addsOnlyNewNodes: true,
   awaitsTransfer: true,
+  countsOnlyVoters: true,
 };
 
 export type Precaution = keyof typeof PRECAUTIONS;

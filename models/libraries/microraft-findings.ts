@@ -25,6 +25,11 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
     lacks: "addsOnlyNewNodes",
     needs: { nodes: 3, outside: 1, heartbeat: 1, removeVoter: 1, addVoter: 1 },
   },
+  "removed-counts-itself": {
+    about: "a node that has appended its own removal counts its own vote, and leads a term that has a leader",
+    lacks: "countsOnlyVoters",
+    needs: { nodes: 2, removeLeader: 1, startVote: 1, crash: 1 },
+  },
 };
 
 export const findings = targetsOf(FINDINGS, deployedOptions);

@@ -73,12 +73,13 @@ describe.skipIf(lacksMaven || !isLong)("MicroRaft, at length,", () => {
   test.for([
     ["stuck-pre-vote", /^recovers, 11 steps/],
     ["added-again", /^no-trap, \d+ steps: .*on termination/],
+    ["removed-counts-itself", /^one-leader, \d+ steps/],
     ["send-to-nobody", /^no-trap, 14 steps: .*"to" is null/],
   ] as const)("has the defect %s", ([name, violation]) => {
     expect(outcomeOf(name)).toMatch(violation);
   });
 
-  test.for(["transfer-to-removed", "added-again"])("holds with the precaution against %s", (name) => {
+  test.for(["transfer-to-removed", "added-again", "removed-counts-itself"])("holds with the precaution against %s", (name) => {
     expect(outcomeOf(`${name}-avoided`)).toEqual(expect.any(Array));
   });
 

@@ -2,17 +2,40 @@ import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
 import io.microraft.impl.RaftNodeImpl;
 import io.microraft.impl.log.RaftLog;
+import io.microraft.impl.state.CandidateState;
+import io.microraft.impl.state.RaftState;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
+import io.microraft.model.message.VoteResponse;
+import java.lang.reflect.Field;
+import java.util.Set;
 
 /** How the harness avoids the defects in docs/findings.md. A target that shows one goes without its precaution. */
 record Precautions(
-    boolean learnsTermFromPreVote, boolean dropsSendsToNobody, boolean addsOnlyNewNodes, boolean awaitsTransfer) {
-  /** MicroRaft ignores the term of a refused pre-vote. One above the term that the node has asked for is the voter's own. */
+    boolean learnsTermFromPreVote, boolean dropsSendsToNobody, boolean addsOnlyNewNodes, boolean awaitsTransfer,
+    boolean countsOnlyVoters) {
   void beforeReceiving(Server server, RaftMessage message) {
+    if (learnsTermFromPreVote) learnTerm(server, message);
+    if (countsOnlyVoters && message instanceof VoteResponse) discountOwnVote(server.state());
+  }
+
+  /** MicroRaft ignores the term of a refused pre-vote. One above the term that the node has asked for is the voter's own. */
+  private static void learnTerm(Server server, RaftMessage message) {
     boolean isBehind = message instanceof PreVoteResponse && message.getTerm() > server.state().term() + 1;
-    if (learnsTermFromPreVote && isBehind) ((RaftNodeImpl) server.raft).toFollower(message.getTerm());
+    if (isBehind) ((RaftNodeImpl) server.raft).toFollower(message.getTerm());
+  }
+
+  /** A candidate counts its own vote even if it has appended its removal. It must still campaign, since its log may be the longest. */
+  private static void discountOwnVote(RaftState state) {
+    if (state.candidateState() == null || state.isVotingMember(state.localEndpoint())) return;
+    try {
+      Field voters = CandidateState.class.getDeclaredField("voters");
+      voters.setAccessible(true);
+      ((Set<?>) voters.get(state.candidateState())).remove(state.localEndpoint());
+    } catch (ReflectiveOperationException cause) {
+      throw new IllegalStateException(cause);
+    }
   }
 
   /** A node reports an installed snapshot to its leader even if it knows none. */

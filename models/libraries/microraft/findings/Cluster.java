@@ -8,10 +8,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Three nodes of MicroRaft with its own threads and the real clock, on a network whose losses a test decides. */
+/** Nodes of MicroRaft with its own threads and the real clock, on a network whose losses a test decides. */
 class Cluster implements AutoCloseable {
   record Endpoint(int id) implements RaftEndpoint {
     public Object getId() { return id; }
@@ -29,8 +30,8 @@ class Cluster implements AutoCloseable {
   /** Whether a message reaches the node with a number. */
   volatile BiPredicate<RaftMessage, Integer> arrives = (message, to) -> false;
 
-  Cluster() {
-    List<RaftEndpoint> members = IntStream.range(0, 3).<RaftEndpoint>mapToObj(Endpoint::new).toList();
+  Cluster(int size) {
+    List<RaftEndpoint> members = IntStream.range(0, size).<RaftEndpoint>mapToObj(Endpoint::new).toList();
     nodes = members.stream().map(member -> RaftNode.newBuilder().setGroupId("test").setConfig(CONFIG)
         .setLocalEndpoint(member).setInitialGroupMembers(members).setTransport(new Network())
         .setStateMachine(new Nothing()).build()).toList();
@@ -45,7 +46,11 @@ class Cluster implements AutoCloseable {
 
   boolean knowsLeader(int id) { return node(id).getTerm().getLeaderEndpoint() != null; }
 
+  boolean leads(int id) { return new Endpoint(id).equals(node(id).getTerm().getLeaderEndpoint()); }
+
   RaftLogStats logOf(int id) { return node(id).getReport().join().getResult().getLog(); }
+
+  boolean all(IntPredicate isSo) { return IntStream.range(0, nodes.size()).allMatch(isSo); }
 
   long countOf(Predicate<RaftMessage> isCounted) { return sent.stream().map(Sent::message).filter(isCounted).count(); }
 

@@ -8,18 +8,19 @@ import java.util.logging.LogManager;
 public class Findings {
   public static void main(String[] arguments) throws InterruptedException {
     LogManager.getLogManager().reset();
-    confirm("stuck-pre-vote", Findings::stuckPreVote);
-    confirm("transfer-to-removed", Findings::transferToRemoved);
-    confirm("added-again", Findings::addedAgain);
-    confirm("send-to-nobody", Findings::sendToNobody);
+    confirm("stuck-pre-vote", 3, Findings::stuckPreVote);
+    confirm("transfer-to-removed", 3, Findings::transferToRemoved);
+    confirm("added-again", 3, Findings::addedAgain);
+    confirm("send-to-nobody", 3, Findings::sendToNobody);
+    confirm("removed-counts-itself", 4, Findings::removedCountsItself);
   }
 
   interface Test {
     void run(Cluster cluster) throws InterruptedException;
   }
 
-  static void confirm(String name, Test test) throws InterruptedException {
-    try (Cluster cluster = new Cluster()) {
+  static void confirm(String name, int nodes, Test test) throws InterruptedException {
+    try (Cluster cluster = new Cluster(nodes)) {
       test.run(cluster);
     }
     System.out.println("confirmed: " + name);
@@ -89,6 +90,22 @@ public class Findings {
     leader.changeMembership(member, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER, removal).join();
     cluster.await("node 2 has terminated", () -> cluster.node(2).getStatus() == RaftNodeStatus.TERMINATED);
     if (!leader.getCommittedMembers().getVotingMembers().contains(member)) throw new AssertionError("node 2 is no voter");
+  }
+
+  static void removedCountsItself(Cluster cluster) throws InterruptedException {
+    // The leader's removal reaches all nodes, and their answers are lost.
+    RaftNode leader = electFirst(cluster);
+    cluster.arrives = (message, to) -> message instanceof AppendEntriesRequest;
+    long removal = cluster.logOf(0).getLastLogOrSnapshotIndex() + 1;
+    leader.changeMembership(leader.getLocalEndpoint(), MembershipChangeMode.REMOVE_MEMBER, 0);
+    cluster.await("all have the removal", () -> cluster.all(id -> cluster.logOf(id).getLastLogOrSnapshotIndex() == removal));
+    cluster.arrives = (message, to) -> false;
+    cluster.await("nobody knows a leader", () -> cluster.all(id -> !cluster.knowsLeader(id)));
+
+    // The cluster splits into halves. Node 0 reaches only one of the three voters.
+    cluster.arrives = (message, to) -> Cluster.senderOf(message) / 2 == to / 2
+        && (!isOfElection(message) || isOfCampaign(0, message, to) || isOfCampaign(2, message, to));
+    cluster.await("nodes 0 and 2 lead one term", () -> cluster.leads(0) && cluster.leads(2) && cluster.termOf(0) == cluster.termOf(2));
   }
 
   /** From then on, only the campaigns of other nodes are lost. */
