@@ -22,7 +22,7 @@ const FEATURE_BUDGET = 2;
 const MAX_SECONDS = 30;
 /** How much smaller than usual a system with features is, and its seconds. Small ones have edges such as a single voter. */
 const FEATURE_TURNS = [
-  { sizeStep: -2, seconds: 0.4 },
+  { sizeStep: -2, seconds: 0.75 },
   { sizeStep: -1, seconds: 1 },
   { sizeStep: 0, seconds: 3 },
 ];

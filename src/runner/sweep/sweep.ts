@@ -27,7 +27,7 @@ import { type CheckCost, type Scouted, Table } from "./table.ts";
 /** The part of the time for checks of what scouts have finished. */
 const CHECKED_PART = 0.2;
 /** The part for random runs, which find more in a library. They begin when the least choices have had their time. */
-const [RANDOM_PARTS, RANDOM_DELAY_SECONDS] = [{ library: 0.4, model: 0.15 }, 3];
+const [RANDOM_PARTS, RANDOM_DELAY_SECONDS] = [{ library: 0.5, model: 0.15 }, 3];
 /** The time for a search of a violation that a random run has found. */
 const FITTED_SECONDS = 4;
 /** A model that fails at so many choices, and holds at none, is taken to be wrong at all. */
