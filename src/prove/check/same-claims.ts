@@ -10,6 +10,7 @@ import type { Term } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";
 import type { Obligation } from "../system/obligations.ts";
 import type { Formula } from "../system/symbolic-system.ts";
+import { AssumedLimits } from "./assumed-limits.ts";
 import { circleIn } from "./circles.ts";
 import { type PlainClaims, plainClaims } from "./plain-claims.ts";
 import { attempt } from "./plain-steps.ts";
@@ -28,15 +29,15 @@ export class SameClaims {
   readonly #scene: Scene;
   readonly #plain: PlainClaims;
   readonly #operands: SameOperands;
+  readonly #limits: AssumedLimits;
   #before: Answers = new Map();
-  /** The states after the steps that have met all their obligations. */
-  readonly #shown = new WeakSet<object>();
 
   /** @throws Difference, as its methods do */
   constructor(translation: Translation, scene: Scene, operands: SameOperands) {
     this.#translation = translation;
     this.#scene = scene;
     this.#operands = operands;
+    this.#limits = new AssumedLimits(translation, scene);
     this.#plain = plainClaims(scene.instance, translation.scope);
     this.#requireAllClaims();
   }
@@ -77,18 +78,6 @@ export class SameClaims {
         this.#compare(name, formula, ({ states }) => states.get(name)!(state)),
       ]),
     );
-    if (this.#shown.has(state)) withinSteps(MAX_STEPS, () => this.#requireAssumable());
-  }
-
-  /** The next step assumes its own formulas of the state, and those mean nothing beyond a limit. */
-  #requireAssumable(): void {
-    const { world } = this.#scene;
-    const passed = this.#translation.obligations.assumedLimits.find(({ happens }) => world.holds(happens));
-    if (passed !== undefined)
-      this.#scene.differ(
-        passed.place,
-        `a step leads to this state, and the next one leaves it out: ${passed.message}`,
-      );
   }
 
   /** The step is enabled, and has no error. */
@@ -107,6 +96,7 @@ export class SameClaims {
       if (answers.get(claim) === false && withinSteps(MAX_STEPS, () => this.#isLost(one)))
         differ(`"${name}" fails, and what the solver is asked does not`);
     }
+    withinSteps(MAX_STEPS, () => this.#limits.test(action, after, (claim) => answers.get(claim) === true));
     if (before !== undefined) this.#requireConsequences(action, answers);
     if (before !== undefined && !this.isAssumed) return;
     if ([...answers.values()].includes(undefined)) return;
@@ -127,7 +117,6 @@ export class SameClaims {
     const wrong = assumed.find(({ term }) => !scene.world.holds(term));
     if (wrong !== undefined)
       differ(`all claims hold, and a hypothesis about ${wrong.name || "the step"} does not`);
-    this.#shown.add(after);
   }
 
   /** What follows from the ADO's rules must hold whatever the conjuncts say, which few random states satisfy. */

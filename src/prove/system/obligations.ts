@@ -142,12 +142,12 @@ export class Obligations {
     return [...this.#before].map(([claim, { formula }]) => [claim, formula]);
   }
 
-  /** The limits of the translation within which the state before a step is taken to lie. */
-  get assumedLimits(): Hazard[] {
-    const views = this.#claims.steps.flatMap(({ ofState }) => ofState?.(this.#system.arbitrary) ?? []);
-    return [...this.before.map(([, formula]) => formula), ...views].flatMap(({ hazards }) =>
-      hazards.filter(({ kind }) => kind === "limit"),
+  /** By the names of their claims, the formulas that are taken to have no hazard in the state before a step. */
+  get assumed(): (readonly [string, Formula])[] {
+    const views = this.#claims.steps.flatMap(({ name, ofState }) =>
+      ofState ? [[name, ofState(this.#system.arbitrary)] as const] : [],
     );
+    return [...this.before.map(([{ name }, formula]) => [name, formula] as const), ...views];
   }
 
   /** What holds before a step, apart from the properties in `implied`. */

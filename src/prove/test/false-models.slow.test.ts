@@ -336,7 +336,7 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
   [
     "a conjunct whose loop moves away from its limit, after a step that stores a constant",
     ["system/disguise.js", "!isOfValues", "false"],
-    /a step leads to this state, and the next one leaves it out/,
+    /the step leads to a state that the next one leaves out/,
   ],
 ];
 
