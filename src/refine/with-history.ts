@@ -35,7 +35,7 @@ export function withHistory<const B extends string, const F extends Fields, Choi
     ...model,
     system(bounds, budgets) {
       const system = model.system(bounds, budgets);
-      return systemWithHistory(system, history(bounds, system));
+      return systemWithHistory(system, () => history(bounds, system));
     },
   };
 }
@@ -43,8 +43,9 @@ export function withHistory<const B extends string, const F extends Fields, Choi
 /** A proof does not read this, but has a form of its own that keeps the history apart. */
 export function systemWithHistory<D, F extends Fields>(
   system: System<D>,
-  parts: HistoryParts<D, F>,
+  history: () => HistoryParts<D, F>,
 ): System<D> {
+  const parts = history();
   requireOptions("history", parts, ["fields", "after", "invariant", "restsOn"]);
   const { state, init = { parameters: {}, body() {} }, actions, faults = {} } = system;
   const [fields, after] = [

@@ -8,8 +8,8 @@ import { entriesIn } from "../state/constructors.ts";
 import type { StatePart } from "../state/layout.ts";
 import type { Leaf, Store } from "../state/store.ts";
 import { asType, type Form, recordType, Type } from "../state/types.ts";
-import { native } from "../values/callable.ts";
-import { apart, execution, refuse, Unprovable } from "../values/execution.ts";
+import { call, native } from "../values/callable.ts";
+import { apart, execution, refuse, sealed, Unprovable } from "../values/execution.ts";
 import { Fields } from "../values/record.ts";
 import type { Value } from "../values/value.ts";
 
@@ -26,7 +26,8 @@ class WithHistory extends Type {
 }
 
 /** `systemWithHistory`. An action keeps its body, and gets its update as `after`. */
-export function addHistory(system: Value, parts: Value): Value {
+export function addHistory(system: Value, history: Value): Value {
+  const parts = sealed(() => call(history));
   const updates = new Map(entriesIn(field(parts, "after")));
   const updating = (name: string, action: Value): Value =>
     updates.has(name) ? new Fields([...entriesIn(action), ["after", updates.get(name)]]) : action;

@@ -21,7 +21,7 @@ function recorded(changes: Partial<typeof USUAL> = {}) {
     parts: `actions: { move: action({ to: ${domain} }, (s, { to }) => { if (to === s.owner) return false; ${guard} s.owner = to; }) },
       properties: { alone: step(${property}) }`,
   });
-  return modelFrom(`withHistory(${model}, ({ nodes }) => ({
+  return modelFrom(`withHistory(${model}, ({ nodes }, system) => ({
     fields: { ${fields} }, after: { ${after} }, invariant: { noted: (s) => s.owners.has(s.owner) && Object.keys(s).length === 1 },
   }))`);
 }
@@ -46,6 +46,7 @@ describe("history", () => {
     ],
     [{ fields: "owner: flag()" }, "has a field owner already"],
     [{ fields: "owners: volatile(set(node(nodes)))" }, "history cannot be volatile"],
+    [{ after: "...void (system.actions.move = { ...system.actions.move })" }, "outside the state"],
     [{ after: "mov() {}" }, "mov is listed under after, but is not an action"],
   ] as const)("is refused with %j", async ([changes, message]) => {
     await expect(async () => checked(instantiate(recorded(changes)))).rejects.toThrow(message);

@@ -181,6 +181,17 @@ export function seal(): void {
   execution.start = ++clock;
 }
 
+/** Runs `code`, which may change nothing that was made before it. */
+export function sealed<T>(code: () => T): T {
+  const { start } = execution;
+  seal();
+  try {
+    return code();
+  } finally {
+    execution.start = start;
+  }
+}
+
 /** Runs `code`, and returns its hazards and probes instead of noting them. */
 export function apart<T>(code: () => T): { readonly result: T } & Pick<Remains, "hazards" | "probes"> {
   const outer = { hazards: execution.hazards, probes: execution.probes };
