@@ -59,6 +59,10 @@ const MAX_CONFIRMED = 4;
 /** At how many sizes, how far beyond the first, and with how many steps for an action. */
 const SECOND_OPINION = { sizes: 6, beyond: 16, steps: 500_000 };
 
+/** The formulas have integers of any size. */
+const IS_EXACT =
+  "arithmetic is exact: numbers stay below 2^53, 2^42 in a sum with a fraction, and 2^31 before >>";
+
 export class Prover {
   /** The actions that no state enables, as far as the solver can tell. */
   readonly neverEnabled: string[] = [];
@@ -85,7 +89,8 @@ export class Prover {
   /** What a proof with these options does not show, to follow "assuming that". */
   get assumptions(): string[] {
     const parts = this.#task.scope.assumeInRange ? (this.#all?.overflowing ?? []) : [];
-    return parts.length === 0 ? [] : [`no step gives a field a value outside its type: ${parts.join(", ")}`];
+    const inRange = `no step gives a field a value outside its type: ${parts.join(", ")}`;
+    return parts.length === 0 ? [IS_EXACT] : [inRange, IS_EXACT];
   }
 
   get scripts(): Script[] {

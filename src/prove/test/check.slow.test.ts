@@ -106,6 +106,7 @@ describe("the check of a translation", () => {
 test("a proof of a model in hand prints once what it assumes", async () => {
   const printed = String(await prove(modelWith(""), OPTIONS));
   expect(printed.match(/assumed: the model keeps nothing/g)).toHaveLength(1);
+  expect(printed.match(/assumed: arithmetic is exact/g)).toHaveLength(1);
 });
 
 test("a proof prints the sizes that it leaves out", async () => {

@@ -43,7 +43,7 @@ describe("the assumption that no range overflows", () => {
     const certificate = JSON.parse(readFileSync(join(cwd, "kept", file!), "utf8"));
     expect(certificate).toMatchObject({
       proof: { assumeInRange: true },
-      assumptions: [expect.stringContaining("count")],
+      assumptions: [expect.stringContaining("count"), expect.stringContaining("arithmetic is exact")],
     });
     expect(isSameRun(certificate, { ...certificate, proof: { free: certificate.proof.free } })).toBe(false);
   });
