@@ -15,7 +15,7 @@ export interface Translation {
   readonly system: SymbolicSystem;
   readonly obligations: Obligations;
   readonly scope: ProofScope;
-  /** The faults whose budgets the user has set. */
+  /** The faults whose budgets the user or the catalog has set. */
   readonly overridden: readonly string[];
   /** The parts of the state whose capacities are not checked. */
   readonly unlimited: readonly string[];

@@ -24,7 +24,7 @@ const PROBE_STEPS = 50_000;
 /** What is to be proved, as plain data. */
 export interface ProofRequest {
   readonly scope: ProofScope;
-  /** The faults whose budgets the user has set. */
+  /** The faults whose budgets the user or the catalog has set. */
   readonly overridden: readonly string[];
 }
 

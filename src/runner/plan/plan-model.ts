@@ -93,7 +93,7 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
     const message = `${subject.name} ${stray}`;
     throw new UsageError(message, { cause: new RangeError(message) });
   }
-  if (options.proving !== undefined) return planProof(subject.name, instance, options);
+  if (options.proving !== undefined) return planProof(subject, instance, options);
   const properties = chosenProperties(instance, options.properties);
   const run: RunAnalysis = (goal, analysis) => {
     try {
@@ -147,7 +147,11 @@ const mayStayPlain = ({ account, dead }: Instance, options: ModelOptions): boole
   account === undefined &&
   dead === undefined;
 
-function planProof(target: string, instance: Instance, options: ModelOptions): Omit<Plan, "repeat"> {
+function planProof(
+  { name: target, pinned }: Subject,
+  instance: Instance,
+  options: ModelOptions,
+): Omit<Plan, "repeat"> {
   const scope = {
     ...scopeOf(instance, chosenProperties(instance, options.properties), options.bounds),
     ...(options.proving?.assumeInRange && { assumeInRange: true }),
@@ -162,7 +166,7 @@ function planProof(target: string, instance: Instance, options: ModelOptions): O
   try {
     const proof = {
       scope,
-      overridden: Object.keys(options.faults),
+      overridden: Object.keys({ ...pinned?.faults, ...options.faults }),
       solver: findSolver(options.proving?.solver),
       ...(options.proving?.infer && { inference: { seed: options.proving.seed ?? INFERENCE_SEED } }),
     };

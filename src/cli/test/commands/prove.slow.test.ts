@@ -350,13 +350,11 @@ describe("the bundled protocols", () => {
       mutant?.survives === undefined && /(-paxos|^raft|^chain-replication)$/.test(mutant?.of ?? ""),
   );
 
-  test.for(sliceOf(killed, 16).map(({ model, mutant }) => [model.name, mutant!.at.faults ?? {}] as const))(
+  test.for(sliceOf(killed, 16).map(({ model }) => model.name))(
     "the mutant %s is not proved",
-    async ([name, faults]) => {
-      // A proof refuses a budget that depends on a bound, unless the command names it.
-      const words = Object.entries(faults).flatMap(([fault, budget]) => ["--faults", `${fault}=${budget}`]);
+    async (name) => {
       // The solver takes minutes over its sorting, and a longer search does not.
-      if (name === "multi-paxos/merges-slot-by-slot") words.push("--max-states", "20000000");
+      const words = name === "multi-paxos/merges-slot-by-slot" ? ["--max-states", "20000000"] : [];
       expect(["violated", "not inductive"]).toContain((await proof(project(""), name, ...words)).verdict);
     },
   );
