@@ -26,7 +26,7 @@ import { hazard, noteExtent, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { INFINITY, isAtMost, minimum, numberValue } from "../values/numbers.ts";
 import { Fields } from "../values/record.ts";
-import { fixed, integer, type Value } from "../values/value.ts";
+import { distribute, fixed, integer, type Value } from "../values/value.ts";
 import {
   allValues,
   choiceScalar,
@@ -43,8 +43,11 @@ import { asType, type Index, rangeType, recordType, Type, valueType } from "./ty
 export const entriesIn = (value: Value): [string, Value][] =>
   value === undefined ? [] : fixed(value, "an object", (one) => one instanceof Fields).entries();
 
-const optionIn = (options: Value, name: string): Value =>
-  options === undefined ? undefined : field(options, name);
+/** An option, or what stands for it wherever it is not given. */
+export const optionIn = (options: Value, name: string, otherwise?: Value): Value =>
+  distribute(options === undefined ? undefined : field(options, name), (one) =>
+    one === undefined ? otherwise : one,
+  );
 
 /** Real arrays and subsets over more elements take too long to build. */
 const MAX_INDICES = 2000;
@@ -69,7 +72,7 @@ function sequence(item: Value, most: Value): Type {
   return valueType(sequenceScalar(asType(item).scalar, most));
 }
 
-function subset(of: Value, least: Value = ZERO, most: Value = INFINITY): Type {
+function subset(of: Value, least: Value, most: Value): Type {
   const { form, scalar } = asType(of);
   const size = form.kind === "value" ? integer(field(of, "size")) : allValues(scalar).length;
   noteExtent(size, MAX_INDICES);
@@ -118,7 +121,7 @@ export const CONSTRUCTORS = functions("the types", {
   sequence: ["type number ...ignored", sequence],
   subset: [
     "type options?",
-    (of, options) => subset(of, optionIn(options, "atLeast"), optionIn(options, "atMost")),
+    (of, options) => subset(of, optionIn(options, "atLeast", ZERO), optionIn(options, "atMost", INFINITY)),
   ],
   majority: [
     "type ...ignored",

@@ -12,10 +12,9 @@ import { elementOf, received } from "../../schema/received.ts";
 import * as schema from "../../schema/schema.ts";
 import { forget } from "../../schema/types/record.ts";
 import { Branches } from "../ado/branches.ts";
-import { field } from "../code/members.ts";
 import { Program } from "../code/program.ts";
 import { FALSE, literal, ONE } from "../logic/term.ts";
-import { CONSTRUCTORS, declaredType, entriesIn } from "../state/constructors.ts";
+import { CONSTRUCTORS, declaredType, entriesIn, optionIn } from "../state/constructors.ts";
 import { Draft } from "../state/draft.ts";
 import { asType, recordType } from "../state/types.ts";
 import { functions } from "../values/built-in.ts";
@@ -39,15 +38,9 @@ export class AdoSpecification extends Unique {
   }
 }
 
-/** An option, or what stands for it if it is not given. */
-const option = (options: Value, name: string, otherwise?: Value): Value =>
-  distribute(options === undefined ? undefined : field(options, name), (one) =>
-    one === undefined ? otherwise : one,
-  );
-
 /** An object with a field for an option, if that is set. */
 function withOption(object: Value, options: Value, name: string): Value {
-  const value = option(options, name);
+  const value = optionIn(options, name);
   const extended = () => distribute(object, (one) => new Fields([...entriesIn(one), [name, value]]));
   return either(truth(value), extended, () => object);
 }
@@ -56,7 +49,7 @@ const property = (kind: string, fields: { readonly [name: string]: Value }): Fie
   Fields.of({ kind: literal(kind), ...fields });
 
 const always = (parts: Value, test: Value, options?: Value): Fields =>
-  property("always", { parts, isStable: option(options, "isStable", FALSE), test });
+  property("always", { parts, isStable: optionIn(options, "isStable", FALSE), test });
 
 /** They make what the real ones do, as far as a proof reads it. */
 const WORDS = functions("system", {
@@ -67,7 +60,7 @@ const WORDS = functions("system", {
   ],
   fault: [
     "parameters callback options?",
-    (parameters, body, options) => Fields.of({ parameters, body, budget: option(options, "budget", ONE) }),
+    (parameters, body, options) => Fields.of({ parameters, body, budget: optionIn(options, "budget", ONE) }),
   ],
   always: [
     "callback options?",

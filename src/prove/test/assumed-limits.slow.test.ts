@@ -36,6 +36,21 @@ test.for([
   expect(open).toEqual([`jump keeps ${name} without an error`]);
 });
 
+test.for([
+  "[7, 8].slice(0, end).length > 0",
+  "[7, 8].indexOf(8, end) > 0",
+  "new Set(end === undefined ? end : [end]).size < 2",
+  "subset(range(0, 1), { atMost: end }).values().length > 1",
+])("a state in which end is undefined is not assumed away by %s", async (test) => {
+  const open = await openIn({
+    before: `const passes = (end) => ${test};`,
+    state: "owner: id, end: option(range(1, 1)), isLost: flag()",
+    parts: `actions: { use: action({}, (s) => void (s.isLost = s.end === null)) },
+      invariant: { passes: (s) => passes(s.end === null ? undefined : 1) }, properties: { kept: always((s) => !s.isLost) }`,
+  });
+  expect(open).toEqual(["use keeps kept"]);
+});
+
 test("a corollary is not assumed beyond a limit that it has only after a step", async () => {
   const open = await openIn({
     before:

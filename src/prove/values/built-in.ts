@@ -7,7 +7,7 @@ import { TRUE } from "../logic/term.ts";
 import { Callable } from "./callable.ts";
 import { hazard, refuse } from "./execution.ts";
 import { List } from "./list.ts";
-import { distribute, NEVER, type Single, Thing, type Value } from "./value.ts";
+import { distribute, NEVER, type Single, Thing, Union, type Value } from "./value.ts";
 
 /**
  * Its parameters by their kinds, as in `"number value?"`. One with `?` is optional. A last one with `...` takes the further
@@ -58,9 +58,21 @@ export class BuiltIn extends Callable {
       refuse(`a proof cannot follow ${name} with ${all.length} argument${all.length === 1 ? "" : "s"}`);
     for (const [i, kind] of named.entries()) if (kind === "callback") requireFunction(name, all[i]);
     const more = rest === undefined || rest === "...ignored" ? [] : [List.of(all.slice(named.length))];
-    return this.#code(self, [...all.slice(0, named.length), ...more]);
+    return this.#run(self, [...all.slice(0, named.length), ...more]);
+  }
+
+  /** An optional argument that is `undefined` in some states is left out in those, as one that is in all. A `value` stays whole. */
+  #run(self: Value, given: readonly Value[]): Value {
+    const at = this.parameters.findIndex(
+      (kind, i) => kind.endsWith("?") && kind !== "value?" && isSometimesUndefined(given[i]),
+    );
+    if (at < 0) return this.#code(self, given);
+    return distribute(given[at], (one) => this.#run(self, given.with(at, one)));
   }
 }
+
+const isSometimesUndefined = (value: Value): boolean =>
+  value instanceof Union && value.cases.some((one) => one.value === undefined);
 
 /** It is an error even if there is nothing to call it for. */
 function requireFunction(name: string, callback: Value): void {
