@@ -121,7 +121,9 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
         name,
         view: (state) => view(state).result,
         formula(states, code) {
-          const [own, used] = [system.formula(code), states.flatMap((state) => (state ? [view(state)] : []))];
+          // All rules share a view. It is made first, so that none of them can change it.
+          const used = states.flatMap((state) => (state ? [view(state)] : []));
+          const own = system.formula(code);
           const presumed = used.flatMap(({ hazards }) => hazards);
           return { ...own, presumed, probes: [own, ...used].flatMap(({ probes }) => probes) };
         },
