@@ -107,7 +107,8 @@ export class Fields extends Compound {
   /** The fields that a computed key may name. */
   #named(key: Term): { readonly when: Term; readonly cell: Cell }[] {
     return [...this.#cells].flatMap(([name, cell]) => {
-      const own = key.sort === "Int" && String(Number(name)) === name ? literal(Number(name)) : literal(name);
+      const isWhole = Number.isSafeInteger(Number(name)) && String(Number(name)) === name;
+      const own = literal(key.sort === "Int" && isWhole ? Number(name) : name);
       return own.sort === key.sort ? [{ when: equals(key, own), cell }] : [];
     });
   }
