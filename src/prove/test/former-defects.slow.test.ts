@@ -1,0 +1,132 @@
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { folder } from "../../cli/test/fixtures/command.ts";
+import { sliceOf } from "../../test/fixtures/length.ts";
+import { FALSE_MODELS, sourceOf } from "./fixtures/false-models.ts";
+import { OPTIONS } from "./fixtures/solver.ts";
+
+/** A defect that the translation once had: in a built file, one text in place of another. */
+type Defect = readonly [file: string, right: string, wrong: string];
+
+const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[] = [
+  [
+    "an array that is assigned under two conditions",
+    ["values/journal.js", "along(since.path,", "along(execution.path,"],
+    /after the step, log is \[\], and in the formulas/,
+  ],
+  [
+    "the same after 50,000 steps",
+    ["values/journal.js", "along(since.path,", "along(execution.path,"],
+    /after the step, hasVote is false, and in the formulas true/,
+  ],
+  [
+    "sets of two ranges",
+    ["logic/sizes.js", "and(isIn(element, span), test);", "test;"],
+    /a fact about the symbol "set" is false/,
+  ],
+  ["two loops that break a tie differently", ["logic/loop.js", ", ...family.order]", "]"], /same fails/],
+  [
+    "a budget that is 0 only at small sizes",
+    ["stages/all-sizes.js", "system.budgetOf(fault) !== ZERO", "false"],
+    /the budget of corrupt is \d+, and the proof takes it to be 0/,
+  ],
+  [
+    "a set that equals an array in another order",
+    ["values/equality.js", 'forms.every((form) => form === "list")', "true"],
+    /after the step, isDone is true, and in the formulas false/,
+  ],
+  [
+    "a loop over a Set that adds to it",
+    ["code/collections/local-set.js", ".showing(this.#added)", ""],
+    /acyclic fails/,
+  ],
+  [
+    "a loop that reads an array as it leaves, in a large state",
+    ["values/journal.js", "throw new Shared(journal, list);", ";"],
+    /after the step, copies is 2, and in the formulas 1/,
+  ],
+  [
+    "a subset with a negative least size, where one bound limits another",
+    ["state/subsets.js", "greatest(least, ZERO)", "least"],
+    /after the step, some is/,
+  ],
+  [
+    "an inherited method in system",
+    ["values/record.js", "&& INHERITED.includes(name))", "&& false)"],
+    /system builds the model, and the formulas say that it throws/,
+  ],
+  [
+    "a property that only large sizes have",
+    [
+      "system/symbolic-system.js",
+      'for (const name of [...PARTS, "init"])',
+      'parts.write(literal("properties"), undefined); for (const name of [])',
+    ],
+    /its properties are near, and in the formulas none/,
+  ],
+  [
+    "an array that is an item of another, which the same loop fills",
+    ["values/list.js", "this.segments.map(renamed).map((segment)", "this.segments.map((segment)"],
+    /at nodes=2: this uses \[\[\d\]\], and in the formulas/,
+  ],
+  [
+    "an array with holes that a loop fills again and again",
+    ["code/collections/holes.js", "this.#use.take();", ""],
+    /at nodes=2: this uses \[1, 1\], and in the formulas \[0, 0\]/,
+  ],
+  [
+    "an iterator over the parts that it is assigned to, on a rare branch",
+    ["code/collections/iterator.js", "contents() {", "unused() {"],
+    /after the step, buffers/,
+  ],
+  [
+    "a function from the head of a loop, whose result is only looked up",
+    ["code/statements.js", "unroll(node, scope.copy(),", "unroll(node, scope,"],
+    /this uses \d+, and in the formulas \d+/,
+  ],
+  ["a test of where that keeps a running total", ["system/domains.js", "seal();", ""], /this uses/],
+  [
+    "a conjunct whose loop moves away from its limit, after a step that stores a constant",
+    ["system/disguise.js", "!isOfValues", "false"],
+    /the step leads to a state that the next one leaves out/,
+  ],
+  [
+    "a conjunct that slices up to undefined, after a rare step that stores null",
+    ["values/built-in.js", "isSometimesUndefined(given[i])", "false"],
+    /the step leads to a state that the next one leaves out/,
+  ],
+];
+
+/** Proves a model in a process whose engine has a defect. */
+function provedWith(
+  [file, right, wrong]: Defect,
+  source: string,
+): { verdict: string; failure?: { message: string } } {
+  const url = (path: string): string => JSON.stringify(new URL(path, import.meta.url).href);
+  const hook = `export async function load(url, context, next) {
+    const loaded = await next(url, context);
+    if (url !== ${url(`../${file}`)}) return loaded;
+    const [text, right, wrong] = [String(loaded.source), ...${JSON.stringify([right, wrong])}];
+    if (!text.includes(right)) throw new Error("the defect has no place any more");
+    return { ...loaded, source: text.replace(right, wrong) };
+  }`;
+  const script = `import { register } from "node:module";
+    register(${JSON.stringify(`data:text/javascript,${encodeURIComponent(hook)}`)});
+    const [{ prove }, { modelFrom }] = await Promise.all([import(${url("../../index.js")}), import(${url("./fixtures/random-program.js")})]);
+    console.log(JSON.stringify(await prove(modelFrom(${JSON.stringify(source)}), ${JSON.stringify(OPTIONS)})));`;
+  const { stdout, stderr } = spawnSync(
+    process.execPath,
+    [join(folder({ "prove.mjs": script }), "prove.mjs")],
+    { encoding: "utf8" },
+  );
+  expect(stderr).toBe("");
+  return JSON.parse(stdout);
+}
+
+describe("with its defect put back, the check of the translation stops the proof of", () => {
+  test.for(sliceOf(DEFECTS, 6))("%s", ([name, defect, message]) => {
+    const { verdict, failure } = provedWith(defect, sourceOf(FALSE_MODELS[name]));
+    expect([verdict, failure?.message]).toEqual(["unknown", expect.stringMatching(message)]);
+  });
+});
