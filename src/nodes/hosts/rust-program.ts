@@ -39,6 +39,12 @@ const ASSUMPTION_OF_RELEASE =
 const ASSUMPTION_OF_JSON =
   "serde's JSON keeps all that a node sends, stores and shows: no field is skipped, no `Some(None)` or NaN occurs, and no two untagged variants look alike";
 
+const ASSUMPTION_OF_PANICS =
+  "no panic is swallowed on another thread, or after the code has set a panic hook of its own";
+
+const ASSUMPTION_OF_C =
+  "a build script names with `rerun-if-changed` each source of C outside its package's folder, or none of those has changed since it ran";
+
 function build({ bin, features = [], assumptions = [], ...options }: RustProgramOptions): Built {
   const folder = folderAt(options.folder);
   if (!existsSync(join(folder, "Cargo.toml"))) throw new HostError(`${folder} has no Cargo.toml`);
@@ -51,7 +57,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
   ];
   const stamp = join(cargo.target, "muchado-stamp.json");
   for (const id of missedByCargo(stamp)) cargo.clean(id);
-  const { artifacts, libraries, linking } = cargo.build([
+  const { artifacts, libraries, linking, compiling } = cargo.build([
     ...choice,
     ...(existsSync(lock) ? ["--locked"] : []),
   ]);
@@ -62,7 +68,15 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
   const inputs = [...sourcesOf(executable, folder), ...libraries];
   const sources = inputs.filter((file) => !file.startsWith(cargo.target + sep));
   const files = [...new Set([workspace, lock, ...locals.map((one) => one.manifest_path), ...sources])].sort();
-  writeStamp(stamp, [...new Set([...locals.map((one) => one.package_id), ...linking])], sources);
+  const withC = locals.filter((one) => compiling.includes(one.package_id));
+  writeStamp(stamp, {
+    packages: [...new Set([...locals.map((one) => one.package_id), ...linking])],
+    files: stamped(sources),
+    unwatched: Object.fromEntries([
+      ...withC.map((one) => [one.package_id, stamped(filesOf(one).filter(isSourceOfC))]),
+      ...artifacts.filter(isVendored).map((one) => [one.package_id, stamped(filesOf(one))]),
+    ]),
+  });
   return {
     command: [path],
     name: basename(executable),
@@ -70,33 +84,58 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
     digest: digestOfCrate(folder, files, choice),
     executableDigest,
     files,
-    assumptions: [DUMP_IS_WHOLE, ASSUMPTION, ASSUMPTION_OF_RELEASE, ASSUMPTION_OF_JSON, ...assumptions],
+    assumptions: [
+      DUMP_IS_WHOLE,
+      ASSUMPTION,
+      ASSUMPTION_OF_RELEASE,
+      ASSUMPTION_OF_JSON,
+      ASSUMPTION_OF_PANICS,
+      ...(withC.length > 0 ? [ASSUMPTION_OF_C] : []),
+      ...assumptions,
+    ],
   };
 }
 
 /** The packages of the previous build that can go stale, and the digests of its files. */
 interface Stamp {
   readonly packages: readonly string[];
-  readonly files: readonly (readonly [path: string, digest: string])[];
+  readonly files: readonly Stamped[];
+  /** By package, the files at which Cargo may never look again. */
+  readonly unwatched?: { readonly [id: string]: readonly Stamped[] };
 }
+
+type Stamped = readonly [path: string, digest: string];
 
 const digestOfFile = (file: string): string => digestOf(dirname(file), [file], null);
 
-function writeStamp(path: string, packages: readonly string[], files: readonly string[]): void {
-  const stamp: Stamp = { packages, files: files.map((file) => [file, digestOfFile(file)]) };
+const stamped = (files: readonly string[]): Stamped[] => files.map((file) => [file, digestOfFile(file)]);
+
+const hasChanged = ([file, digest]: Stamped): boolean => existsSync(file) && digestOfFile(file) !== digest;
+
+function writeStamp(path: string, stamp: Stamp): void {
   // Another run may read it at the same time.
   writeFileSync(`${path}.${process.pid}`, JSON.stringify(stamp));
   renameSync(`${path}.${process.pid}`, path);
 }
 
-/** The packages to build again, because Cargo notices neither a new library of C nor a changed file with an old time. */
+/** The packages to build again, because Cargo notices no new library of C, no changed file with an old time, and no unwatched one. */
 function missedByCargo(path: string): readonly string[] {
   if (!existsSync(path)) return [];
-  const { packages, files }: Stamp = JSON.parse(readFileSync(path, "utf8"));
-  const changed = files.filter(([file, digest]) => existsSync(file) && digestOfFile(file) !== digest);
+  const { packages, files, unwatched = {} }: Stamp = JSON.parse(readFileSync(path, "utf8"));
   const builtAt = statSync(path).mtimeMs;
-  return changed.some(([file]) => isLibrary(file) || statSync(file).mtimeMs <= builtAt) ? packages : [];
+  const isMissed = ([file]: Stamped): boolean => isLibrary(file) || statSync(file).mtimeMs <= builtAt;
+  return [
+    ...(files.filter(hasChanged).some(isMissed) ? packages : []),
+    ...Object.keys(unwatched).filter((id) => unwatched[id]!.some(hasChanged)),
+  ];
 }
+
+const filesOf = (artifact: Artifact): string[] => filesAt(dirname(artifact.manifest_path));
+
+const isSourceOfC = (file: string): boolean => /\.([ch](pp|xx)?|cc|hh|in[cl]|s|asm)$/i.test(file);
+
+const isVendored = (artifact: Artifact): boolean =>
+  existsSync(join(dirname(artifact.manifest_path), ".cargo-checksum.json"));
 
 /** Whether a crate comes from a folder. The lock file stands for the others. */
 const isLocal = (artifact: Artifact): boolean => artifact.package_id.includes("path+file:");

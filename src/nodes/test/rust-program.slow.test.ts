@@ -182,6 +182,30 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(reports).toEqual(["Some(1)", "Some(2)"]);
     });
 
+    test.skipIf(process.platform === "win32")(
+      "follows a vendored crate, and C that a build script compiles",
+      () => {
+        const folder = packageOf({
+          "Cargo.toml": `${manifestOf("small")}[dependencies]\nlib = "0.1"\n`,
+          ".cargo/config.toml":
+            '[source.crates-io]\nreplace-with = "own"\n[source.own]\ndirectory = "vendor"\n',
+          "vendor/lib/Cargo.toml": manifestOf("lib"),
+          "vendor/lib/.cargo-checksum.json": '{"files":{}}',
+          "vendor/lib/src/lib.rs": "pub const TERM: u8 = 1;",
+          "build.rs": 'fn main() { std::process::Command::new("sh").arg("build.sh").status().unwrap(); }',
+          // As with the crate cc, the line about the environment keeps Cargo from watching the folder.
+          "build.sh": `cc -c term.c -o "$OUT_DIR/term.o" && cd "$OUT_DIR" && ar rcs libterm.a term.o
+          printf 'cargo:%s\\n' rerun-if-env-changed=CC "rustc-link-search=$OUT_DIR" rustc-link-lib=static=term`,
+          "src/main.rs": `extern "C" { fn term() -> i32; } ${reporting("(lib::TERM, unsafe { term() })")}`,
+          "term.c": "int term(void) { return 1; }",
+        });
+        expect(reportIn(folder)).toBe("Some((1, 1))");
+        writeFileSync(join(folder, "vendor/lib/src/lib.rs"), "pub const TERM: u8 = 2;");
+        writeFileSync(join(folder, "term.c"), "int term(void) { return 2; }");
+        expect(reportIn(folder)).toBe("Some((2, 2))");
+      },
+    );
+
     test("runs what it has built, also after a later build", () => {
       const folder = packageOf({ "src/main.rs": reporting("1") });
       const first = rustProgram({ folder });
