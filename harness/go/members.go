@@ -1,6 +1,9 @@
 package node
 
-import "maps"
+import (
+	"maps"
+	"reflect"
+)
 
 // Member is a [Node] of a cluster whose members can change, or in which some nodes have no vote.
 type Member interface {
@@ -23,6 +26,7 @@ type Members struct {
 func withMembers(observation Observation, node any) Observation {
 	member, isMember := node.(Member)
 	if !isMember {
+		refuseNearMember(node)
 		return observation
 	}
 	if members := member.Members(); members != nil {
@@ -36,4 +40,16 @@ func withMembers(observation Observation, node any) Observation {
 		observation.More = more
 	}
 	return observation
+}
+
+// refuseNearMember takes a node that is no [Member]. If it is meant as one, all nodes would count as voters.
+func refuseNearMember(node any) {
+	for _, one := range []any{node, reflect.New(reflect.TypeOf(node)).Interface()} {
+		switch one.(type) {
+		case Member:
+			refuse("the method Members belongs to *%T: return a pointer from the function that starts a node", node)
+		case interface{ Members() Members }:
+			refuse("the method Members must return a *node.Members")
+		}
+	}
 }

@@ -41,3 +41,21 @@ func TestOneValueForTwoKindsOfDataIsRefused(t *testing.T) {
 	}
 	EntryOf(1, []byte("ff01"))
 }
+
+type givesNoPointer struct{}
+type needsPointer struct{}
+
+func (givesNoPointer) Members() Members { return Members{} }
+func (*needsPointer) Members() *Members { return nil }
+
+func TestAMethodMembersThatWouldNotBeCalledIsRefused(t *testing.T) {
+	for node, isWrong := range map[any]bool{&givesNoPointer{}: true, needsPointer{}: true, &needsPointer{}: false, 0: false} {
+		func() {
+			defer func() { recover() }()
+			withMembers(Observation{}, node)
+		}()
+		if isRefused := noted.Swap(nil) != nil; isRefused != isWrong {
+			t.Errorf("a %T is refused: %v", node, isRefused)
+		}
+	}
+}

@@ -87,7 +87,7 @@ describe.skipIf(lacksGo)("goroutines", () => {
 
   test("are named in the verdict's assumptions", () => {
     expect(host.prepare!().assumptions.join()).toMatch(
-      /locals of a blocked goroutine.*one order of goroutines/,
+      /locals of a blocked goroutine.*fail all together.*one order of goroutines/,
     );
   });
 
