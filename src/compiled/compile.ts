@@ -68,6 +68,8 @@ const COMPILER_OPTIONS = [
   "-Wall",
   "-fsanitize=undefined",
   "-fsanitize-trap=undefined",
+  // Otherwise clang may take an endless loop without side effects for one that ends.
+  "-fno-finite-loops",
   "-fno-exceptions",
   "-fvisibility=default",
 ];

@@ -154,6 +154,7 @@ test.for([
   ["abort", "a call of abort"],
   ["exit", "an exit with status 3"],
   ["poll", "a loop without end"],
+  ["overshoot", "a loop without end"],
 ] as const)("the failure of %s names its line", ([name, what]) => {
   const lines = readFileSync(fixture("corners/corners.c"), "utf8").split("\n");
   const line = lines.findIndex((text) => text.includes(`ON("${name}")`)) + 1;
