@@ -38,6 +38,7 @@ import { NEVER_PREPARED, requireRoomFor, type Script, scriptRemark } from "./ste
 import { areLinearizable, requestsType } from "./steps/requests.ts";
 import { ScheduleType } from "./steps/schedule.ts";
 import type { Draft } from "./steps/state.ts";
+import { blindSpots } from "./verify/blind-spots.ts";
 import { unobservedFields } from "./verify/unobserved-fields.ts";
 import { whyRequestsAreUnseen } from "./verify/unseen-requests.ts";
 
@@ -158,7 +159,8 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     // Bodies depend on the state alone if the harness does. `verify` tests that.
     isPure: true,
     warnings: lacksDump ? [NO_DUMP] : [],
-    account: () => accountOf(nodes, world, { assumptions, replaced, kept, off }),
+    account: () =>
+      accountOf(nodes, world, { assumptions, replaced, kept, off, hasOwnProperties: read.size > 0 }),
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
   for (const file of prepared?.files ?? []) foreignFiles.add(file);
@@ -170,7 +172,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
 const NO_DUMP =
   "a node has no dump, so it is known by its inputs so far: that is exact, but makes many more states";
 const SYMMETRIC =
-  "the nodes differ only in their numbers and no property names one, so the first timer may as well fire at n1";
+  "the nodes differ only in their numbers, and no code, request or property names one, computes with them or breaks a tie by their order, so the first timer may as well fire at n1";
 const SAME_TWICE =
   "a node does the same whenever it gets the same inputs: no order of a hash map, clock, random number or thread has a say";
 const REQUESTS_IN_ORDER =
@@ -181,8 +183,6 @@ const NETWORK_UNREAD =
   "the model's own properties do not look into the network, which lacks ignored messages";
 const COUNTS_UNREAD =
   "the model's own properties read neither `used` nor `spent`, which lack the timers and faults that change nothing";
-const APPLIES_ITS_LOG =
-  "a node applies, and keeps in snapshots, just the committed entries of its log: only a list as `applied` would show that";
 const OBSERVED_BETWEEN_CALLS =
   "observing a node does not change it, and no leadership, commit or other observed value comes and goes within one call";
 const LACKS_NOTHING = "the fields that observations lack, at times or always, would violate no property";
@@ -206,9 +206,11 @@ interface Given {
   readonly kept: readonly string[];
   /** The optional bounds that are 0. */
   readonly off: readonly string[];
+  readonly hasOwnProperties: boolean;
 }
 
-function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced, kept, off }: Given): Account {
+function accountOf(nodes: RunningNodes, world: World, given: Given): Account {
+  const { assumptions, replaced, kept, off, hasOwnProperties } = given;
   const { calls } = nodes;
   const { asymmetry } = calls;
   const { unread, host } = calls.nodes;
@@ -216,15 +218,11 @@ function accountOf(nodes: RunningNodes, world: World, { assumptions, replaced, k
   const unseen = unread && world.requests.length > 0 ? whyRequestsAreUnseen(calls) : undefined;
   const lost = [...calls.lost].sort().join(", ");
   const unobserved = unobservedFields(calls, kept).join(", ");
-  const hidesApplied = [...calls.all()].some(({ next }) => {
-    const { compacted = 0, committed = 0, applied = 0 } = calls.nodes.locals.decode(next);
-    return typeof applied === "number" && compacted + committed + applied > 0;
-  });
   const assumed = [
     ...assumptions.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
     ...(lost === "" ? [] : [`what JSON leaves out of effects and observations does not matter: ${lost}`]),
     ...(unobserved === "" ? [] : [`${LACKS_NOTHING}: ${unobserved}`]),
-    ...(hidesApplied ? [APPLIES_ITS_LOG] : []),
+    ...blindSpots(calls, { canCrash: world.canCrash, hasOwnProperties }),
     ...(names === "" ? [] : [`log entries with the same term and value are equal, whatever their ${names}`]),
     ...(world.isSymmetric && asymmetry === undefined ? [SYMMETRIC] : []),
   ];

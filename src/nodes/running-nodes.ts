@@ -107,11 +107,11 @@ export class RunningNodes implements BlackBox {
       return false;
     }
     const all = [...calls.all()];
-    const { isSymmetric, canCrash, budgets, isEveryMessageDue, deviations } = this.#world;
+    const { isSymmetric, canCrash, budgets, isEveryMessageDue, deviations, requests } = this.#world;
     if (isSymmetric && calls.asymmetry === undefined) {
       // With deviations, the verdict speaks only of runs whose first timer fires at n1.
       const ordersSends = canCrash && isEveryMessageDue && deviations === 0;
-      const rules = { canCrash, ordersSends, satisfiedBy: this.#satisfiedBy };
+      const rules = { canCrash, ordersSends, requests: requests.flat(), satisfiedBy: this.#satisfiedBy };
       const asymmetry = yield* findAsymmetry(calls, all, rules);
       if (asymmetry !== undefined) return !this.forgoSymmetry(asymmetry);
     }

@@ -62,8 +62,8 @@ function firstDifferent(some: readonly Unread[], others: readonly Unread[]): str
 export const isEmpty = (value: Json): boolean =>
   value === null || value === "" || (typeof value === "object" && Object.values(value).every(isEmpty));
 
-/** A number may be an index by chance. */
-const isDistinctive = (value: Json): boolean =>
+/** A number may be an index or a node by chance. */
+export const isDistinctive = (value: Json): boolean =>
   (typeof value === "string" || typeof value === "object") && !isEmpty(value);
 
 function contains(whole: Json, part: Json): boolean {

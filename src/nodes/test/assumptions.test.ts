@@ -101,6 +101,16 @@ describe("the verdict names what observations lack", () => {
 
   test.for<[string, object[], string | undefined]>([
     ["if they have other names", [{}, { epoch: 1, role: "leader", decided: "a" }], "term, leads, log"],
+    [
+      "if they stay blank beside others",
+      [{}, { term: 0, leads: false, log: [], role: "leader" }],
+      "term, leads, log",
+    ],
+    [
+      "if members have another shape",
+      [{}, { ...leader, term: 1, committed: 1, members: [0] }],
+      "members.voters",
+    ],
     ["if a term vanishes", [{ term: 1 }, {}], "term"],
     [
       "if an empty log is null",
@@ -235,6 +245,25 @@ describe("`symmetric: true`", () => {
       second: always((s) => s.nodes.get(1).term !== 12),
     });
     expect((await ring(() => false, { properties })).verdict).toBe("violated");
+  });
+
+  test("does not hide that a tie by the nodes' numbers orders two requests", async () => {
+    const host = plainHost({
+      start: ({ node }) => ({ node, taken: [] as Json[], applied: [] as Json[] }),
+      step(self, input, effects) {
+        if (input.kind === "request") self.taken.push(input.request);
+        else if (input.kind === "message") {
+          const batch = input.message as Json[];
+          self.applied = input.from < self.node ? batch : batch.toReversed();
+        } else {
+          self.applied = [...self.taken];
+          effects.push({ kind: "send", to: (self.node + 1) % 3, message: self.taken });
+        }
+      },
+      observe: ({ applied }) => ({ applied }),
+    });
+    const { counterexample } = await check(modelOf(host, { ...SYMMETRIC, timers: { tick: 1 }, request: 2 }));
+    expect(counterexample?.name).toBe("agreement");
   });
 
   test("does not hide a crash within a broadcast that goes by the nodes' numbers", async () => {

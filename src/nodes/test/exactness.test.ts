@@ -6,7 +6,7 @@ import { lostInParsing, parseExactly, printExactly } from "../hosts/exact-json.t
 import { DUMP_IS_WHOLE } from "../hosts/host.ts";
 import { Wire } from "../hosts/javascript/wire.ts";
 import { textValue, Values } from "../hosts/wasm/values.ts";
-import { type Host, type NodeOptions, nodeModel } from "../nodes.ts";
+import { type Effect, type Host, type NodeOptions, nodeModel } from "../nodes.ts";
 import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
 
 const hostOf = (node: Partial<PlainNode<{ count: number }>>): Host =>
@@ -105,6 +105,35 @@ test("the verdict says that a count hides what a node applies, and a list does n
     (await run(hostOf({ observe: ({ count }) => ({ applied: applied(count) }) }))).remarks?.join();
   expect(await remarksWith((count) => count)).toContain("a node applies");
   expect(await remarksWith((count) => (count ? [7] : []))).not.toContain("a node applies");
+});
+
+test.for([true, false])(
+  "the verdict says whether a node answers for a commit before it stores: %s",
+  async (isEarly) => {
+    const host = hostOf({
+      step(self, _, effects) {
+        const store: Effect = { kind: "store", values: { count: ++self.count } };
+        const answer: Effect = { kind: "answer", id: 1, result: 0 };
+        effects.push(...(isEarly ? [answer, store] : [store, answer]));
+      },
+      observe: ({ count }) => ({ applied: count }),
+    });
+    const { remarks } = await run(host, { faults: { crash: 1 } });
+    expect(remarks?.join().includes("answers and only then stores")).toBe(isEarly);
+  },
+);
+
+test("the verdict names the values that the model's own properties get in another form", async () => {
+  const host = hostOf({
+    step: (_, __, effects) =>
+      void effects.push({ kind: "answer", id: 1, result: parseExactly("[9007199254740993]") }),
+    observe: () => new Wire().display({ holders: new Set([1, 2]) }, "it") as object,
+  });
+  const { remarks } = await run(host, {
+    properties: ({ always }) => ({ some: always((s) => s.nodes.values().length > 0) }),
+  });
+  expect(remarks?.at(-1)).toMatch(/: \$Set in holders, \$integer in results$/);
+  expect((await run(host)).remarks?.join()).not.toContain("$Set");
 });
 
 test("a property that looks into the network sees ignored messages, or the verdict says that it may not", async () => {

@@ -23,7 +23,7 @@ const MAX_PAIRS = 200_000;
 /** A node may count an input that its original ignores, and would then have images without end. */
 const MAX_IMAGES = 64;
 
-export interface SymmetryRules extends Pick<LikenessOptions, "canCrash" | "ordersSends"> {
+export interface SymmetryRules extends Pick<LikenessOptions, "canCrash" | "ordersSends" | "requests"> {
   /** The names of the model's own properties that a state satisfies, if it has such properties. They can read any field. */
   readonly satisfiedBy: ((nodes: readonly Local[]) => readonly string[]) | undefined;
 }

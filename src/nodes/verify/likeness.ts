@@ -2,9 +2,10 @@
 
 import { showOwner } from "../../ado/ado-r.ts";
 import { membersOf } from "../../refine/members.ts";
-import { isSame } from "../../schema/plain/same.ts";
+import { isSame, isSameData } from "../../schema/plain/same.ts";
 import type { Call, Nodes } from "../calls/calls.ts";
 import { printJson } from "../calls/print-json.ts";
+import { isDistinctive } from "../calls/unread-fields.ts";
 import { type Local, observationOf } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 
@@ -16,6 +17,8 @@ export interface LikenessOptions {
   readonly canCrash: boolean;
   /** Whether it matters which receivers come before a crash, since a message that was sent cannot stay behind. */
   readonly ordersSends: boolean;
+  /** All that clients may ask. A rotation leaves these as they are. */
+  readonly requests: readonly Json[];
 }
 
 type Fields = { readonly [name: string]: Json | undefined };
@@ -42,8 +45,8 @@ export class Likeness {
     const [seen, twin] = [this.#fieldsOf(one), this.#fieldsOf(other)];
     if (!isSame(this.#membersOf(one, this.#options.by), this.#membersOf(other, 0)))
       return "their members are not renamed with them";
-    const name = Object.keys({ ...seen, ...twin }).find((name) =>
-      COUNTS.includes(name) ? !isSame(seen[name], twin[name]) : !this.#isRenamed(seen[name], twin[name]),
+    const name = Object.keys({ ...seen, ...twin }).find(
+      (name) => !this.#isAlike(name, seen[name], twin[name]),
     );
     if (name !== undefined)
       return `their ${name} is ${printJson(seen[name] ?? null)} and ${printJson(twin[name] ?? null)}`;
@@ -53,7 +56,7 @@ export class Likeness {
     const rotated = this.#receiversOf(call).map((to) => this.imageOf(to));
     if (this.#options.ordersSends && !isSame(rotated, this.#receiversOf(image)))
       return "they send to their peers in different orders, and a crash can come in between";
-    return this.#isRenamed(resultsOf(call), resultsOf(image)) ? undefined : "they give different answers";
+    return this.#areRenamed(resultsOf(call), resultsOf(image)) ? undefined : "they give different answers";
   }
 
   /** The messages of a call with those of its image, which looks alike. */
@@ -102,9 +105,21 @@ export class Likeness {
     return (this.#options.canCrash ? words : words.sort()).join();
   }
 
+  #isAlike(field: string, one: Json | undefined, other: Json | undefined): boolean {
+    if (COUNTS.includes(field)) return isSame(one, other);
+    const areOrdered = SEQUENCES.includes(field) && Array.isArray(one) && Array.isArray(other);
+    return areOrdered ? this.#areRenamed(one, other) : this.#isRenamed(one, other);
+  }
+
+  #areRenamed(some: readonly Json[], others: readonly Json[]): boolean {
+    return some.length === others.length && some.every((one, i) => this.#isRenamed(one, others[i]));
+  }
+
   /** Whether a value may be another with the nodes renamed. They may count from 0 or 1, be part of a text, or index a list. */
   #isRenamed(one: Json | undefined, other: Json | undefined): boolean {
     if (isSame(one, other)) return true;
+    if (this.#options.requests.some((request) => isDistinctive(request) && isSameData(request, one)))
+      return false;
     if (typeof one === "number")
       return [0, 1].some(
         (first) =>
@@ -125,6 +140,8 @@ export class Likeness {
 
 /** The fields that cannot hold the number of a node. */
 const COUNTS = ["term", "leads", "compacted", "committed", "applied", "list of terms"];
+/** The lists whose order no renaming changes. */
+const SEQUENCES = ["list of values", "list of applied values"];
 
 const withoutDigits = (text: string): string => text.replaceAll(/\d/g, "");
 

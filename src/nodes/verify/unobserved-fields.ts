@@ -1,5 +1,6 @@
 /** Finds the fields that observations lack where that may be a mistake. The built-in properties pass whatever they do not see. */
 
+import { membersOf } from "../../refine/members.ts";
 import { committedCount } from "../../refine/observation.ts";
 import type { Calls } from "../calls/calls.ts";
 import { type Local, observationOf } from "../calls/values.ts";
@@ -13,21 +14,29 @@ export function unobservedFields(calls: Calls, properties: readonly string[]): s
   const all = [...new Set(steps.map(({ after }) => after))];
   const isNever = (name: keyof Local): boolean => all.every((one) => one[name] === undefined);
   // A field such as `role` or `decided` may be meant for a property.
-  const mayBeMisnamed = all.some(hasOwnFields);
+  const own = [...new Set(all.flatMap(ownFieldsOf))];
+  // Go shows a field that the harness has not filled in as 0, false or an empty list.
+  const mayBeMisnamed = (name: keyof Local): boolean =>
+    own.length > 0 && all.every((one) => isBlank(one[name]));
   const losesTerm = steps.some(({ before, after }) => (before.term ?? 0) > 0 && after.term === undefined);
-  const lacksLog = isNever("log")
-    ? mayBeMisnamed && !all.some(({ applied }) => Array.isArray(applied))
-    : all.some(commitsWithoutLog);
-  const lacksCommits = all.some(({ log }) => log?.length) && isNever("committed") && isNever("applied");
+  const lacksLog =
+    (mayBeMisnamed("log") && !all.some(({ applied }) => Array.isArray(applied))) ||
+    (!isNever("log") && all.some(commitsWithoutLog));
+  const lacksCommits =
+    all.some(({ log }) => log?.length) &&
+    (isNever("committed") || mayBeMisnamed("committed")) &&
+    isNever("applied");
+  const lacksMembers = own.some((name) => LIKE_MEMBERS.test(name)) && !all.some(membersOf);
   const lacksApplied = all.some(({ committed, applied }) => committed !== undefined && applied === undefined);
   const listsNothing =
     all.some(hasUnappliedValue) && !all.some(({ applied }) => Array.isArray(applied) && applied.length > 0);
   const gaps = [
-    { field: "term", property: "term-grows", isOpen: losesTerm || (mayBeMisnamed && isNever("term")) },
-    { field: "leads", property: "one-leader", isOpen: mayBeMisnamed && isNever("leads") },
+    { field: "term", property: "term-grows", isOpen: losesTerm || mayBeMisnamed("term") },
+    { field: "leads", property: "one-leader", isOpen: mayBeMisnamed("leads") },
     { field: "log", property: "agreement", isOpen: lacksLog },
     { field: "committed", property: "agreement", isOpen: lacksCommits },
     { field: "the applied values", property: "agreement", isOpen: listsNothing },
+    { field: "members.voters", property: "committed-on-quorum", isOpen: lacksMembers },
     { field: "applied", property: "recovers", isOpen: lacksApplied },
   ];
   return gaps.flatMap(({ field, property, isOpen }) =>
@@ -35,9 +44,13 @@ export function unobservedFields(calls: Calls, properties: readonly string[]): s
   );
 }
 
-function hasOwnFields(local: Local): boolean {
+const LIKE_MEMBERS = /member|voter|learner|peers|^conf(ig|_?state|$)/i;
+
+const isBlank = (value: unknown): boolean => (Array.isArray(value) ? value.length === 0 : !value);
+
+function ownFieldsOf(local: Local): string[] {
   const read = observationOf(local)!;
-  return Object.keys(local).some((name) => name !== "_host" && !(name in read));
+  return Object.keys(local).filter((name) => name !== "_host" && !(name in read));
 }
 
 /** Whether a node has committed a value, and its list of applied ones is empty. */

@@ -125,7 +125,7 @@ function build(setup: Setup): BuiltHarness {
       hasDump ? `${DUMP_IS_WHOLE}, and ${UNSHARED}` : `${UNSHARED}, and ${NONE_UNSEEN}`,
       "other random numbers and clock readings than the host's lead to no other behaviour",
       "ticks, promises, immediates and timers without a delay run before a node's next input, and it does not matter which of these kinds comes first",
-      "other timers run only when the harness fires them, and native code calls nothing back later",
+      "other timers run only when the harness fires them, none matters that a module sets as it loads, and native code calls nothing back later",
       "the code does the same in plain Node, where Buffers are pooled and not zeroed, timers keep their async context, `refresh` revives no cleared timer, `clearTimeout` and `clearImmediate` cancel only their own kind, and no bundler renames a class",
       "storage that a node awaits answers before its next input, unless the harness makes it wait for `env.storeLater` or a timer",
     ],

@@ -1,0 +1,60 @@
+/** Finds what the calls of a search do where the properties cannot follow. The verdict assumes that it does not matter. */
+
+import { committedCount } from "../../refine/observation.ts";
+import type { Call, Calls } from "../calls/calls.ts";
+import type { Local } from "../calls/values.ts";
+
+const APPLIES_ITS_LOG =
+  "a node applies just the committed entries of its log, and its snapshot holds what the others commit, even if it commits and compacts in one call: only a list as `applied` would show that";
+const ANSWERS_EARLY =
+  "where a node commits, answers and only then stores, a crash before that store undoes nothing that it has answered: only `object` and a later request would show that";
+const READS_STAND_INS =
+  "the model's own properties expect these values as the plain objects that traces show, on which `size`, `length`, `<` and `===` do not work";
+
+/** Their assumptions, each as a clause. */
+export function blindSpots(
+  calls: Calls,
+  { canCrash, hasOwnProperties }: { readonly canCrash: boolean; readonly hasOwnProperties: boolean },
+): string[] {
+  const { locals } = calls.nodes;
+  const all = [...calls.all()];
+  const reached = [...new Set(all.map(({ next }) => next))].map((next) => locals.decode(next));
+  const commits = ({ local, next }: Call): boolean =>
+    progressOf(locals.decode(next)) > progressOf(locals.decode(local));
+  const standIns = hasOwnProperties ? standInsOf(reached, all).join(", ") : "";
+  return [
+    ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),
+    ...(canCrash && all.filter(answersBeforeStore).some(commits) ? [ANSWERS_EARLY] : []),
+    ...(standIns === "" ? [] : [`${READS_STAND_INS}: ${standIns}`]),
+  ];
+}
+
+/** A number that grows when a node commits or applies. */
+function progressOf(local: Local): number {
+  const { applied = 0 } = local;
+  return committedCount(local) + (typeof applied === "number" ? applied : applied.length);
+}
+
+const hidesApplied = (local: Local): boolean => !Array.isArray(local.applied) && progressOf(local) > 0;
+
+/** The observer does not see the commit of a call that a crash interrupts. */
+function answersBeforeStore({ effects }: Call): boolean {
+  const kinds = effects.map((effect) => (typeof effect === "number" ? "send" : effect.kind));
+  return kinds.includes("answer") && kinds.indexOf("answer") < kinds.lastIndexOf("store");
+}
+
+/** `$Set in votes`: hosts write what JSON lacks as an object with one such key. */
+function standInsOf(reached: readonly Local[], all: readonly Call[]): string[] {
+  const found = new Set<string>();
+  const search = (value: unknown, within: string): void => {
+    if (typeof value !== "object" || value === null) return;
+    const keys = Object.keys(value);
+    if (keys.length === 1 && keys[0]!.startsWith("$")) found.add(`${keys[0]} in ${within}`);
+    else for (const part of Object.values(value)) search(part, within);
+  };
+  for (const { _host, ...fields } of reached)
+    for (const [name, value] of Object.entries(fields)) search(value, name);
+  for (const effect of all.flatMap(({ effects }) => effects))
+    if (typeof effect !== "number" && effect.kind === "answer") search(effect.result, "results");
+  return [...found].sort();
+}
