@@ -172,7 +172,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
 const NO_DUMP =
   "a node has no dump, so it is known by its inputs so far: that is exact, but makes many more states";
 const SYMMETRIC =
-  "the nodes differ only in their numbers, and no code, request or property names one, computes with them or breaks a tie by their order, so the first timer may as well fire at n1";
+  "the nodes differ only in their numbers, and no code, request or property names one, breaks a tie by their order or computes with them other than to go round the ring, so the first timer may as well fire at n1";
 const SAME_TWICE =
   "a node does the same whenever it gets the same inputs: no order of a hash map, clock, random number or thread has a say";
 const REQUESTS_IN_ORDER =
