@@ -1,34 +1,28 @@
 //! Turns a panic into one line with its message and place.
 
-use std::any::Any;
 use std::cell::Cell;
 use std::panic::{self, AssertUnwindSafe};
 
 thread_local! {
-    static LAST_PANIC: Cell<Option<String>> = const { Cell::new(None) };
+    static LAST_PLACE: Cell<Option<String>> = const { Cell::new(None) };
 }
 
-/// Has each panic note its text, and print nothing.
+/// Has each panic note its place, and print nothing.
 pub(crate) fn listen() {
     panic::set_hook(Box::new(|panic| {
-        let place = panic.location().map(|place| format!(" at {}:{}", shorten(place.file()), place.line()));
-        LAST_PANIC.set(Some(text_of(panic.payload()) + &place.unwrap_or_default()));
+        LAST_PLACE.set(panic.location().map(|place| format!("{}:{}", shorten(place.file()), place.line())));
     }));
 }
 
-/// What `call` returns, or the text of its panic. One that it catches counts too: executors catch those of all tasks.
+/// What `call` returns, or the text of its panic.
 pub(crate) fn catch<T>(call: impl FnOnce() -> T) -> Result<T, String> {
-    let result = panic::catch_unwind(AssertUnwindSafe(call));
-    match LAST_PANIC.take() {
-        Some(text) => Err(text),
-        None => result.map_err(|payload| text_of(&*payload)),
-    }
-}
-
-fn text_of(payload: &dyn Any) -> String {
-    let owned = payload.downcast_ref::<String>().map(String::as_str);
-    let message = owned.or(payload.downcast_ref::<&str>().copied()).unwrap_or("no message");
-    format!("panicked: {}", message.lines().map(str::trim).collect::<Vec<_>>().join(", "))
+    panic::catch_unwind(AssertUnwindSafe(call)).map_err(|payload| {
+        let owned = payload.downcast_ref::<String>().map(String::as_str);
+        let message = owned.or(payload.downcast_ref::<&str>().copied()).unwrap_or("no message");
+        let message = message.lines().map(str::trim).collect::<Vec<_>>().join(", ");
+        let place = LAST_PLACE.take().map(|place| format!(" at {place}")).unwrap_or_default();
+        format!("panicked: {message}{place}")
+    })
 }
 
 /// A path that is the same on every machine. An absolute one begins at its crate: `raft-0.7.0/src/raft.rs`.
@@ -43,15 +37,7 @@ fn shorten(file: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{catch, listen, shorten};
-
-    #[test]
-    fn a_panic_that_the_node_catches_counts_once() {
-        listen();
-        let outcome = catch(|| std::panic::catch_unwind(|| panic!("in a task")).is_ok());
-        assert!(outcome.unwrap_err().starts_with("panicked: in a task at "));
-        assert_eq!(catch(|| 1), Ok(1));
-    }
+    use super::shorten;
 
     #[test]
     fn a_path_begins_at_its_crate() {

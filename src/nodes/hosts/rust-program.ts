@@ -40,7 +40,7 @@ const ASSUMPTION_OF_JSON =
   "serde's JSON keeps all that a node sends, stores and shows: no field is skipped, no `Some(None)` or NaN occurs, and no two untagged variants look alike";
 
 const ASSUMPTION_OF_PANICS =
-  "no panic is swallowed on another thread, or after the code has set a panic hook of its own";
+  "a panic that the code catches, as Tokio does for its tasks, or that ends another thread, is no defect by itself";
 
 const ASSUMPTION_OF_C =
   "a build script names with `rerun-if-changed` each source of C outside its package's folder, or none of those has changed since it ran";

@@ -10,7 +10,6 @@ const OWN_SOURCES = fileURLToPath(new URL("../../../../../harness/rust/src", imp
 const OWN_HASHES = new Map(
   Object.entries({
     "node.rs": "62daf0e3a922c151ffdf155807a8fc060b05f86f1de71fea9a748fcf6ad585f3",
-    "panics.rs": "b38a6673b6402ef79b0bdb9127eb7de05786aca925f6a18372f7565085243d0b",
     "read.rs": "63cb6f7f9ee97607d0d695dd3f71446b5e229afdde7f10f042cdf0fb23dedd53",
     "replay.rs": "3b0dbf48f83f9cb92bd0d8b86b5ace56897b4d15872277a55ba96db0b24605f2",
     "world.rs": "4b040c0d3b0b8fd802d2e31782831dd596f796da3afc093d0fe64a64ce7d1642",
