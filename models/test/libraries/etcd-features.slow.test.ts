@@ -20,3 +20,9 @@ describe.skipIf(lacksGo).each(sliceOf(runs, 32))("etcd's raft with $title", ({ n
     expect(run.verdict).toBe("holds");
   });
 });
+
+test.skipIf(lacksGo)("a slow applier goes on after a joint configuration is left by hand", () => {
+  const change = { nodes: 2, outside: 1, election: 1, request: 0, addVoter: 1, leaveJoint: 1 };
+  const bounds = { ...change, window: 1, slowApplier: 1, recovers: 1 };
+  expect(check(etcdRaft, { bounds, faults: { crash: 0 } }).verdict).toBe("holds");
+});

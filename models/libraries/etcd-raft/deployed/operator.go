@@ -21,7 +21,8 @@ func (s *server) proposeChange(name string) {
 		return
 	}
 	if name == "leaveJoint" {
-		s.raft.ProposeConfChange(&pb.ConfChangeV2{})
+		// An empty change would have empty data. The JSON of a job drops that, and raft would miscount the bytes that are applied.
+		s.raft.ProposeConfChange(nil)
 	} else if steps := s.stepsOf(name); len(steps) > 0 {
 		// By default, several steps enter a joint configuration, which raft leaves by itself.
 		change := &pb.ConfChangeV2{Changes: steps}
