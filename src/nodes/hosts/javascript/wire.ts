@@ -13,6 +13,7 @@ export class Unsendable extends Error {}
 
 const VIEWS = /^((Big)?(Int|Uint)\d+|Uint8Clamped|Float\d+)Array$/;
 const KEPT = /^(Map|Set|Date|(Array)?Buffer)$/;
+const COUNTS: readonly unknown[] = ["term", "compacted", "committed", "applied"];
 const ERRORS = { Error, RangeError, SyntaxError, TypeError };
 
 export class Wire {
@@ -91,6 +92,9 @@ export class Wire {
 
   #encode(value: unknown, at: Position): Json {
     if (value === null || typeof value === "string" || typeof value === "boolean") return value;
+    if (Object.is(value, -0)) this.lost.add("the sign of zero");
+    if (typeof value === "bigint" && at.isForDisplay && !COUNTS.includes(at.keys.at(-1)))
+      this.lost.add("that a number is a bigint");
     if (typeof value === "number") return Number.isFinite(value) ? value : { $Number: String(value) };
     if (value === undefined) return at.isForDisplay ? null : { $undefined: null };
     if (typeof value === "bigint")
@@ -196,7 +200,10 @@ function ownClassOf(value: object): string | undefined {
 function lostFields(value: object, isForDisplay: boolean): string[] {
   if (value instanceof Promise) return [];
   const keys = Reflect.ownKeys(value);
-  if (Array.isArray(value)) return keys.slice(keys.indexOf("length") + 1).map(String);
+  if (Array.isArray(value)) {
+    const items = keys.indexOf("length");
+    return [...keys.slice(items + 1).map(String), ...(items < value.length ? ["(holes)"] : [])];
+  }
   if (isPlainData(value, keys)) return [];
   if (types.isTypedArray(value)) return keys.slice(value.length).map(String);
   if (types.isMap(value) || types.isSet(value) || types.isDate(value) || types.isArrayBuffer(value))
@@ -214,6 +221,7 @@ function lostFields(value: object, isForDisplay: boolean): string[] {
   return [
     ...hidden.map(String),
     ...privates,
+    ...(!isForDisplay && Object.getPrototypeOf(value) === null ? ["(null prototype)"] : []),
     ...(isInWeakMap ? ["(fields in weak maps)"] : []),
     ...unset.map(([name]) => `${name} if undefined`),
     ...(isForDisplay ? gettersOf(Object.getPrototypeOf(value)) : []),

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { Wire } from "../../hosts/javascript/wire.ts";
 
 class Ask {
-  readonly terms = new Set([1n]);
+  readonly terms = new Set([1]);
 }
 
 class NotLeader extends Error {}
@@ -60,4 +60,20 @@ test("so are classes of one name, and the properties of a buffer", () => {
 
 test("values that are only shown lose their classes", () => {
   expect(wire.display([new Ask(), undefined], "it")).toEqual([{ terms: { $Set: [1] } }, null]);
+});
+
+test.for([
+  ["encode", -0, "the sign of zero"],
+  ["encode", new Array(2), "Array.(holes)"],
+  ["encode", Object.create(null), "Object.(null prototype)"],
+  ["display", 2n, "that a number is a bigint"],
+] as const)("%s names what it loses of %o", ([how, value, loss]) => {
+  const wire = new Wire();
+  wire[how]({ term: 1n, value }, "it");
+  expect([...wire.lost]).toEqual([loss]);
+});
+
+test("a field named __proto__ stays a field", () => {
+  const [wire, text] = [new Wire(), '{"a":1,"__proto__":{"b":2}}'];
+  expect(JSON.stringify(wire.decode(wire.encode(JSON.parse(text), "it")))).toBe(text);
 });
