@@ -27,7 +27,7 @@ const FEATURE_TURNS = [
   { sizeStep: 0, seconds: 3 },
 ];
 
-/** Goes round three kinds of turn, with twice the time in each round: the usual system, short turns with features, and a larger system. */
+/** Goes round the usual system, that with all inputs, short turns with options, and a larger system. Each round has twice the time. */
 export function* randomTurns(
   axes: readonly Axis[],
   switches: Switches,
@@ -52,7 +52,10 @@ export function* randomTurns(
   const features = featureSets(switches, random);
   for (let seconds = 2 * MIN_SHARE_SECONDS; ; seconds = Math.min(MAX_SECONDS, 2 * seconds)) {
     yield { choice: generous(0, []), seconds: seconds / 2 };
-    for (let draw = 0; draw < ((1 + all.length) * seconds) / 10; draw++) {
+    // Longer turns share more of their calls, and most users keep the usual options.
+    if (switches.inputs.length > 0)
+      for (const sizeStep of [-1, 0]) yield { choice: generous(sizeStep, switches.inputs), seconds };
+    for (let draw = 0; draw < ((1 + all.length) * seconds) / 16; draw++) {
       const on = features.next().value;
       for (const { sizeStep, seconds } of FEATURE_TURNS) yield { choice: generous(sizeStep, on), seconds };
     }

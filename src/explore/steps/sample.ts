@@ -39,7 +39,7 @@ export function sample(steps: EnabledSteps, first: readonly Int32Array[], count:
   return [...seen.values()].map(({ state }) => state);
 }
 
-/** Returns a function that draws whole numbers below its argument, the same ones in every run. */
+/** Draws whole numbers below its argument, the same in every run. Learnt rules and stored counts may depend on them, so this is no `Random`. */
 export function randomBelow(): (below: number) => number {
   let seed = 1;
   return (below) => {

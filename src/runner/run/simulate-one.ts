@@ -30,10 +30,16 @@ export interface SharingOptions {
 /** Runs the distributed simulation of a plan. */
 export type Share = (sharing: SharingOptions) => Promise<SharedResult>;
 
+type Settings = RunSettings &
+  Omit<SimulationSettings, keyof CheckSettings | "queue"> & {
+    /** Whether a trace is written out however long that takes after the time limit. */
+    readonly awaitsTrace?: boolean;
+  };
+
 /** Never throws: what breaks is the run's failure. */
 export async function simulateOne(
   plan: PlannedRun,
-  settings: RunSettings & Omit<SimulationSettings, keyof CheckSettings | "queue">,
+  settings: Settings,
   { signal, line }: Resources,
   share?: Share,
 ): Promise<Run> {
@@ -77,7 +83,8 @@ export async function simulateOne(
     else ({ result, workers } = await share({ signal: ending, onProgress: show }));
     const failing = result.violation ?? result.fault;
     const how = failing === undefined ? budget : `--path ${failing.run}`;
-    return await finishUnless(judgeSimulation(instance, result, circumstances(how)), withGrace(ending));
+    const cutOff = withGrace(settings.awaitsTrace ? signal : ending);
+    return await finishUnless(judgeSimulation(instance, result, circumstances(how)), cutOff);
   } catch (error) {
     const message = `the simulation broke off: ${error instanceof Error ? error.message : String(error)}`;
     return brokenRun(instance, message, undefined, circumstances(budget));

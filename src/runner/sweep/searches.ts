@@ -69,7 +69,13 @@ export class Searches {
     if (violating === undefined) return { runs };
     const seeded = { ...plan, repeat: `${plan.repeat} --seed ${random.seed} --steps ${random.steps}` };
     const one = { from: violating, to: violating + 1, budget: `--path ${violating}`, hasDefaultRuns: false };
-    const settings = { ...this.#settingsFor(SHRINKING_SECONDS), ...random, ...one, strategy: undefined };
+    const settings = {
+      ...this.#settingsFor(SHRINKING_SECONDS),
+      ...random,
+      ...one,
+      strategy: undefined,
+      awaitsTrace: true,
+    };
     return { runs, repeat: (signal) => simulateOne(seeded, settings, silently(signal)) };
   }
 
