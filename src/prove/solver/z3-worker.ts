@@ -1,5 +1,7 @@
 /** A worker thread that runs SMT-LIB scripts on the WebAssembly build of Z3. */
 
+import { setFlagsFromString } from "node:v8";
+
 /** What is used of the package `z3-solver`. */
 interface Z3Package {
   init(hooks: { printErr(line: string): void }): Promise<{
@@ -18,6 +20,26 @@ interface Z3Package {
     };
   }>;
 }
+
+// By its own measure, the engine spends as long on optimizing Z3 as a short proof spends in it.
+setFlagsFromString("--wasm-tiering-budget=200000000");
+
+/**
+ * Before each call that may throw, the package asserts that its copy of an entry of the function table is up to date. Asking the
+ * engine takes a fifth of Z3's time. This thread has no other table, and only callbacks, which are not used, would change it.
+ */
+function rememberTableEntries(): void {
+  const { prototype } = WebAssembly.Table;
+  const [{ get }, entries] = [prototype, [] as unknown[]];
+  prototype.get = function (index) {
+    // An array with wide gaps becomes a hash table, which is hardly faster than the engine.
+    while (entries.length <= index) entries.push(undefined);
+    entries[index] ??= get.call(this, index);
+    return entries[index];
+  };
+}
+
+rememberTableEntries();
 
 let z3: ReturnType<Z3Package["init"]> | undefined;
 /** What the solver has written to stderr for the current script. */
