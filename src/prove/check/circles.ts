@@ -1,5 +1,6 @@
 /** Makes sure that the obligations of a step do not reason in a circle. */
 
+import { entry } from "../../schema/plain/entry.ts";
 import type { Hypothesis, Obligation } from "../system/obligations.ts";
 
 /**
@@ -12,8 +13,9 @@ export function circleIn(chain: readonly Obligation[], ofSteps: readonly string[
     .hypotheses.flatMap(({ claim }) => (claim?.kind === "theorem" ? [claim] : []));
   const rulesOf = (owners: readonly { readonly owner: string }[]): string[] =>
     ofSteps.filter((name) => owners.some(({ owner }) => name.startsWith(`${owner}/`)));
+  const known = new Map<readonly Hypothesis[], string[]>();
   const needsOf = ({ name, claim, about, premises }: Hypothesis): string[] => {
-    if (premises !== undefined) return premises.flatMap(needsOf);
+    if (premises !== undefined) return entry(known, premises, () => [...new Set(premises.flatMap(needsOf))]);
     if (about !== undefined) return rulesOf(theorems);
     if (claim === undefined || name === claim.name) return [];
     return claim.kind === "theorem" ? rulesOf([claim]) : [claim.name];

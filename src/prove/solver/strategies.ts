@@ -47,8 +47,9 @@ const [FEW, MANY] = [300_000, 1_500_000];
 
 export const PLAIN: Strategy = { name: "plain", steps: FEW };
 
-/** For a whole goal. The first needs no other conjunct, so its answer outlasts changes to those. */
+/** For a whole goal. The first two need few other conjuncts or none, so their answers outlast changes to the rest. */
 export const FIRST: readonly Strategy[] = [
+  { ...PLAIN, isForLayers: true },
   { name: "alone", steps: 30_000, uses: ({ name }, claim) => name === claim || name === "" },
   PLAIN,
   // Mostly this is the same query, which is not asked twice.
