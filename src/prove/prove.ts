@@ -1,13 +1,14 @@
 /**
  * Proves a model by induction, after a search has found nothing. Start reading the prover here.
  *
- * The solver first looks for a counterexample to induction at the size of the search, and then tries each obligation at all
- * sizes. If some stay open, it looks for a counterexample at nearby sizes. Then the formulas are checked against the model's
- * own code, and for what is still open the solver tries harder, and looks at larger sizes.
+ * The solver first looks for a counterexample to induction at the size of the search, unless that is large, and then tries
+ * each obligation at all sizes. If some stay open, it looks for a counterexample at nearby sizes. Then the formulas are checked
+ * against the model's own code, and for what is still open the solver tries harder, and looks at larger sizes.
  */
 
+import { createHash } from "node:crypto";
 import { setImmediate } from "node:timers/promises";
-import type { Assignments } from "../model/assignments.ts";
+import { type Assignments, assignmentsText } from "../model/assignments.ts";
 import type { Instance } from "../model/instance.ts";
 import {
   blankProof,
@@ -18,8 +19,8 @@ import {
 import { Difference, startOf } from "./check/translation.ts";
 import { TranslationCheck } from "./check/translation-check.ts";
 import { withinSteps } from "./logic/work.ts";
-import { QUICK, THOROUGH } from "./solver/strategies.ts";
-import { adviceFor } from "./stages/advice.ts";
+import { QUICK, type Strategy, THOROUGH } from "./solver/strategies.ts";
+import { adviceFor, notImplied } from "./stages/advice.ts";
 import { AllSizes, type Setting } from "./stages/all-sizes.ts";
 import { digestOfFormulas } from "./stages/digest.ts";
 import { MissedBranches } from "./stages/missed-branches.ts";
@@ -39,8 +40,8 @@ export interface ProofTask extends Setting {
   readonly signal: AbortSignal;
   /** Whether to end as `unknown` if the quick strategies leave an obligation open. */
   readonly isHasty?: boolean;
-  /** Hears of each obligation that the quick strategies leave open. */
-  readonly onOpen?: (name: string) => void;
+  /** Hears at once of each corollary that does not follow, and each obligation that the quick strategies leave open. */
+  readonly tell?: (text: string) => void;
 }
 
 /** A query that proves an obligation, or one that fails to. */
@@ -48,6 +49,9 @@ export interface Script {
   readonly name: string;
   readonly text: string;
 }
+
+const ALL = [...QUICK, ...THOROUGH];
+const CHECKING = "checking the translation";
 
 /** The solver's steps for one action at a small size: at first, and once an obligation is open. */
 const SMALL_STEPS = { first: 2_000_000, later: 4_000_000 };
@@ -68,18 +72,23 @@ export class Prover {
   #all: AllSizes | undefined;
   /** The size of the search, which several stages use. */
   #first: SmallSize | undefined;
+  /** For each free bound, the largest value at which a counterexample to the open obligations was sought. */
+  readonly #soughtUpTo: { [bound: string]: number } = {};
+  #stage = "translating";
 
   constructor(task: ProofTask) {
     this.#task = task;
   }
 
-  /** How many obligations are proved so far. */
-  get proved(): number {
-    return this.#all === undefined ? 0 : this.#all.attempts.size - this.#all.open.length;
+  /** What it is doing, and how far it has come. */
+  get progress(): string {
+    const [total, open] = [this.#all?.attempts.size ?? 0, this.#all?.open.length ?? 0];
+    return total === 0 ? this.#stage : `${total - open} of ${total} obligations proved, ${this.#stage}`;
   }
 
   get #open(): OpenObligation[] {
-    return this.#all?.open.map(({ name }) => ({ name, errors: [], advice: [] })) ?? [];
+    const all = this.#all;
+    return all?.open.map((one) => ({ name: one.name, errors: [], advice: aboutCorollary(all, one) })) ?? [];
   }
 
   /** What a proof with these options does not show, to follow "assuming that". */
@@ -115,23 +124,32 @@ export class Prover {
   }
 
   async #stages(): Promise<Partial<Proof>> {
-    const { instance, pace } = this.#task;
+    const { instance, pace, queries, isHasty } = this.#task;
     const all = await pace.run(() => new AllSizes(instance.model, this.#task));
     this.#all = all;
-    const early = await this.#at(instance, (size) =>
-      firstFound(all.actions, (action) => size.refute(action, SMALL_STEPS.first)),
+    // This only spares the search for counterexamples: each obligation still needs an answer of its own.
+    const key = isHasty ? undefined : keyOf(this.#task);
+    const wasProved = key !== undefined && queries.memory.get(key) !== undefined;
+    this.#stage = seekingAt(instance);
+    const early = await this.#at(instance, async (size) =>
+      // The solver would spend its steps on reading a large size.
+      wasProved || size.isLarge
+        ? undefined
+        : firstFound(all.actions, (action) => size.refute(action, SMALL_STEPS.first)),
     );
     if (early !== undefined) return refutedBy(early);
 
-    await all.state();
-    await all.tryOpen(QUICK, this.#task.onOpen);
-    if (this.#task.isHasty && all.open.length > 0) return { open: this.#open };
+    await this.#tryAll(all, wasProved ? ALL : QUICK);
+    if (isHasty && all.open.length > 0) return { open: this.#open };
     const near = await this.#refuteOpen(all, "near");
     if (near !== undefined) return refutedBy(near);
 
+    this.#stage = CHECKING;
     const check = await pace.run(() => new TranslationCheck(all, instance));
     for (const bounds of check.sizes) await pace.run(() => check.sampleAt(bounds));
-    if (check.breaches.length === 0) await all.tryOpen([...QUICK, ...THOROUGH]);
+    this.#stage = "trying harder";
+    if (check.breaches.length === 0) await all.tryOpen(ALL);
+    this.#stage = CHECKING;
     if (all.open.length === 0) {
       await new MissedBranches(check, all, this.#task, (at, use) => this.#at(at, use, WRITING.seek)).seek(
         instance.bounds,
@@ -145,8 +163,11 @@ export class Prover {
       sampled ??
       (await this.#refuteAtNumbers(check, all));
     if (far !== undefined) return refutedBy(far);
-    if (all.open.length > 0)
-      return { open: await Promise.all(all.open.map((one) => this.#explain(all, one))) };
+    if (all.open.length > 0) {
+      this.#stage = "working out advice";
+      const open = await Promise.all(all.open.map((one) => this.#explain(all, one)));
+      return { open, soughtUpTo: this.#soughtUpTo };
+    }
 
     await Promise.all(all.actions.map((action) => this.#requireEnabled(all, check, action)));
     const untested = check.uncompared.filter((name) => !this.neverEnabled.includes(name));
@@ -156,11 +177,21 @@ export class Prover {
         `the check of the translation found no state in which to compare ${untested.join(", ")}: let the least bounds give smaller states and shorter loops`,
       );
     await this.#requireUnchanged();
+    if (key !== undefined) queries.memory.set(key, "proved");
     return {
       verdict: "proved",
       leftOut: [...(await all.leftOut()), ...check.unbuilt],
       translation: check.summary,
     };
+  }
+
+  async #tryAll(all: AllSizes, strategies: readonly Strategy[]): Promise<void> {
+    const { tell } = this.#task;
+    this.#stage = "stating the obligations";
+    await all.state();
+    for (const claim of all.failedCorollaries) tell?.(notImplied(claim));
+    this.#stage = "proving";
+    await all.tryOpen(strategies, (name) => tell?.(`still open, trying harder: ${name}`));
   }
 
   async #explain(all: AllSizes, one: Obligation): Promise<OpenObligation> {
@@ -172,7 +203,7 @@ export class Prover {
     return {
       name: one.name,
       errors: await all.errorsOf(one),
-      advice: await adviceFor(one, lacking ?? [], queries),
+      advice: [...aboutCorollary(all, one), ...(await adviceFor(one, lacking ?? [], queries))],
     };
   }
 
@@ -200,7 +231,13 @@ export class Prover {
     const total = (bounds: Assignments): number => scope.free.reduce((sum, name) => sum + bounds[name]!, 0);
     for (const other of open.length === 0 ? [] : smallSizes(instance, scope.free, reach)) {
       if (than !== undefined && total(other.bounds) >= total(than)) continue;
-      const found = await this.#at(other, (size) => firstFound(actions, (action) => refute(size, action)));
+      this.#stage = seekingAt(other);
+      const found = await this.#at(other, async (size) => {
+        const own = await firstFound(actions, (action) => refute(size, action));
+        for (const name of scope.free)
+          this.#soughtUpTo[name] = Math.max(this.#soughtUpTo[name] ?? -Infinity, other.bounds[name]!);
+        return own;
+      });
       if (found !== undefined) return found;
     }
     return undefined;
@@ -237,7 +274,7 @@ export class Prover {
     }
     await pace.run(() => check.narrow());
     for (const { instance, action, occasion } of check.breaches.slice(0, MAX_CONFIRMED)) {
-      const plain = new PlainInduction(instance, scope);
+      const plain = new PlainInduction(instance, scope, all.unlimited);
       const confirm = () => (action === undefined ? plain.atStart() : plain.from(occasion.state!, action));
       const found = await pace.run(() => withinSteps(MAX_PLAIN_STEPS, confirm));
       if (found !== undefined) return found;
@@ -257,7 +294,7 @@ export class Prover {
     const isFirst = scope.free.every((name) => instance.bounds[name] === first.bounds[name]);
     if (!isFirst && this.#large.some(isAtLeast)) return undefined;
     try {
-      const setting = { ...this.#task, mostSteps, isRoomChecked: this.#all!.unlimited.length === 0 };
+      const setting = { ...this.#task, mostSteps, unlimited: this.#all!.unlimited };
       const size = (isFirst && this.#first) || (await pace.run(() => new SmallSize(instance, setting)));
       if (isFirst) this.#first = size;
       if (mostSteps === WRITING.refute && (await pace.run(() => size.isLarge))) this.#large.push(instance);
@@ -287,6 +324,17 @@ export class Prover {
     return false;
   }
 }
+
+const seekingAt = ({ bounds }: Instance): string =>
+  ["seeking a counterexample", assignmentsText(bounds)].filter(Boolean).join(" at ");
+
+/** Under which the memory notes that these formulas were proved. */
+const keyOf = ({ pristineDigest, scope }: ProofTask): string | undefined =>
+  pristineDigest &&
+  createHash("sha256").update(pristineDigest).update(JSON.stringify(scope)).digest("base64url");
+
+const aboutCorollary = ({ failedCorollaries }: AllSizes, { claim }: Obligation): string[] =>
+  failedCorollaries.includes(claim) ? [notImplied(claim)] : [];
 
 const refutedBy = (counterexample: InductionCounterexample): Partial<Proof> => ({
   verdict: counterexample.trace.first.isAssumed ? "not inductive" : "violated",

@@ -40,6 +40,7 @@ const display: ProgressDisplay = {
     show: ({ states, depth }) => report(`${title}: ${plural(states, "state")}, depth ${depth}`),
     tell: (text) => report(`${title}: ${text}`),
     showCount: (number, noun) => report(`${title}: ${plural(number, noun)}`),
+    showStage: (text) => report(`${title}: ${text}`),
     end() {},
   }),
 };

@@ -41,6 +41,8 @@ export interface Proof extends ProofScope {
   readonly recalled: number;
   /** Those that are not proved. */
   readonly open: readonly OpenObligation[];
+  /** If the solver has given up: for each free bound, the largest value at which it has sought a counterexample. */
+  readonly soughtUpTo?: Assignments;
   readonly counterexample: InductionCounterexample | null;
   /** A conjunct that excludes the counterexample, and holds in some sampled states. */
   readonly guess?: InferredConjunct;

@@ -2,7 +2,12 @@
 
 import type { WriteStream } from "node:tty";
 import { Pace } from "../../report/runs/pace.ts";
-import { countSentence, progressLine, progressSentence } from "../../report/runs/progress-line.ts";
+import {
+  countSentence,
+  progressLine,
+  progressSentence,
+  stageSentence,
+} from "../../report/runs/progress-line.ts";
 import { printable } from "../../report/text/printable.ts";
 import type { ProgressDisplay, ProgressLine } from "../../runner/run/progress.ts";
 import { beforeWriting } from "./streams.ts";
@@ -49,6 +54,10 @@ export class TerminalProgress implements ProgressDisplay {
       },
       showCount(number, noun, seconds, workers) {
         const sentence = (): string => countSentence(title, number, noun, seconds, workers);
+        write(seconds, (width) => sentence().slice(0, width), sentence);
+      },
+      showStage(text, seconds) {
+        const sentence = (): string => stageSentence(title, text, seconds);
         write(seconds, (width) => sentence().slice(0, width), sentence);
       },
       tell: (text) => {

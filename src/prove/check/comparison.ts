@@ -4,10 +4,9 @@ import { inspect } from "node:util";
 import type { Instance } from "../../model/instance.ts";
 import { thrownText } from "../../model/thrown.ts";
 import type { Domain } from "../../schema/domain.ts";
-import { NoRoom } from "../../schema/drafts/errors.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { blankDatum, type Datum, keyOf } from "../logic/data.ts";
-import { isOverflow } from "../system/overflows.ts";
+import { exceedsCapacity, isOverflow } from "../system/overflows.ts";
 import type { Parameter, Step } from "../system/symbolic-system.ts";
 import { describes, plainOf } from "../values/concrete.ts";
 import { cellsOf, load, mismatchOf } from "./cells.ts";
@@ -66,7 +65,7 @@ export class Comparison {
     const trouble = scene.troubleIn(step);
     const isEndless = trouble.kind === "limit" && mayBeEndless(step);
     const result = isEndless ? { value: undefined } : plain.run(scene.state, transition, values);
-    if ("error" in result && this.#isUnlimited(result.error)) return undefined;
+    if ("error" in result && exceedsCapacity(this.#translation.unlimited, result.error)) return undefined;
     this.#compareResults(step, trouble, result);
     // Only now have its branches been compared.
     scene.note(step, trouble);
@@ -179,12 +178,6 @@ export class Comparison {
       isOverflow(instance.root, error) &&
       hazards.find(({ happens }) => world.holds(happens))?.overflows !== undefined
     );
-  }
-
-  /** Whether a list or a set is full that the proof takes to have no capacity. */
-  #isUnlimited(error: unknown): boolean {
-    const path = error instanceof NoRoom ? error.path.replaceAll(/\[[^\]]*\]/g, "[*]") : undefined;
-    return this.#translation.unlimited.some((part) => path?.startsWith(part));
   }
 
   #compareStates(step: Step, after: object): void {

@@ -7,7 +7,11 @@ import type { Profile, Queries } from "../solver/queries.ts";
 import { PLAIN } from "../solver/strategies.ts";
 import type { Hypothesis, Obligation } from "../system/obligations.ts";
 
-const AT_LARGE = "it may be false at a size that was not tried, or need a fact that no conjunct states";
+const STUCK =
+  "the solver stops early, since it uses a conjunct only at nodes and indices that some formula mentions: go through your argument for this step, and state each case of a conjunct that it uses as a conjunct of its own";
+
+export const notImplied = (corollary: string): string =>
+  `cannot show that ${corollary} follows from what restsOn names, so each step must keep it: name more conjuncts with a prime, or put a corollary between them`;
 
 /** @param lacking the claims that `restsOn` hides from it, and that exclude a counterexample at a small size */
 export async function adviceFor(
@@ -19,9 +23,7 @@ export async function adviceFor(
   if (lacking.length > 0) return [`it needs more than restsOn gives it: add ${lacking.join(" or ")}`];
   const profile = await queries.profile(assertionsFor(obligation, PLAIN), PLAIN);
   return [
-    profile.isExhausted
-      ? aboutBusiest(obligation, profile)
-      : `the solver finds nothing more to try: ${AT_LARGE}`,
+    profile.isExhausted ? aboutBusiest(obligation, profile) : STUCK,
     ...(claim === "" && hazards.some(({ overflows }) => overflows !== undefined)
       ? ["--assume-in-range assumes that no value lies outside its type"]
       : []),

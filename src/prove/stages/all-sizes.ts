@@ -60,6 +60,8 @@ export class AllSizes implements Translation {
   readonly overridden: readonly string[];
   readonly unlimited: readonly string[];
   readonly implied: StateClaim[] = [];
+  /** The claims that `restsOn` declares to follow from conjuncts, and that the solver could not derive from those. */
+  readonly failedCorollaries: string[] = [];
   readonly steps = new Map<string | undefined, readonly Obligation[]>();
   /** The actions, and the faults that can happen. */
   readonly actions: readonly string[];
@@ -103,7 +105,10 @@ export class AllSizes implements Translation {
     await this.tryOpen(QUICK);
     for (const [claim, own] of implications) {
       if (own.every((one) => one.isEvident || this.attempts.get(one)!.isProved)) this.implied.push(claim);
-      else for (const one of own) this.attempts.delete(one);
+      else {
+        for (const one of own) this.attempts.delete(one);
+        if (obligations.isCorollary(claim)) this.failedCorollaries.push(claim.name);
+      }
     }
     await this.stateSteps();
     await this.#add([...obligations.ofSetup(), ...obligations.ofAdo(), ...[...this.steps.values()].flat()]);

@@ -15,7 +15,7 @@ import type { InductionCounterexample, ProofScope } from "../../verdict/proof.ts
 import { answersAreTrue, isSafe, isTree, isWellFormed } from "../ado/rules.ts";
 import { PlainSteps } from "../check/plain-steps.ts";
 import { tick } from "../logic/work.ts";
-import { isOverflow } from "../system/overflows.ts";
+import { exceedsCapacity, isOverflow } from "../system/overflows.ts";
 import { shrink } from "./shrink.ts";
 
 type Test = readonly [name: string, property: StepProperty<unknown>];
@@ -38,10 +38,17 @@ export class PlainInduction {
   readonly #instance: Instance;
   readonly #steps: PlainSteps;
   readonly #assumesInRange: boolean;
+  readonly #unlimited: readonly string[];
   /** The conjuncts, and then the properties. */
   readonly #tests: readonly Test[];
 
-  constructor(instance: Instance, { conjuncts, properties, assumeInRange = false }: ProofScope) {
+  /** @param unlimited the parts of the state that the proof takes to have no capacity */
+  constructor(
+    instance: Instance,
+    { conjuncts, properties, assumeInRange = false }: ProofScope,
+    unlimited: readonly string[] = [],
+  ) {
+    this.#unlimited = unlimited;
     this.#assumesInRange = assumeInRange;
     this.#instance = instance;
     this.#steps = new PlainSteps(instance);
@@ -93,7 +100,8 @@ export class PlainInduction {
   }
 
   readonly #isLeftOut = (error: unknown): boolean =>
-    this.#assumesInRange && isOverflow(this.#instance.root, error);
+    exceedsCapacity(this.#unlimited, error) ||
+    (this.#assumesInRange && isOverflow(this.#instance.root, error));
 
   #transition(action: string): Transition {
     return this.#instance.transitions.find(({ name }) => name === action)!;

@@ -31,8 +31,8 @@ const MAX_VISITS = 200;
 const EFFORT = { mayUseBits: true, options: { auto_config: true } };
 
 export interface SmallSetting extends Setting {
-  /** Whether a list without room is an error at all sizes, and not only a limit of this one. */
-  readonly isRoomChecked: boolean;
+  /** The parts of the state whose lack of room is only a limit of this size, and no error. */
+  readonly unlimited: readonly string[];
   /** The most steps for writing out the claims, or those about one action. */
   readonly mostSteps: number;
 }
@@ -73,7 +73,7 @@ export class SmallSize {
     const system = this.#writtenOut(
       () => new SymbolicSystem(model, { fixed: { ...scope.fixed, ...bounds }, slots }),
     );
-    this.plain = new PlainInduction(instance, scope);
+    this.plain = new PlainInduction(instance, scope, setting.unlimited);
     this.#root = instance.root;
     this.#system = system;
     this.#obligations = this.#writtenOut(
@@ -121,7 +121,7 @@ export class SmallSize {
         !isEvident && (names?.includes(name) ?? (claim === "" || hazards.length === 0)),
     );
     const isLimit = ({ kind }: Hazard): boolean =>
-      kind === "limit" || (kind === "room" && !this.#setting.isRoomChecked);
+      kind === "limit" || (kind === "room" && this.#setting.unlimited.length > 0);
     const limits = [
       ...this.#obligations.step(action).hazards,
       ...chosen.flatMap(({ hazards }) => hazards),

@@ -28,9 +28,9 @@ export class Layers {
     return ofAction ?? this.#restsOn.get(name) ?? this.#restsOn.get(owner);
   }
 
-  /** The conjuncts and theorems from which a conjunct may follow in any one state, if it names nothing of the state before a step. */
-  premisesOf(conjunct: StateClaim, claims: readonly StateClaim[]): StateClaim[] | undefined {
-    const named = this.of(conjunct) ?? [];
+  /** The conjuncts and theorems from which a claim may follow in any one state, if it names nothing of the state before a step. */
+  premisesOf(claim: StateClaim, claims: readonly StateClaim[]): StateClaim[] | undefined {
+    const named = this.of(claim) ?? [];
     const premises = claims.filter(({ name, kind }) =>
       kind === "theorem" ? named.includes(name) : kind === "conjunct" && named.includes(primed(name)),
     );

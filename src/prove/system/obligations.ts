@@ -130,11 +130,16 @@ export class Obligations {
 
   /** The claims that need no induction if they follow from conjuncts: the properties, and the corollaries. */
   get derivable(): StateClaim[] {
-    return [...this.#ofKind("conjunct").filter((one) => this.#premisesOf(one)), ...this.properties];
+    return [...this.#ofKind("conjunct").filter((one) => this.isCorollary(one)), ...this.properties];
+  }
+
+  /** Whether a conjunct or a property is declared to follow from conjuncts of the same state. */
+  isCorollary(claim: StateClaim): boolean {
+    return this.#premisesOf(claim) !== undefined;
   }
 
   #premisesOf(claim: StateClaim): StateClaim[] | undefined {
-    return claim.kind === "conjunct" ? this.#layers.premisesOf(claim, this.#claims.states) : undefined;
+    return this.#layers.premisesOf(claim, this.#claims.states);
   }
 
   /** The formula of each claim about the state before a step. */

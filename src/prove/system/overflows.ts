@@ -33,3 +33,9 @@ export function isOverflow(root: RecordPlace<object, unknown>, error: unknown): 
   }
   return type !== undefined;
 }
+
+/** Whether a plain step has failed because a list or a set is full that lies in one of these parts of the state. */
+export function exceedsCapacity(parts: readonly string[], error: unknown): boolean {
+  const path = error instanceof NoRoom ? error.path.replaceAll(/\[[^\]]*\]/g, "[*]") : undefined;
+  return parts.some((part) => path?.startsWith(part));
+}

@@ -37,12 +37,18 @@ describe("an open obligation", () => {
   });
 
   test("gets advice in the verdict", async () => {
-    const parts = `${LOOK}, invariant: {
+    const parts = `${LOOK}, restsOn: { down: ["grows'"] }, invariant: {
       grows: (s) => id.values().every((n) => !s.isUp.get(n) || (s.isUp.get(s.next.get(n)) && s.next.get(n) > n)),
     }`;
     const result = await prove(modelFrom(sourceOf({ state: POINTERS, parts })), OPTIONS);
-    expect(result.open).toMatchObject([{ name: "act keeps down", advice: [expect.any(String)] }]);
+    expect(result.open).toMatchObject([
+      {
+        name: "act keeps down",
+        advice: [expect.stringMatching(/^cannot show that down follows/), expect.any(String)],
+      },
+    ]);
     expect(String(result)).toContain(`- act keeps down\n      ${result.open[0]!.advice[0]}`);
+    expect(result.soughtUpTo).toEqual({ nodes: 8 });
   });
 
   test("names the conjunct that restsOn hides from it", async () => {
@@ -52,7 +58,7 @@ describe("an open obligation", () => {
         invariant: { a: (s) => s.a === 0, b: (s) => s.b === 0, d: (s) => s.d === 1, c: (s) => s.c === 0 }`,
     );
     const lacking = await withQueries((queries) => {
-      const setting = { ...settingOf(instance, queries), isRoomChecked: true, mostSteps: Infinity };
+      const setting = { ...settingOf(instance, queries), unlimited: [], mostSteps: Infinity };
       return new SmallSize(instance, setting).lackedBy(obligation, PLAIN.steps);
     });
     expect(lacking).toEqual(["b"]);

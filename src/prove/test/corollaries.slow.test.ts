@@ -14,7 +14,8 @@ function outcomeOf(second: string, third = "true") {
       state: "a: id, b: id",
       parts: `actions: { move: action({ to: id }, (s, { to }) => { if (to < s.a) return false; s.b = s.a; s.a = to; }) },
         invariant: { first: (s) => s.b <= s.a, second: (s) => ${second}, third: (s) => ${third} },
-        restsOn: { second: ["first'"], third: ["second'"] }`,
+        properties: { near: always((s) => s.b <= s.a + 1) },
+        restsOn: { second: ["first'"], third: ["second'"], near: ["first'"] }`,
     }),
   );
   return withQueries(async (queries) => {
@@ -22,16 +23,29 @@ function outcomeOf(second: string, third = "true") {
     await all.state();
     await all.tryOpen(QUICK);
     const own = [...all.attempts.keys()].filter(({ claim }) => claim === "second");
-    return { own: own.map(({ name }) => name), open: all.open.map(({ name }) => name) };
+    return {
+      own: own.map(({ name }) => name),
+      open: all.open.map(({ name }) => name),
+      implied: all.implied.map(({ name }) => name),
+      failed: all.failedCorollaries,
+    };
   });
 }
 
 describe("a conjunct that rests only on the next state", () => {
-  test("has one obligation if it follows from what it names", async () => {
-    expect(await outcomeOf("s.b <= 2 * s.a")).toEqual({ own: ["the conjuncts imply second"], open: [] });
+  test("has one obligation if it follows from what it names, and so has a property", async () => {
+    expect(await outcomeOf("s.b <= 2 * s.a")).toEqual({
+      own: ["the conjuncts imply second"],
+      open: [],
+      implied: ["second", "third", "near"],
+      failed: [],
+    });
   });
 
   test("must be kept by each step otherwise, also if it follows from one that rests on it", async () => {
-    expect((await outcomeOf("s.b < 20", "s.b < 20")).open).toEqual(["move keeps second"]);
+    expect(await outcomeOf("s.b < 20", "s.b < 20")).toMatchObject({
+      open: ["move keeps second"],
+      failed: ["second"],
+    });
   });
 });

@@ -60,3 +60,6 @@ export function countSentence(
   const by = workers === undefined ? "" : ` with ${plural(workers, "worker")}`;
   return `${printable(title)}: ${plural(number, noun)} in ${duration(seconds)}${by}`;
 }
+
+export const stageSentence = (title: string, stage: string, seconds: number): string =>
+  printable(`${title}: ${duration(seconds)}, ${stage}`);

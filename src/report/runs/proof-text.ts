@@ -67,12 +67,25 @@ export function proofLines({ theorem, limit, vacuous }: Run, proof: Proof, optio
       ]),
     ...(open.length > MAX_OPEN ? [`- and ${count(open.length - MAX_OPEN)} more`] : []),
     ...(open.some(({ errors }) => errors.length > 0) ? listing("taken to have no capacity", unlimited) : []),
-    ...(limit === "time" && open.length > 0 ? [AFTER_TIME_LIMIT] : []),
+    ...(limit === null ? aboutLargerSizes(proof) : [afterLimit(proof)]),
   ]);
 }
 
-const AFTER_TIME_LIMIT =
-  "Run it again with more time: the solver's answers are kept, and each open obligation then gets advice. restsOn makes obligations smaller, and --bound tries a size that you suspect.";
+function afterLimit({ open }: Proof): string {
+  const again = "Run it again with more time, and without --fresh: the solver's answers are kept";
+  return open.length === 0
+    ? `${again}.`
+    : `${again}, and each open obligation then gets advice. restsOn makes obligations smaller, and --bound tries a size that you suspect.`;
+}
+
+function aboutLargerSizes({ free, soughtUpTo = {} }: Proof): string[] {
+  if (free.length === 0) return [];
+  const sought = assignmentsText(soughtUpTo);
+  return [
+    `It may also be false at a larger size${sought && `: the solver went no further than ${sought}`}. Try one with --bound ${free[0]}=N or another bound, or search many with muchado sweep. Both stop at the max of a bound, so raise that first.`,
+  ];
+}
+
 const MAX_OPEN = 12;
 const MAX_ITEMS = 6;
 

@@ -61,10 +61,10 @@ export async function induce(
     signal,
     pace,
     isHasty,
-    onOpen: (name) => isHasty || resources.line.tell(`still open, trying harder: ${name}`),
+    tell: (text) => isHasty || resources.line.tell(text),
   });
   const progress = setInterval(
-    () => resources.line.showCount(prover.proved, "proved obligation", context.seconds),
+    () => resources.line.showStage(prover.progress, context.seconds),
     PROGRESS_MILLISECONDS,
   );
   try {

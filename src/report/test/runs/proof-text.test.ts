@@ -1,0 +1,31 @@
+import { describe, expect, test } from "vitest";
+import { blankProof, type Proof } from "../../../verdict/proof.ts";
+import type { Limit, Run } from "../../../verdict/run.ts";
+import { proofLines } from "../../runs/proof-text.ts";
+import { painter } from "../../text/paint.ts";
+
+const BLANK = blankProof({
+  free: ["nodes"],
+  fixed: {},
+  faults: [],
+  properties: [],
+  uncovered: [],
+  conjuncts: [],
+});
+const open = [{ name: "vote keeps single", errors: [], advice: [] }];
+
+const lastLine = (limit: Limit | null, proof: Partial<Proof>) =>
+  proofLines({ limit } as Run, { ...BLANK, ...proof }, { width: undefined, paint: painter(false) }).at(-1);
+
+describe("the verdict unknown ends with a next step", () => {
+  test.for(["time", "interrupted"] as const)("at the limit %s, also if nothing is open yet", (limit) => {
+    expect(lastLine(limit, {})).toMatch(/^Run it again with more time.*answers are kept\.$/);
+    expect(lastLine(limit, { open })).toMatch(/^Run it again with more time.*restsOn.*--bound/);
+  });
+
+  test("if the solver gives up", () => {
+    expect(lastLine(null, { open, soughtUpTo: { nodes: 5 } })).toMatch(
+      /than nodes=5\..*--bound nodes=N.*muchado sweep.*max/,
+    );
+  });
+});
