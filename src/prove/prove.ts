@@ -130,13 +130,12 @@ export class Prover {
     // This only spares the search for counterexamples: each obligation still needs an answer of its own.
     const key = isHasty ? undefined : keyOf(this.#task);
     const wasProved = key !== undefined && queries.memory.get(key) !== undefined;
-    this.#stage = seekingAt(instance);
-    const early = await this.#at(instance, async (size) =>
+    const early = await this.#at(instance, async (size) => {
       // The solver would spend its steps on reading a large size.
-      wasProved || size.isLarge
-        ? undefined
-        : firstFound(all.actions, (action) => size.refute(action, SMALL_STEPS.first)),
-    );
+      if (wasProved || size.isLarge) return undefined;
+      this.#stage = seekingAt(instance);
+      return firstFound(all.actions, (action) => size.refute(action, SMALL_STEPS.first));
+    });
     if (early !== undefined) return refutedBy(early);
 
     await this.#tryAll(all, wasProved ? ALL : QUICK);
