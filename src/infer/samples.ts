@@ -8,7 +8,7 @@ import { violationAt } from "../model/violation.ts";
 import { spend } from "../prove/logic/work.ts";
 import type { ProofScope } from "../verdict/proof.ts";
 import { Signature } from "./language/signature.ts";
-import { beam, type Reached, shuffled } from "./separate/beam.ts";
+import { beam, type Reached } from "./separate/beam.ts";
 import { Separator } from "./separate/separator.ts";
 import { type Size, sizesFor } from "./separate/sizes.ts";
 
@@ -46,7 +46,7 @@ export class Sampling {
     this.reachable = [...tried, ...larger].flatMap((size, i) =>
       beam(size, i < 2 ? FAVOUR * width : width, this.#random),
     );
-    for (const sample of shuffled([...this.reachable], this.#random)) this.separator.samples.push(sample);
+    for (const sample of this.#random.order(this.reachable)) this.separator.samples.push(sample);
   }
 
   /** Adds the samples of another beam, which are tried first. */

@@ -81,7 +81,7 @@ class Sampler {
         }
       }
       level = inTurns(
-        shares.map(({ kept }) => shuffled(kept, random)),
+        shares.map(({ kept }) => random.order(kept)),
         width,
       );
     }
@@ -104,14 +104,10 @@ class Sampler {
       const enabled = new Map<number, number[]>();
       for (let step = 0; step < steps.count; step++)
         if (steps.changes(step)) entry(enabled, steps.actions[step]!, () => []).push(step);
-      let [total, chosen] = [0, -1];
-      for (const [action, own] of enabled) {
-        const { weight, isOrderly } = habits[action]!;
-        total += weight;
-        if (random.below(total) < weight)
-          chosen = isOrderly && !random.oneIn(DISORDER) ? own[0]! : random.pick(own);
-      }
-      if (chosen < 0) return;
+      const [action] = random.order([...enabled.keys()], (one) => habits[one]!.weight);
+      if (action === undefined) return;
+      const own = enabled.get(action)!;
+      const chosen = habits[action]!.isOrderly && !random.oneIn(DISORDER) ? own[0]! : random.pick(own);
       next = { words: this.#after(chosen), parent };
     }
   }
@@ -167,13 +163,5 @@ function inTurns<T>(lists: readonly (readonly T[])[], most: number): T[] {
   const items: T[] = [];
   for (let i = 0; items.length < most && lists.some(({ length }) => i < length); i++)
     for (const list of lists) if (i < list.length) items.push(list[i]!);
-  return items;
-}
-
-export function shuffled<T>(items: T[], random: Random): T[] {
-  for (let i = items.length - 1; i > 0; i--) {
-    const other = random.below(i + 1);
-    [items[i], items[other]] = [items[other]!, items[i]!];
-  }
   return items;
 }
