@@ -7,6 +7,7 @@ import type { Sample } from "../../infer/separate/sizes.ts";
 import { chosenProperties } from "../../model/chosen-properties.ts";
 import { instanceAt, instantiate, SPENT } from "../../model/instance.ts";
 import { thrownText } from "../../model/thrown.ts";
+import type { FoundSolver } from "../../prove/solver/solver.ts";
 import type { Pace } from "../../prove/stages/pace.ts";
 import { PlainInduction } from "../../prove/stages/plain-induction.ts";
 import { asState } from "../../prove/stages/plain-state.ts";
@@ -57,12 +58,20 @@ export async function inferAndProve(
   context: RunContext,
   prove: (plan: Plan) => Promise<Run>,
 ): Promise<Run> {
+  // A solver takes seconds to load and to warm up, so all rounds use the same.
+  const solver = context.plan.proof!.solver(context.settings.workers);
+  const borrow: FoundSolver = () => ({ ...solver, close: async () => {} });
+  const rounds = new Rounds(failed, context, (plan) =>
+    prove({ ...plan, proof: { ...plan.proof!, solver: borrow } }),
+  );
   try {
-    return { ...(await new Rounds(failed, context, prove).run()), seconds: context.seconds };
+    return { ...(await rounds.run()), seconds: context.seconds };
   } catch (error) {
     if (!context.ending.aborted) throw error;
     const limit = context.ending.reason as Limit;
     return { ...concluded(failed, blankProof(context.plan.proof!.scope)), limit, seconds: context.seconds };
+  } finally {
+    await solver.close();
   }
 }
 
