@@ -15,22 +15,17 @@ import { conjunctsOf } from "./conjuncts.ts";
 import { type Addition, functionCode, moduleCode } from "./invariant-code.ts";
 import { laidOut } from "./layout.ts";
 import { type Breach, Sampling } from "./samples.ts";
-import {
-  type Clause,
-  hasInnerQuantifier,
-  hasLinks,
-  isAlike,
-  lengthClauses,
-  needsTree,
-} from "./separate/clause.ts";
+import { type Clause, hasInnerQuantifier, hasLinks, lengthClauses, needsTree } from "./separate/clause.ts";
 import { type Sample, type Size, sizeAt } from "./separate/sizes.ts";
 import { SmallProofs } from "./small-proofs.ts";
 import { Strengthening, Stuck } from "./strengthening.ts";
 
 /** The width of the beams that sample states. */
-const WIDTH = { guess: 50, inference: 200 };
+const WIDTH = { guess: 50, inference: 100 };
 /** Ten million steps take about a second. */
 const MAX_STEPS = { guess: 25e6, inference: 2e9 };
+/** Most models need few samples. One that has taken so many steps gets as many again. */
+const STEPS_BEFORE_MORE_SAMPLES = 1.5e8;
 const MAX_GUESS_COST = 6;
 /** Before it begins, inference looks for a violation in one of so many samples. */
 const EARLY_SHARE = 16;
@@ -70,6 +65,7 @@ export class Inference {
   /** What the prover has found, and the next call of {@link advance} takes in. */
   #news: (() => void) | undefined;
   #steps = 0;
+  #hasMoreSamples = false;
   #clauses: readonly Clause[] = [];
   /** Set once the prover has failed to exclude an error. */
   #lengths: readonly Clause[] | undefined;
@@ -105,6 +101,10 @@ export class Inference {
       this.#news = undefined;
       news?.();
       if (this.#steps > MAX_STEPS.inference) throw new Stuck(strengthening.latest);
+      if (this.#steps > STEPS_BEFORE_MORE_SAMPLES && !this.#hasMoreSamples) {
+        this.#hasMoreSamples = true;
+        strengthening.removeRefuted(this.#sampling.addEverywhere(WIDTH.inference));
+      }
       if (strengthening.advance()) return undefined;
       this.#clauses = strengthening.graph.needed;
       return { kind: "inductive" };
@@ -158,7 +158,7 @@ export class Inference {
     const avoidsLinks = suspects.some(hasLinks);
     this.#lengths &&= this.#lengths.filter((clause) => !suspects.includes(clause));
     this.#strengthening.ban((clause) =>
-      avoidsLinks ? hasLinks(clause) : suspects.some((one) => isAlike(clause, one)),
+      avoidsLinks ? hasLinks(clause) : suspects.some(({ key }) => key === clause.key),
     );
     return suspects.length > 0;
   }

@@ -11,6 +11,8 @@ export interface Duty {
   readonly goal: Goal;
   readonly size: Size;
   readonly action: string | undefined;
+  /** Set if the model's properties of states are left out, since clauses imply them. */
+  readonly isImplied?: boolean;
 }
 
 export interface Support extends Duty {

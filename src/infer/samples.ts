@@ -31,7 +31,7 @@ export class Sampling {
   readonly sizes: Size[];
   /** Further sizes that are sampled. */
   readonly larger: Size[];
-  readonly reachable: Reached[];
+  readonly reachable: Reached[] = [];
   readonly #scope: ProofScope;
   readonly #random: Random;
 
@@ -43,10 +43,17 @@ export class Sampling {
     const { tried, larger } = sizesFor(instance, this.signature);
     this.sizes = tried;
     this.larger = larger;
-    this.reachable = [...tried, ...larger].flatMap((size, i) =>
+    this.addEverywhere(width);
+  }
+
+  /** Adds the samples of a beam at each size. */
+  addEverywhere(width: number): Reached[] {
+    const found = [...new Set([...this.sizes, ...this.larger])].flatMap((size, i) =>
       beam(size, i < 2 ? FAVOUR * width : width, this.#random),
     );
-    for (const sample of this.#random.order(this.reachable)) this.separator.samples.push(sample);
+    for (const sample of found) this.reachable.push(sample);
+    for (const sample of this.#random.order(found)) this.separator.samples.push(sample);
+    return found;
   }
 
   /** Adds the samples of another beam, which are tried first. */

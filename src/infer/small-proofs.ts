@@ -48,7 +48,7 @@ export class SmallProofs {
 
   /** @param likely clauses that will probably be needed */
   begin(duty: Duty, likely: readonly Clause[]): SmallProof {
-    const { goal, size, action } = duty;
+    const { goal, size, action, isImplied = false } = duty;
     const induction = entry(
       this.#inductions,
       size,
@@ -57,7 +57,10 @@ export class SmallProofs {
     const attempts =
       induction &&
       writtenOut(() =>
-        induction.attempts(goal === "model" ? undefined : goal.test, action, this.assumesModel),
+        induction.attempts(goal === "model" ? undefined : goal.test, action, {
+          assumesModel: this.assumesModel,
+          isImplied,
+        }),
       );
     if (attempts === undefined) this.#inductions.set(size, null);
     const conflicts = this.patience * CONFLICTS[size === this.#first ? "firstSize" : "others"];
@@ -83,12 +86,12 @@ export class SmallProof {
   readonly #conflicts: number;
 
   constructor(
-    { goal, size, action }: Duty,
+    { goal, size, action, isImplied = false }: Duty,
     attempts: readonly Attempt[],
     likely: readonly Clause[],
     conflicts: number,
   ) {
-    this.#duty = { goal, size, action };
+    this.#duty = { goal, size, action, isImplied };
     this.#attempts = attempts;
     this.#assumed = new Set(
       goal === "model" || action === undefined || action === NO_STEP ? likely : [goal, ...likely],

@@ -28,7 +28,7 @@ export class Stuck extends Error {
   }
 }
 
-const MAX_COST = { trusted: 8, onTrial: 6, implying: 3, shortcut: 4 };
+const MAX_COST = { trusted: 8, onTrial: 6, deepOnTrial: 3, implying: 3, shortcut: 4 };
 const MAX_SHORTCUTS = 8;
 /** The work for one clause. Beyond it, there is taken to be none. */
 const MAX_STEPS = 3e8;
@@ -178,7 +178,7 @@ export class Strengthening {
     const others = clauses
       .filter((clause) => !needed.includes(clause))
       .sort((a, b) => burdenOf(a) - burdenOf(b));
-    const proof = this.#proofs.begin(duty, this.#earlierCore(duty));
+    const proof = this.#proofs.begin({ ...duty, isImplied: this.#isImplied(duty) }, this.#earlierCore(duty));
     for (const usable = [...needed, ...others]; ; ) {
       const outcome = proof.using(usable);
       if ("core" in outcome) return graph.close(proof.withFewBesides(needed, outcome));
@@ -187,6 +187,15 @@ export class Strengthening {
       if (clause === undefined || clause.isDeep) return;
       usable.push(clause);
     }
+  }
+
+  /** Properties are dear to write out after each step. If clauses imply them at the first sizes, only that is asked at the others. */
+  #isImplied({ goal, size }: Duty): boolean {
+    const first = this.#sampling.sizes.slice(0, FIRST_SIZES);
+    const implications = this.graph.supportsOf(goal).filter(({ action }) => action === NO_STEP);
+    return (
+      !first.includes(size) && implications.length > 0 && implications.every(({ core }) => core.length > 0)
+    );
   }
 
   /** Looks for clauses that imply the properties, with few inner quantifiers. If there are none, the duty closes without. */
@@ -202,9 +211,11 @@ export class Strengthening {
           mayBeDeep: false,
           deadEnds: this.#openDeadEnds("model"),
         }) ?? graph.needed.find((one) => excludes(one, outcome.before));
-      if (clause === undefined) return graph.close({ ...duty, core: [], isGuess: false });
+      if (clause === undefined) break;
       usable.push(clause);
     }
+    graph.reopen(({ isImplied }) => isImplied === true);
+    graph.close({ ...duty, core: [], isGuess: false });
   }
 
   /** Adds a clause against a counterexample, or else removes the goal. */
@@ -229,6 +240,10 @@ export class Strengthening {
     if (clause !== undefined) return clause;
     if (goal === "model") throw new Stuck(before);
     if (isTrusted) return this.#giveUp(goal, after);
+    // One quorum may come from another. That one gets no such help, so the trial ends.
+    if (goal.isDeep && goal.cost > MAX_COST.deepOnTrial)
+      clause = this.#separate(counterexample, { maxCost: MAX_COST.deepOnTrial, mayBeDeep: true, deadEnds });
+    if (clause !== undefined) return clause;
     graph.remove(goal);
     if (after !== undefined) this.#deadEnds.unshift({ before, after });
     return undefined;

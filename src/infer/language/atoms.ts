@@ -181,12 +181,13 @@ export const testOf = ({ field, by, value }: Condition): Expression =>
 export function patternIn(collection: Collection, conditions: readonly Condition[]): Expression {
   const { form, item } = collection;
   const parts = item.kind === "record" ? item.fields.map(([, field]) => field) : [item];
-  const isLookup =
+  const isDetermined =
     form.kind === "set" &&
     !form.isValue &&
     conditions.length === parts.length &&
     parts.every(({ kind }) => kind === "number" || kind === "name" || kind === "flag") &&
-    conditions.every(({ field, by, value }) => by === "===" && fits(value, field.form));
+    conditions.every(({ by }) => by === "===");
+  const isLookup = isDetermined && conditions.every(({ field, value }) => fits(value, field.form));
   const body = joined("and", conditions.map(testOf));
-  return { kind: "some", binder: binderOver(collection, ELEMENT, true), body, isLookup };
+  return { kind: "some", binder: binderOver(collection, ELEMENT, true), body, isDetermined, isLookup };
 }

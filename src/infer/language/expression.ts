@@ -91,7 +91,9 @@ export interface Quantifier {
   readonly kind: "every" | "some" | "count";
   readonly binder: Binder;
   readonly body: Expression;
-  /** Whether the body sets the whole element equal to values of its type, so that `has` says the same. */
+  /** Whether the body sets the whole element equal to some values. */
+  readonly isDetermined?: boolean;
+  /** Whether those are of its type too, so that `has` says the same. */
   readonly isLookup?: boolean;
 }
 

@@ -19,6 +19,13 @@ interface Candidate {
   readonly parent: Reached | undefined;
 }
 
+/** How one run treats an action. */
+interface Habit {
+  readonly action: number;
+  readonly weight: number;
+  readonly isOrderly: boolean;
+}
+
 const MAX_DEPTH = 60;
 const MAX_LEVELS_OF_FULL_WIDTH = 30;
 const MAX_FIRST_STATES = 2000;
@@ -73,6 +80,7 @@ class Sampler {
       const shares = this.#size.instance.transitions.map(() => ({ met: 0, kept: [] as Candidate[] }));
       for (const candidate of level) {
         const parent = this.#visit(candidate);
+        this.#list();
         for (let step = 0; step < steps.count; step++) {
           if (seen.size === seen.add(hashOf(steps.after, step, steps.before.length)).size) continue;
           const share = shares[steps.actions[step]!]!;
@@ -93,35 +101,48 @@ class Sampler {
    * seldom sees several of them succeed.
    */
   walk(start: Int32Array): void {
-    const [steps, random] = [this.#steps, this.#random];
-    const habits = this.#size.instance.transitions.map(() => ({
+    const random = this.#random;
+    const habits = this.#size.instance.transitions.map((_, action) => ({
+      action,
       weight: random.pick(WEIGHTS),
       isOrderly: random.oneIn(2),
     }));
     let next: Candidate = { words: start, parent: undefined };
     for (let depth = 0; depth < MAX_DEPTH; depth++) {
       const parent = this.#visit(next);
-      const enabled = new Map<number, number[]>();
-      for (let step = 0; step < steps.count; step++)
-        if (steps.changes(step)) entry(enabled, steps.actions[step]!, () => []).push(step);
-      const [action] = random.order([...enabled.keys()], (one) => habits[one]!.weight);
-      if (action === undefined) return;
-      const own = enabled.get(action)!;
-      const chosen = habits[action]!.isOrderly && !random.oneIn(DISORDER) ? own[0]! : random.pick(own);
-      next = { words: this.#after(chosen), parent };
+      const words = this.#successor(habits);
+      if (words === undefined) return;
+      next = { words, parent };
     }
   }
 
-  /** Takes a state as a sample, and lists its steps as far as none throws: a capacity may be too small for so many faults. */
+  /** Draws actions until one changes the current state. */
+  #successor(habits: readonly Habit[]): Int32Array | undefined {
+    const [steps, random] = [this.#steps, this.#random];
+    for (const { action, isOrderly } of random.order(habits, ({ weight }) => weight)) {
+      this.#list(action);
+      const own: number[] = [];
+      for (let step = 0; step < steps.count; step++) if (steps.changes(step)) own.push(step);
+      if (own.length > 0)
+        return this.#after(isOrderly && !random.oneIn(DISORDER) ? own[0]! : random.pick(own));
+    }
+    return undefined;
+  }
+
+  /** Takes a state as a sample, and as the current state. */
   #visit({ words, parent }: Candidate): Reached {
     spend(this.#cost);
     this.#steps.before.set(words);
-    try {
-      this.#steps.list();
-    } catch {}
     const sample = { state: this.#load(words) as object, size: this.#size, parent };
     entry(this.#found, hashOf(words, 0, words.length), () => sample);
     return sample;
+  }
+
+  /** Lists steps as far as none throws: a capacity may be too small for so many faults. */
+  #list(action?: number): void {
+    try {
+      this.#steps.list(action);
+    } catch {}
   }
 
   #after(step: number): Int32Array {

@@ -21,18 +21,24 @@ export interface Clause {
   readonly literals: readonly Expression[];
   /** The whole clause. */
   readonly test: Expression;
+  /** The same for clauses with the same binders and literals. */
+  readonly key: string;
   readonly cost: number;
   readonly isDeep: boolean;
   /** Values of its variables for which it fails. */
   counterexampleIn(sample: Sample): Tuple | undefined;
 }
 
-export function clauseOf(parts: Omit<Clause, "test" | "counterexampleIn">, generator: Generator): Clause {
+export function clauseOf(
+  parts: Omit<Clause, "test" | "key" | "counterexampleIn">,
+  generator: Generator,
+): Clause {
   const { template, literals } = parts;
   const counterexample = generator.counterexample(literals);
   return {
     ...parts,
     test: forAll(template.binders, joined("or", literals)),
+    key: String(counterexample),
     counterexampleIn: ({ state, size }) => counterexample(state, size.names),
   };
 }
@@ -44,7 +50,7 @@ export const excludes = (clause: Clause, sample: Sample): boolean =>
 export const hasInnerQuantifier = ({ literals }: Clause): boolean => literals.some(isExistential);
 
 const isExistential = (part: Expression): boolean =>
-  part.kind === "count" || (part.kind === "some" ? !part.isLookup : operandsOf(part).some(isExistential));
+  part.kind === "count" || (part.kind === "some" ? !part.isDetermined : operandsOf(part).some(isExistential));
 
 /** Whether it speaks of a successor or the like. A chain of such links ends at each small size, but the prover cannot follow it. */
 export const hasLinks = ({ test }: Clause): boolean =>
@@ -52,9 +58,6 @@ export const hasLinks = ({ test }: Clause): boolean =>
 
 /** Whether it means something only where the view is defined, and its rounds form a tree. */
 export const needsTree = ({ test }: Clause): boolean => partsOf(test).some(({ kind }) => kind === "matches");
-
-export const isAlike = (a: Clause, b: Clause): boolean =>
-  a.template === b.template && JSON.stringify(a.literals) === JSON.stringify(b.literals);
 
 /** For each list that grows with a bound, that it stays within its type. A proof takes no such limit for granted, and a small size must. */
 export function lengthClauses(signature: Signature, templates: readonly Template[]): Clause[] {

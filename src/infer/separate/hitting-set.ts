@@ -50,13 +50,12 @@ export class HittingSet {
   /** Adds at most `left` of the `allowed` atoms to a choice, so that it hits some rows. */
   extend(choice: Choice, rows: readonly Row[], left: number, allowed: Int32Array): Choice | undefined {
     let { atoms, members } = choice;
+    if (left === 1 && members === undefined && rows.length > 0) return this.#withLast(atoms, rows, allowed);
     const open = [...rows];
     const unused = left === 0 ? allowed : allowed.slice();
     while (open.length > 0) {
       const row = left === 0 ? open.pop()! : this.#takeHardest(open, unused);
-      for (const atom of left === 0
-        ? []
-        : this.#hitting(left === 1 && !members ? [row, ...open] : [row], unused)) {
+      for (const atom of left === 0 ? [] : this.#hitting([row], unused)) {
         unused[atom >> 5]! &= ~(1 << atom);
         const found = this.extend(
           { atoms: [...atoms, atom], members },
@@ -71,6 +70,15 @@ export class HittingSet {
       if (!members?.length) return undefined;
     }
     return this.#avoidingDeadEnds({ atoms, members }, left, unused);
+  }
+
+  /** The last atom of a plain clause must hit all rows that are left. */
+  #withLast(atoms: readonly number[], rows: readonly Row[], allowed: Int32Array): Choice | undefined {
+    for (const atom of this.#hitting(rows, allowed)) {
+      const found = this.#avoidingDeadEnds({ atoms: [...atoms, atom], members: undefined }, 0, allowed);
+      if (found !== undefined) return found;
+    }
+    return undefined;
   }
 
   #avoidingDeadEnds({ atoms, members }: Choice, left: number, allowed: Int32Array): Choice | undefined {

@@ -52,6 +52,8 @@ export class Separator {
   readonly #tables = new Map<Template, Table>();
   /** The dead ends that have ruled out a clause of each table. */
   readonly #deadEnds = new Map<Table, DeadEnd[]>();
+  /** By its key, how many samples there were when a clause held in all. Samples are never removed. */
+  readonly #held = new Map<string, number>();
 
   constructor(signature: Signature) {
     this.#signature = signature;
@@ -143,7 +145,9 @@ export class Separator {
   /** Whether a clause holds in all samples. If it does not, its table gets a row. */
   #holds(table: Table, clause: Clause): boolean {
     const { samples } = this;
-    for (const [i, sample] of samples.entries()) {
+    if (this.#held.get(clause.key) === samples.length) return true;
+    for (let i = 0; i < samples.length; i++) {
+      const sample = samples[i]!;
       spend(STEPS_PER_SAMPLE);
       const tuple = clause.counterexampleIn(sample);
       if (tuple === undefined) continue;
@@ -151,6 +155,7 @@ export class Separator {
       [samples[i], samples[i >> 3]] = [samples[i >> 3]!, sample];
       return false;
     }
+    this.#held.set(clause.key, samples.length);
     return true;
   }
 

@@ -58,7 +58,7 @@ export class FiniteInduction {
   readonly #system: SymbolicSystem;
   readonly #obligations: Obligations;
   readonly #states = new Map<Store, KnownState>();
-  readonly #failures = new Map<string | undefined, Wire[]>();
+  readonly #failures = new Map<string, Wire[]>();
 
   /** @throws Unprovable if the model cannot be written out at this size, as the methods do */
   constructor(instance: Instance, proof: Proof, refinement?: Refinement) {
@@ -81,11 +81,18 @@ export class FiniteInduction {
    * @param goal a clause; without one, the properties and the author's conjuncts
    * @param action `undefined` for the first states
    * @param assumesModel whether those properties and conjuncts hold before the step
+   * @param isImplied whether the properties of states need not be kept
    */
-  attempts(goal: Expression | undefined, action: string | undefined, assumesModel: boolean): Attempt[] {
+  attempts(
+    goal: Expression | undefined,
+    action: string | undefined,
+    { assumesModel = true, isImplied = false } = {},
+  ): Attempt[] {
     const failures =
       goal === undefined
-        ? entry(this.#failures, action, () => this.#failuresOf(action))
+        ? entry(this.#failures, JSON.stringify([action, isImplied]), () =>
+            this.#failuresOf(action, isImplied),
+          )
         : [this.#breach(goal, action)];
     if (failures.every((wire) => wire === OFF)) return [];
     const implied = action === NO_STEP ? this.#obligations.properties : [];
@@ -130,12 +137,12 @@ export class FiniteInduction {
     return this.#circuit.both(this.#wires.wireOf(and(term, isDefined(hazards))), not(holds));
   }
 
-  #failuresOf(action: string | undefined): Wire[] {
+  #failuresOf(action: string | undefined, isImplied: boolean): Wire[] {
     const obligations = this.#obligations;
     const all =
       action === NO_STEP
         ? obligations.properties.flatMap((claim) => obligations.ofImplication(claim))
-        : obligations.ofStep(action, []);
+        : obligations.ofStep(action, isImplied ? obligations.properties : []);
     const open = all.filter(({ isEvident }) => !isEvident);
     const limits = all
       .flatMap(({ hazards }) => hazards)

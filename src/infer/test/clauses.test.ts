@@ -4,6 +4,7 @@ import { instantiate, propertiesNamed } from "../../model/instance.ts";
 import { draftOf } from "../../model/plain.ts";
 import type { Always } from "../../model/property.ts";
 import { scopeOf } from "../../prove/stages/scope.ts";
+import { modelFrom } from "../../prove/test/fixtures/random-program.ts";
 import { blankProof } from "../../verdict/proof.ts";
 import { conjunctsOf } from "../conjuncts.ts";
 import { functionCode, modelWith } from "../invariant-code.ts";
@@ -12,9 +13,10 @@ import { hasRoomForMore } from "../language/templates.ts";
 import { laidOut } from "../layout.ts";
 import { pathTo, Sampling } from "../samples.ts";
 import { type Clause, clauseOf, excludes } from "../separate/clause.ts";
+import { Separator } from "../separate/separator.ts";
 import { Table } from "../separate/table.ts";
 import { FiniteInduction } from "../solver/finite-induction.ts";
-import { EVERYTHING } from "./fixtures/models.ts";
+import { EVERYTHING, RING } from "./fixtures/models.ts";
 
 const instance = instantiate(EVERYTHING);
 const proof = blankProof(scopeOf(instance, ["any"], {}));
@@ -84,7 +86,7 @@ describe("a random clause", () => {
     let found = 0;
     for (const clause of randomClauses(random, 150)) {
       const { name } = random.pick(instance.transitions);
-      const answer = induction.attempts(clause.test, name, true)[0]?.assuming([clause.test], 200);
+      const answer = induction.attempts(clause.test, name)[0]?.assuming([clause.test], 200);
       if (answer === undefined || "core" in answer) continue;
       found++;
       const states = [answer.before, answer.after()!];
@@ -92,6 +94,31 @@ describe("a random clause", () => {
     }
     expect(found).toBeGreaterThan(40);
   });
+});
+
+test("a clause that has held in all samples is tried again on a new one", () => {
+  const own = new Separator(signature);
+  const [first, ...later] = reachable.filter((sample) => sample.size === size);
+  const sought = { maxCost: 2, mayBeDeep: false, deadEnds: [], isBanned: () => false, others: () => [] };
+  own.samples.push(first!);
+  expect(own.separate(later.at(-1)!, sought)).toBeDefined();
+  own.samples.push(later.at(-1)!);
+  expect(own.separate(later.at(-1)!, sought)).toBeUndefined();
+});
+
+test("no step has to keep a property that the clauses imply", () => {
+  const ring = instantiate(modelFrom(RING));
+  const scope = scopeOf(
+    ring,
+    ring.properties.map(([name]) => name),
+    {},
+  );
+  const induction = new FiniteInduction(ring, blankProof(scope));
+  const canFail = (isImplied: boolean): boolean =>
+    ring.transitions
+      .flatMap(({ name }) => induction.attempts(undefined, name, { isImplied }))
+      .some((attempt) => "before" in attempt.assuming([], 200)!);
+  expect([false, true].map(canFail)).toEqual([true, false]);
 });
 
 test("a long conjunct is broken at its loosest operators, and never within a string", () => {
