@@ -99,7 +99,7 @@ describe("a random clause", () => {
 test("a clause that has held in all samples is tried again on a new one", () => {
   const own = new Separator(signature);
   const [first, ...later] = reachable.filter((sample) => sample.size === size);
-  const sought = { maxCost: 2, mayBeDeep: false, deadEnds: [], isBanned: () => false, others: () => [] };
+  const sought = { maxCost: 1, mayBeDeep: false, deadEnds: [], isBanned: () => false, others: () => [] };
   own.samples.push(first!);
   expect(own.separate(later.at(-1)!, sought)).toBeDefined();
   own.samples.push(later.at(-1)!);
