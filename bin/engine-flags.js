@@ -7,7 +7,8 @@ if (process.argv[2] !== "linearize") {
   // The generated search loop inlines whole action bodies. More than this takes longer to compile than it saves; and what is not
   // called much more often than usual is not worth compiling either, since most searches last a second or two. Workers inherit it.
   setFlagsFromString("--max-inlined-bytecode-size=1000");
-  setFlagsFromString("--max-inlined-bytecode-size-cumulative=2000");
+  // A proof spreads its time over thousands of functions, and searches little.
+  setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${process.argv[2] === "prove" ? 200 : 2000}`);
   // An engine complains of flags that it does not know, and cannot be asked for them without starting it a second time.
   if (Number.parseInt(process.versions.v8, 10) === 11) setFlagsFromString("--interrupt-budget=500000");
 }

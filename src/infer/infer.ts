@@ -174,7 +174,7 @@ export class Inference {
       used.filter(hasLinks),
       own?.filter(hasInnerQuantifier),
       used.filter(hasInnerQuantifier).slice(-1),
-      own?.slice(-1),
+      (own ?? used).slice(-1),
     ];
     return kinds.find((clauses) => clauses?.length) ?? [];
   }

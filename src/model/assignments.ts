@@ -1,5 +1,6 @@
 /** Formats named values as `name=value`. */
 
+/** Whole numbers by name, such as bounds. */
 export interface Assignments {
   readonly [name: string]: number;
 }

@@ -79,9 +79,12 @@ describe.skipIf(lacksMaven || !isLong)("MicroRaft, at length,", () => {
     expect(outcomeOf(name)).toMatch(violation);
   });
 
-  test.for(["transfer-to-removed", "added-again", "removed-counts-itself"])("holds with the precaution against %s", (name) => {
-    expect(outcomeOf(`${name}-avoided`)).toEqual(expect.any(Array));
-  });
+  test.for(["transfer-to-removed", "added-again", "removed-counts-itself"])(
+    "holds with the precaution against %s",
+    (name) => {
+      expect(outcomeOf(`${name}-avoided`)).toEqual(expect.any(Array));
+    },
+  );
 
   test("shows each defect without Muchado", () => {
     const root = folderAt(harness.folder);
