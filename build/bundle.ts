@@ -215,4 +215,10 @@ for (const folder of ["models", "properties"]) {
   const isNeeded = (file: string): boolean =>
     !isTest(relative(from, file)) && /^[^.]*$|\.js(on|\.map)?$/.test(relative(from, file));
   await cp(from, join(lib, folder), { recursive: true, filter: isNeeded });
+  // What `prove --infer --out` writes for a bundled model imports it.
+  for (const module of await modulesBelow(from)) {
+    const file = relative(dist, module).replace(/js$/, "d.ts");
+    const types = await readFile(join(dist, file), "utf8");
+    await write(join(lib, file), types.replaceAll("../src/", "../../dist/src/"));
+  }
 }
