@@ -38,7 +38,7 @@ export interface ProofTask extends Setting {
   readonly pristineDigest: string | undefined;
   /** Aborted by a limit or an interrupt. */
   readonly signal: AbortSignal;
-  /** Whether to end as `unknown` if the quick strategies leave an obligation open. */
+  /** For conjuncts that were tested at small sizes: the quick strategies come first, and no others follow. */
   readonly isHasty?: boolean;
   /** Hears at once of each corollary that does not follow, and each obligation that the quick strategies leave open. */
   readonly tell?: (text: string) => void;
@@ -135,16 +135,14 @@ export class Prover {
     // This only spares the search for counterexamples: each obligation still needs an answer of its own.
     const key = isHasty ? undefined : keyOf(this.#task);
     const wasProved = key !== undefined && queries.memory.get(key) !== undefined;
-    const early = await this.#at(instance, async (size) => {
-      // The solver would spend its steps on reading a large size.
-      if (wasProved || size.isLarge) return undefined;
-      this.#stage = seekingAt(instance);
-      return firstFound(all.actions, (action) => size.refute(action, SMALL_STEPS.first));
-    });
+    const early = wasProved || isHasty ? undefined : await this.#refuteAtFirstSize(all.actions);
     if (early !== undefined) return refutedBy(early);
 
     await this.#tryAll(all, wasProved ? ALL : QUICK);
-    if (isHasty && all.open.length > 0) return { open: this.#open };
+    if (isHasty && all.open.length > 0) {
+      const late = await this.#refuteAtFirstSize(all.open.flatMap(({ action }) => action ?? []));
+      return late === undefined ? { open: this.#open } : refutedBy(late);
+    }
     const near = await this.#refuteOpen(all, "near");
     if (near !== undefined) return refutedBy(near);
 
@@ -220,6 +218,16 @@ export class Prover {
         NOWHERE,
         "the model is not the same once it has run: let it change no variable or object outside the state, at any bounds, and let its file do the same whenever it is loaded",
       );
+  }
+
+  #refuteAtFirstSize(actions: readonly string[]): Promise<InductionCounterexample | undefined> {
+    const { instance } = this.#task;
+    return this.#at(instance, async (size) => {
+      // The solver would spend its steps on reading a large size.
+      if (size.isLarge) return undefined;
+      this.#stage = seekingAt(instance);
+      return firstFound([...new Set(actions)], (action) => size.refute(action, SMALL_STEPS.first));
+    });
   }
 
   /** Looks for a counterexample to the open obligations.  @param than only sizes smaller than these are tried */

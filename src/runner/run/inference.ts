@@ -194,7 +194,8 @@ class Rounds {
     await this.#pace.run(() => inference.keepInductive());
     const written = inference.written(isTyped(plan), true);
     const alone = written.conjuncts.length === 0 ? undefined : await this.#prove(planWith(plan, written));
-    const counterexample = sample && (await this.#pace.run(() => counterexampleFrom(sample, plan)));
+    const counterexample =
+      sample && (await this.#pace.run(() => counterexampleFrom(sample, plan, this.#failed.proof!)));
     const proof = {
       ...this.#failed.proof!,
       ...(counterexample && { verdict: "not inductive" as const, counterexample, open: [] }),
@@ -239,10 +240,15 @@ function planWith(plan: Plan, { addition }: Written, { isHasty = false } = {}): 
   };
 }
 
-function counterexampleFrom({ state, size }: Sample, plan: Plan): InductionCounterexample | undefined {
+function counterexampleFrom(
+  { state, size }: Sample,
+  plan: Plan,
+  { unlimited }: Proof,
+): InductionCounterexample | undefined {
   const instance = instanceAt(plan.instance, size.instance.bounds);
   const { [SPENT]: _, ...fields } = state as { [SPENT]?: object };
-  const [plain, own] = [new PlainInduction(instance, plan.proof!.scope), asState(instance.root, fields)];
+  const plain = new PlainInduction(instance, plan.proof!.scope, unlimited);
+  const own = asState(instance.root, fields);
   for (const { name } of own ? instance.transitions : []) {
     const found = plain.from(own!, name, { isKept: true });
     if (found !== undefined) return found;
