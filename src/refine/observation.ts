@@ -2,6 +2,7 @@
 
 import type { Method } from "../ado/ado-r.ts";
 import { noField, show } from "../schema/drafts/errors.ts";
+import { entry } from "../schema/plain/entry.ts";
 import { nearestTo } from "../schema/plain/suggestion.ts";
 import { type Members, membersOf } from "./members.ts";
 
@@ -50,7 +51,7 @@ export function asObservation(given: unknown, nodes: number): Observation {
     return { term: entry!.term!, value: entry!.value ?? null };
   });
   const own = Object.entries(fields).filter(([name]) => !OBSERVED.includes(name));
-  for (const [name, value] of own) if (name !== "members") refuseNearMiss(name, value, fields);
+  for (const [name, value] of own) refuseNearMiss(name, value, fields);
   const known = Object.entries({ term, leads, log: entries, compacted, committed, applied });
   const seen = Object.fromEntries([...known, ...own].filter(([, value]) => value !== undefined));
   const members = membersOf(fields);
@@ -79,25 +80,21 @@ function asMembers(given: Members, nodes: number): Members {
   return { voters: [], ...Object.fromEntries(lists.filter(([, list]) => list.length > 0)) };
 }
 
-const OBSERVED = ["term", "leads", "log", "compacted", "committed", "applied"];
+export const OBSERVED = ["term", "leads", "log", "compacted", "committed", "applied"];
 
-/** Libraries' own names for these fields. */
-const SYNONYMS: { readonly [name: string]: string } = {
-  ballot: "term",
-  commit: "committed",
-  commitIndex: "committed",
-  entries: "log",
-};
+/** The field that another name stands for: libraries' own names, and the names that have been met. */
+const meanings = new Map<string, string | null>([
+  ["ballot", "term"],
+  ["commit", "committed"],
+  ["commitIndex", "committed"],
+  ["entries", "log"],
+]);
 
 /** A misspelt field would count as one of the harness's own, and the library would be blamed for what is missing. */
 function refuseNearMiss(name: string, value: unknown, fields: object): void {
   const isLeading = typeof value === "boolean" && /^(is_?)?lead(er|ing)$/i.test(name);
-  const meant = isLeading
-    ? "leads"
-    : Object.hasOwn(SYNONYMS, name)
-      ? SYNONYMS[name]
-      : nearestTo(name, OBSERVED);
-  if (meant !== undefined && !(meant in fields))
+  const meant = isLeading ? "leads" : entry(meanings, name, () => nearestTo(name, OBSERVED) ?? null);
+  if (meant !== null && !(meant in fields))
     throw new TypeError(`the observation has ${name} and no ${meant}: rename it, or give both`);
 }
 

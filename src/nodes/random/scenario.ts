@@ -143,13 +143,12 @@ export class Scenario {
 
   /** Perhaps keeps a copy of a message that is about to arrive. The network `messages` needs no fault for that. */
   *#copy(sent: Sent): Steps {
-    const [{ world, calls, locals }, random] = [this.#cluster, this.#random];
-    const isToLeader =
-      this.#turn?.offer.kind !== ELECTION && calls.nodes.locals.decode(locals[sent.to]!).leads;
-    const isEcho = isToLeader === true && random.chance(this.#style.echo);
+    const [cluster, random] = [this.#cluster, this.#random];
+    const isToLeader = this.#turn?.offer.kind !== ELECTION && cluster.leads(sent.to);
+    const isEcho = isToLeader && random.chance(this.#style.echo);
     if (!isEcho && !random.chance(this.#style.copying)) return;
     if (this.#isLeft("duplicate")) yield this.#fault("duplicate", sent.message);
-    else if (world.network !== "messages") return;
+    else if (cluster.world.network !== "messages") return;
     if (isEcho || random.oneIn(2)) this.#held.add(sent);
     else this.#due.push(sent);
   }

@@ -85,7 +85,7 @@ export class Turns {
     const partition = yield* this.#elect(reign);
     const last = { endsInCrash, ...(silentAfter === "last turn" && { afterSuccess: SILENCE }) };
     yield* this.#work(this.#leader ?? 0, partition, turns, last);
-    if (former === undefined || !this.#leads(former)) return;
+    if (former === undefined || !this.#cluster.leads(former)) return;
     const group = this.#nodes.filter((at) => at === former || !partition.group.includes(at));
     yield* this.#work(former, { group, waits: this.#waits }, staleTurns);
   }
@@ -99,7 +99,7 @@ export class Turns {
       const partition = this.#partition(offer.at, reach);
       const afterSuccess = silentAfter === "election" ? SILENCE : partition;
       yield this.#turn(offer, this.#partition(offer.at, electorate), afterSuccess);
-      if (this.#leads(offer.at)) return partition;
+      if (this.#cluster.leads(offer.at)) return partition;
     }
     return this.#partition(this.#leader ?? 0, reach);
   }
@@ -154,10 +154,6 @@ export class Turns {
           if (!isIgnored || random.oneIn(IGNORED_ONCE_IN)) return { at, kind, input };
         }
     return undefined;
-  }
-
-  #leads(at: number): boolean {
-    return this.#cluster.calls.nodes.locals.decode(this.#cluster.locals[at]!).leads === true;
   }
 
   #partition(at: number, reach: Reach): Partition {

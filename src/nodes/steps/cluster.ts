@@ -146,6 +146,10 @@ export class Cluster {
     });
   }
 
+  leads(at: number): boolean {
+    return this.calls.nodes.locals.decode(this.locals[at]!).leads === true;
+  }
+
   /** Makes the first state: every node starts with nothing stored, unless a crash could interrupt that. */
   start(): NodeMove[] {
     this.state.fill(0);

@@ -1,6 +1,7 @@
 /** Converts JavaScript's values to JSON and back. What JSON lacks becomes an object with one key, as in `{"$Map":[[1,2]]}`. */
 
 import { types } from "node:util";
+import { OBSERVED } from "../../../refine/observation.ts";
 import { entry } from "../../../schema/plain/entry.ts";
 import type { Json } from "../host.ts";
 import { holdersOf } from "./graph/notes.ts";
@@ -13,7 +14,6 @@ export class Unsendable extends Error {}
 
 const VIEWS = /^((Big)?(Int|Uint)\d+|Uint8Clamped|Float\d+)Array$/;
 const KEPT = /^(Map|Set|Date|(Array)?Buffer)$/;
-const COUNTS: readonly unknown[] = ["term", "compacted", "committed", "applied"];
 const ERRORS = { Error, RangeError, SyntaxError, TypeError };
 
 export class Wire {
@@ -93,7 +93,7 @@ export class Wire {
   #encode(value: unknown, at: Position): Json {
     if (value === null || typeof value === "string" || typeof value === "boolean") return value;
     if (Object.is(value, -0)) this.lost.add("the sign of zero");
-    if (typeof value === "bigint" && at.isForDisplay && !COUNTS.includes(at.keys.at(-1)))
+    if (typeof value === "bigint" && at.isForDisplay && !OBSERVED.includes(String(at.keys.at(-1))))
       this.lost.add("that a number is a bigint");
     if (typeof value === "number") return Number.isFinite(value) ? value : { $Number: String(value) };
     if (value === undefined) return at.isForDisplay ? null : { $undefined: null };
@@ -173,7 +173,7 @@ export class Wire {
   }
 }
 
-/** Converts the fields that are not `undefined`. `Object.fromEntries` would take several times as long. */
+/** Converts the fields that are not `undefined`. */
 function mapFields<V>(object: object, convert: (item: unknown, key: string) => V): { [key: string]: V } {
   let fields: { [key: string]: V } = {};
   for (const key of Object.keys(object)) {
