@@ -12,7 +12,7 @@ import { AllSizes } from "../stages/all-sizes.ts";
 import { Unprovable } from "../values/execution.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { outcomeOf } from "./fixtures/fuzz.ts";
-import { randomProgram } from "./fixtures/random-program.ts";
+import { randomPrograms } from "./fixtures/random-program.ts";
 import { withQueries } from "./fixtures/solver.ts";
 
 /** A loop of this program exits with an array whose items are chosen under a quantifier. */
@@ -28,10 +28,9 @@ function programSeeds(): number[] {
 test("no random program is misread, and no false one is proved", { timeout: 0 }, () =>
   withQueries(async (queries) => {
     const [seeds, counts] = [programSeeds(), { refused: 0, open: 0, proved: 0 }];
-    for (const seed of seeds) {
-      const program = randomProgram(seed);
-      const repeat = `repeat with MUCHADO_TEST_PROGRAMS=${seed}\n${program.source}`;
-      const outcome = await outcomeOf(program, seed, queries).catch((cause) => {
+    for (const program of randomPrograms(seeds)) {
+      const repeat = `repeat with MUCHADO_TEST_PROGRAMS=${program.seed}\n${program.source}`;
+      const outcome = await outcomeOf(program, queries).catch((cause) => {
         throw new Error(`${cause.message}\n${repeat}`, { cause });
       });
       expect(outcome === "proved" && program.isFalse, repeat).toBe(false);
