@@ -106,7 +106,7 @@ export class Inference {
         strengthening.removeRefuted(this.#sampling.addEverywhere(WIDTH.inference));
       }
       if (strengthening.advance()) return undefined;
-      this.#clauses = strengthening.graph.needed;
+      this.keepNeeded();
       return { kind: "inductive" };
     } catch (error) {
       if (!(error instanceof Stuck)) throw error;
@@ -195,6 +195,11 @@ export class Inference {
     if (known === undefined) sizes.push(size);
     this.#strengthening.removeRefuted(this.#sampling.add(size, WIDTH.inference));
     return size;
+  }
+
+  /** Keeps the clauses on which the model's claims rest so far. */
+  keepNeeded(): void {
+    this.#clauses = this.#strengthening.graph.needed;
   }
 
   /** After a failure: keeps the clauses that are inductive without the model's own claims. */

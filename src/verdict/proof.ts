@@ -49,7 +49,7 @@ export interface Proof extends ProofScope {
   /** Set if Muchado has looked for the missing conjuncts. */
   readonly inferred?: {
     readonly conjuncts: readonly InferredConjunct[];
-    /** If the model is not proved, they may be by themselves. Otherwise they only hold at small sizes. */
+    /** If the model is not proved, they may be by themselves. Otherwise they only hold in sampled states. */
     readonly areProved: boolean;
   };
   /** The place of the code that was refused, and what to write instead. */

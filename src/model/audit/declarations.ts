@@ -165,9 +165,12 @@ function checkRestsOn(model: string, { restsOn = {}, invariant = {}, ...rest }: 
     const unprimed = others.filter((one) => !conjuncts.some((own) => one === `${own}'`));
     const stray = [...own, ...unprimed].find((one) => !isClaim(one));
     if (stray === undefined) continue;
-    const advice = stray.endsWith("'")
-      ? ": only a conjunct in a list can have a prime"
-      : suggestionFor(stray, names);
+    if (stray.endsWith("'") && isClaim(stray.slice(0, -1)))
+      refuse(
+        model,
+        `restsOn names ${stray}, but only a conjunct in a list can have a prime. To rest on a property after a step, state it as a conjunct too`,
+      );
+    const advice = suggestionFor(stray, names);
     refuse(model, `restsOn names ${stray}, which is neither a conjunct nor a property${advice}`);
   }
 }

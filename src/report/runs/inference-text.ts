@@ -36,7 +36,7 @@ export function inferredLines(
   if (inferred === undefined || inferred.conjuncts.length === 0) return [];
   const standing = inferred.areProved
     ? "inferred, and proved by themselves:"
-    : "inferred at small sizes, and not proved:";
+    : "inferred from sampled states, and not proved:";
   const file = options.traceFiles?.get(INFERRED_FILE);
   return [
     ...wrap(verdict === "proved" ? "inferred:" : standing, (options.width ?? Infinity) - 2, 2),

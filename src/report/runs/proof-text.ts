@@ -71,7 +71,9 @@ export function proofLines({ theorem, limit, vacuous }: Run, proof: Proof, optio
   ]);
 }
 
-function afterLimit({ open }: Proof): string {
+function afterLimit({ open, inferred }: Proof): string {
+  if (inferred !== undefined)
+    return "Inference begins anew in each run. Give it several times as long, or help it: put the conjuncts that you believe under invariant, and run prove without --infer to see what they lack.";
   const again = "Run it again with more time, and without --fresh: the solver's answers are kept";
   return open.length === 0
     ? `${again}.`

@@ -1,6 +1,6 @@
 /** Writes the folder of `--out`: a JSON file for each run and a file for each trace, all atomically. */
 
-import { readdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ModelReference } from "../../model/load.ts";
@@ -66,7 +66,10 @@ export class OutFolder {
     extension: string,
     codeWith: (imported: string) => string,
   ): string {
-    const path = relative(realpathSync(this.#path), fileURLToPath(origin.module)).replaceAll(sep, "/");
+    const path = relative(realpathSync(this.#path), importedAs(fileURLToPath(origin.module))).replaceAll(
+      sep,
+      "/",
+    );
     const from = JSON.stringify(path.startsWith("../") ? path : `./${path}`);
     const name = origin.export === "default" ? "model" : `{ ${origin.export} as model }`;
     const target = basename(run.target).replace(/\.m?[jt]s(?=$|:)/, "");
@@ -85,4 +88,10 @@ export class OutFolder {
     writeAtomically(path, content);
     return path;
   }
+}
+
+/** TypeScript takes `.ts` in an import only with an option, and `.js` for it always, unless there is such a file. */
+function importedAs(file: string): string {
+  const compiled = file.replace(/(?<=\.[cm]?)ts$/, "js");
+  return existsSync(compiled) ? file : compiled;
 }

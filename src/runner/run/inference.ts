@@ -65,11 +65,19 @@ export async function inferAndProve(
     prove({ ...plan, proof: { ...plan.proof!, solver: borrow } }),
   );
   try {
-    return { ...(await rounds.run()), seconds: context.seconds };
+    const run = await rounds.run();
+    // What one round has proved for the next is no answer of an earlier run.
+    if (context.settings.isFresh) Object.assign(run.proof!, { recalled: 0 });
+    return { ...run, seconds: context.seconds };
   } catch (error) {
     if (!context.ending.aborted) throw error;
     const limit = context.ending.reason as Limit;
-    return { ...concluded(failed, blankProof(context.plan.proof!.scope)), limit, seconds: context.seconds };
+    const stopped = {
+      ...concluded(failed, blankProof(context.plan.proof!.scope)),
+      limit,
+      seconds: context.seconds,
+    };
+    return withInferred(stopped, rounds.unfinished());
   } finally {
     await solver.close();
   }
@@ -89,6 +97,7 @@ class Rounds {
   readonly #pace: Pace;
   /** By their code, the conjuncts that the prover has tried. */
   readonly #tried = new Map<string, Run>();
+  #inference: Inference | undefined;
 
   constructor(failed: Run, context: RunContext, prove: (plan: Plan) => Promise<Run>) {
     this.#failed = failed;
@@ -101,6 +110,7 @@ class Rounds {
     const { plan } = this.#context;
     const begin = () => new Inference(plan.instance, this.#failed.proof!, plan.proof!.inference!.seed);
     const inference = await this.#pace.run(begin);
+    this.#inference = inference;
     let undecided: Try[] = [];
     for (let round = 0; round < MAX_ROUNDS; round++) {
       const ending = await this.#search(inference);
@@ -116,6 +126,12 @@ class Rounds {
       if (isTooLarge(last.run, plan)) break;
     }
     return this.#stuck(inference, undefined);
+  }
+
+  /** The conjuncts on which it was working when it was stopped. */
+  unfinished(): Written | undefined {
+    this.#inference?.keepNeeded();
+    return this.#inference?.written(isTyped(this.#context.plan));
   }
 
   async #atFirst(inference: Inference): Promise<Try> {
@@ -210,13 +226,14 @@ const isUndecided = ({ proof, failure, limit }: Run): boolean =>
 
 function withInferred(
   run: Run,
-  { conjuncts, module }: Written,
+  written: Written | undefined,
   areProved = run.proof!.verdict === "proved",
 ): Run {
   if (run.proof!.verdict === "violated") return run;
+  const conjuncts = written?.conjuncts ?? [];
   // The proof keeps its identity, by which its queries are found.
   const proof = Object.assign(run.proof!, { inferred: { conjuncts, areProved } });
-  if (conjuncts.length > 0) modules.set(proof, module);
+  if (conjuncts.length > 0) modules.set(proof, written!.module);
   return run;
 }
 

@@ -1,4 +1,4 @@
-import { chmodSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { chmodSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
@@ -50,8 +50,10 @@ describe("muchado prove", () => {
 
   test("infers what is missing, into a typed file that is proved without inference", async () => {
     const here = project("", { "election.ts": election({ conjuncts: { voted: CONJUNCTS.voted } }) });
+    rmSync(join(here.cwd, "election.js"));
     const { verdict, conjuncts, inferred } = await proof(here, "election.ts", "--infer", "--out", "out");
     expect([verdict, conjuncts]).toEqual(["proved", ["voted", inferred.conjuncts[0].name]]);
+    expect(readFileSync(join(here.cwd, "out/election-inferred.ts"), "utf8")).toContain('"../election.js"');
     const again = await muchado(["prove", "out/election-inferred.ts", "--quiet"], here);
     expect([again.exitCode, again.stderr]).toEqual([0, ""]);
     expect(again.stdout).toMatch(/^proved .*: 2 conjuncts, /);

@@ -23,6 +23,12 @@ describe("the verdict unknown ends with a next step", () => {
     expect(lastLine(limit, { open })).toMatch(/^Run it again with more time.*restsOn.*--bound/);
   });
 
+  test("if inference is stopped, which keeps no answers", () => {
+    expect(lastLine("time", { inferred: { conjuncts: [], areProved: false } })).toMatch(
+      /^Inference begins anew.*without --infer/,
+    );
+  });
+
   test("if the solver gives up", () => {
     expect(lastLine(null, { open, soughtUpTo: { nodes: 5 } })).toMatch(
       /than nodes=5\..*--bound nodes=N.*muchado sweep.*max/,
