@@ -1,7 +1,7 @@
 /** Keeps a worker from running out of JavaScript heap: it drops caches first, and then stops the search. */
 
-import { getHeapStatistics, setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
+import { getHeapStatistics } from "node:v8";
+import { collectGarbage } from "./collect-garbage.ts";
 
 /** The fraction of the heap at which to act. The rest is left to the current step and to the garbage collector. */
 const FULL = 0.6;
@@ -11,7 +11,6 @@ const MAX_PROPERTY_CALLS = 64;
 
 export class HeapWatch {
   readonly #forget: () => void;
-  #collect: (() => void) | undefined;
   #calls = 0;
   #propertyCalls = 0;
 
@@ -30,19 +29,11 @@ export class HeapWatch {
     this.#propertyCalls = propertyCalls;
     if (!isFull()) return true;
     // Most of the heap may be garbage.
-    this.#garbage();
+    collectGarbage();
     if (!isFull()) return true;
     this.#forget();
-    this.#garbage();
+    collectGarbage();
     return !isFull();
-  }
-
-  #garbage(): void {
-    if (this.#collect === undefined) {
-      setFlagsFromString("--expose-gc");
-      this.#collect = runInNewContext("gc") as () => void;
-    }
-    this.#collect();
   }
 }
 

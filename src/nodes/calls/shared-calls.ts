@@ -8,8 +8,11 @@ import { asInput, type Delivery, type Local } from "./values.ts";
 /** When a thread has so many outcomes, it drops them all. */
 const MAX_OUTCOMES = 2 ** 18;
 
-/** By host, then by the number of nodes and their settings, then by local state and input. */
-const outcomes = new Map<Host, Map<string, Map<string, Shown>>>();
+/**
+ * By host, then by the number of nodes and their settings, then by local state and input. They are kept as JSON, since a sweep
+ * collects garbage often, and the collector need not look into a text.
+ */
+const outcomes = new Map<Host, Map<string, Map<string, string>>>();
 let size = 0;
 
 /** Returns a known outcome of a call, or else runs it. */
@@ -27,10 +30,13 @@ export function sharedCalls(nodes: {
       size = 0;
     }
     const ofHost = entry(outcomes, nodes.host, () => new Map());
-    const known = entry(ofHost, setup, () => new Map<string, Shown>());
-    return entry(known, JSON.stringify([local._host, asInput(input)]), () => {
-      size++;
-      return run();
-    });
+    const known = entry(ofHost, setup, () => new Map<string, string>());
+    const key = JSON.stringify([local._host, asInput(input)]);
+    const text = known.get(key);
+    if (text !== undefined) return JSON.parse(text);
+    const shown = run();
+    known.set(key, JSON.stringify(shown));
+    size++;
+    return shown;
   };
 }

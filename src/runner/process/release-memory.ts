@@ -1,18 +1,15 @@
 /** Gives the memory of a finished run back before the next one begins. */
 
 import { totalmem } from "node:os";
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
+import { collectGarbage } from "../../explore/search/collect-garbage.ts";
 import { nextTurn } from "./next-turn.ts";
 
 /** Shared buffers do not count towards the heap, so the collector sees no reason to run until memory is full of them. */
 export async function releaseMemory(): Promise<void> {
-  setFlagsFromString("--expose-gc");
-  const collect = runInNewContext("gc") as () => void;
   // What the first pass finds unreachable is freed in the background.
-  collect();
+  collectGarbage();
   await nextTurn();
-  collect();
+  collectGarbage();
 }
 
 /**

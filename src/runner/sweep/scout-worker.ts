@@ -6,6 +6,7 @@ import { prepareLibraries } from "../../model/audit/audit.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
 import { type Instance, instantiate } from "../../model/instance.ts";
 import { loadModel, type ModelReference } from "../../model/load.ts";
+import { isConfined } from "../../schema/plain/address-space.ts";
 import { MAX_RUNS } from "../../simulate/shared.ts";
 import { simulate } from "../../simulate/simulate.ts";
 import type { SimulationOptions } from "../../simulate/simulation.ts";
@@ -34,21 +35,23 @@ export interface RandomReport {
   readonly violating: number | undefined;
 }
 
-/** How much memory finished searches may keep reserved. */
-const MAX_RESERVED_BYTES = 2 ** 31;
+/** How much memory finished turns may keep. With a library's calls on the heap, a collection takes longer than most turns. */
+const MAX_LEFT_BYTES = 2 ** 28;
+/** What a turn leaves besides its states. */
+const BYTES_PER_SECOND = 2 ** 22;
 
-let reservedBytes = 0;
+let leftBytes = 0;
 
 export default function scout(task: ScoutTask): Promise<Report | "suspect" | RandomReport> {
   return task.random === undefined ? search(task) : runAtRandom(task, task.random);
 }
 
-async function instanceFor({ reference, bounds, faults, maxBytes }: ScoutTask): Promise<Instance> {
-  if (reservedBytes > MAX_RESERVED_BYTES) {
-    reservedBytes = 0;
+async function instanceFor({ reference, bounds, faults, seconds }: ScoutTask): Promise<Instance> {
+  if (leftBytes > (isConfined() ? 0 : MAX_LEFT_BYTES)) {
+    leftBytes = 0;
     await releaseMemory();
   }
-  reservedBytes += maxBytes;
+  leftBytes += seconds * BYTES_PER_SECOND;
   prepareLibraries();
   const instance = instantiate(await loadModel(reference), bounds, faults);
   blackBoxOf(instance)?.shareCalls();
@@ -77,6 +80,7 @@ async function search(task: ScoutTask): Promise<Report | "suspect"> {
   const start = performance.now();
   const until = start + 1000 * task.seconds;
   const exploration = explore(instance, { properties, maxBytes, until, auditWork: 0 });
+  leftBytes += exploration.bytes;
   const report = (ending: Report["ending"]): Report => {
     return { ending, states: exploration.states, seconds: (performance.now() - start) / 1000 };
   };
