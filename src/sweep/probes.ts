@@ -32,6 +32,8 @@ export class Probes {
   constructor(axes: readonly Axis[], usual: Choice) {
     this.#axes = axes;
     this.#offerRestricted(this.#moreGenerous(usual));
+    // In most models, sizes such as the number of ballots limit the runs.
+    if (!axes.some(isInUse)) this.#offerLargerSizes(usual);
     const least = axes.map((axis, i) => (isInUse(axis) ? axis.min : usual[i]!));
     const larger = axes.map(({ kind, max }, i) =>
       kind === "size" ? Math.min(max, least[i]! + LEAP) : least[i]!,
@@ -64,6 +66,20 @@ export class Probes {
     if (ending !== "cut") return;
     probe.seconds *= 2;
     this.#waiting.add(probe);
+  }
+
+  /** Offers one more of each size, of each two, and of all. Faults would multiply the states, so they come later. */
+  #offerLargerSizes(usual: Choice): void {
+    const sizes = this.#axes.filter(({ kind, usual, max }) => kind === "size" && usual < max);
+    const pairs = sizes.flatMap((one, i) => sizes.slice(i + 1).map((other) => [one, other]));
+    for (const raised of [...sizes.map((one) => [one]), ...pairs, sizes]) {
+      const larger = this.#axes.map((axis, i) => usual[i]! + Number(raised.includes(axis)));
+      this.#offer(
+        this.#axes.map(({ isFault, min }, i) => (isFault ? min : larger[i]!)),
+        1,
+      );
+      this.#offer(larger, STEP_AFTER_CUT * Math.max(1, raised.length));
+    }
   }
 
   /** With one more of each budget that is in use, usually and in this choice. */

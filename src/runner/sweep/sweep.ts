@@ -26,10 +26,14 @@ import { type CheckCost, type Scouted, Table } from "./table.ts";
 
 /** The part of the time for checks of what scouts have finished. */
 const CHECKED_PART = 0.2;
+/** While other searches wait, a check must be worth this part of the table's largest row. */
+const MIN_WORTH = 1 / 20;
 /** The part for random runs, which find more in a library. They begin when the least choices have had their time. */
 const [RANDOM_PARTS, RANDOM_DELAY_SECONDS] = [{ library: 0.5, model: 0.15 }, 3];
 /** The time for a search of a violation that a random run has found. */
 const FITTED_SECONDS = 4;
+/** With a longer share, a model gets a check at once. That is then as quick as a scout, and quicker with reductions. */
+const MAX_SCOUT_SECONDS = 8;
 /** A model that fails at so many choices, and holds at none, is taken to be wrong at all. */
 const MAX_FAILURES = 5;
 /** A library's harness is tested with thousands of further calls. */
@@ -128,7 +132,7 @@ class Sweeper {
     const left = (limits.maxSeconds ?? Infinity) - this.#seconds;
     const saved = CHECKED_PART * workers * this.#seconds - this.#checkSeconds;
     const allowed = this.#table.isEmpty ? left : saved + CHECKED_PART * workers * left;
-    const best = this.#table.bestScouted(Math.min(left, allowed));
+    const best = this.#table.bestScouted(Math.min(left, allowed), MIN_WORTH);
     // A check waits until its time is saved up, unless it would then be too late.
     if (best !== undefined && (best.seconds <= saved || 2 * best.seconds >= left)) return this.#confirm(best);
     const part = RANDOM_PARTS[blackBoxOf(this.#plan.instance) ? "library" : "model"];
@@ -231,8 +235,7 @@ class Sweeper {
   }
 
   async #search(plan: PlannedRun, { choice, seconds }: Turn): Promise<Result> {
-    // A check of a large model is as quick as its scout, and quicker with reductions.
-    if (blackBoxOf(plan.instance) === undefined && seconds > MIN_SHARE_SECONDS)
+    if (blackBoxOf(plan.instance) === undefined && seconds > MAX_SCOUT_SECONDS)
       return this.#check(plan, seconds, this.#ending);
     const start = this.#seconds;
     const report = await this.#searches.scout(plan, seconds, this.#ending);

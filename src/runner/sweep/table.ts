@@ -61,8 +61,9 @@ export class Table {
   /**
    * The scouted choice that would add most to the table, among those whose check fits into the time: that with the most states,
    * but a value above all rows counts too.
+   * @param minWorth leaves out those that are worth less than this part of the largest row
    */
-  bestScouted(seconds: number): Scouted | undefined {
+  bestScouted(seconds: number, minWorth = 0): Scouted | undefined {
     const highest = this.#axes.map((_, i) =>
       this.#rows.reduce((most, { choice }) => Math.max(most, choice[i]!), 0),
     );
@@ -71,7 +72,7 @@ export class Table {
     let best: Scouted | undefined;
     for (const one of this.#scouted)
       if (one.seconds <= seconds && (!best || worthOf(one) > worthOf(best))) best = one;
-    return best;
+    return best && worthOf(best) >= minWorth * (this.rows[0]?.states ?? 0) ? best : undefined;
   }
 
   /** Its check has begun. */

@@ -98,6 +98,16 @@ test("a probe meets an early violation in a thousandth of the time for the whole
   expect(order(axes, states, isViolated).seconds).toBeLessThan(states([3, 2, 1, 0]) / 1000 / 1000);
 });
 
+test("without budgets, probes raise two sizes at once, and leave out faults", () => {
+  const axes = [
+    ...[3, 2, 1].map((usual) => axis("size", 1, 9, usual)),
+    { ...axis("budget", 0, 9, 1), isFault: true },
+  ];
+  const states = (choice: Choice): number => choice.reduce((product, value) => product * 10 ** value, 1);
+  const { seconds } = order(axes, states, (choice) => choice.join() === "3,3,2,0");
+  expect(seconds).toBeLessThan(states([3, 3, 2, 0]) / 1000 / 1000);
+});
+
 test.for([
   ["budget", 4],
   ["size", 9],
