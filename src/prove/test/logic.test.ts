@@ -131,3 +131,10 @@ test.for([
   expect(query.read(answer)).toEqual([-3, true, "a) name"]);
   expect(query.text).not.toContain("a) name");
 });
+
+test("a quantifier does not capture a field that is named like its variable", () => {
+  const [name, field] = [variable("Name"), constant("x0_0_Name", "Name")];
+  const { text } = writeQuery([forall([name], equals(name, field))], {});
+  expect(text).toContain("(forall ((x0_0_Name$1 ");
+  expect(text).not.toContain("(declare-fun x0_0_Name$1 ");
+});
