@@ -37,5 +37,5 @@ export function isOverflow(root: RecordPlace<object, unknown>, error: unknown): 
 /** Whether a plain step has failed because a list or a set is full that lies in one of these parts of the state. */
 export function exceedsCapacity(parts: readonly string[], error: unknown): boolean {
   const path = error instanceof NoRoom ? error.path.replaceAll(/\[[^\]]*\]/g, "[*]") : undefined;
-  return parts.some((part) => path?.startsWith(part));
+  return parts.some((part) => path?.startsWith(part) && !/^\w/.test(path.slice(part.length)));
 }

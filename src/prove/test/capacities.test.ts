@@ -10,7 +10,7 @@ import { modelFrom } from "./fixtures/random-program.ts";
 function brokenWith(capacity: string): string | undefined {
   const model = modelFrom(
     sourceOf({
-      state: `links: channels(id, id, { ping: {} }, ${capacity})`,
+      state: `link: list(id, nodes), links: channels(id, id, { ping: {} }, ${capacity})`,
       parts: `actions: { ping: action({ to: id }, (s, { to }) => s.links[0][to].send({ type: "ping" })) },
         properties: { quiet: always((s) => s.links[0][1].length === 0) }`,
     }),
