@@ -4,9 +4,9 @@ import { exists } from "../../ado/ado-r.ts";
 import { itemsOf, slice } from "../code/lists.ts";
 import { field } from "../code/members.ts";
 import type { Program } from "../code/program.ts";
-import { type Datum, Sequence } from "../logic/data.ts";
+import { compareNumbers, type Datum, Sequence } from "../logic/data.ts";
 import { define } from "../logic/definitions.ts";
-import { allEqual, and, atMost, equals, implies, ite, not } from "../logic/formulas.ts";
+import { allEqual, and, atMost, equals, implies, ite, not, precedes } from "../logic/formulas.ts";
 import { forall, substitution } from "../logic/quantifiers.ts";
 import { isIn } from "../logic/sizes.ts";
 import {
@@ -21,6 +21,8 @@ import {
   type World,
   ZERO,
 } from "../logic/term.ts";
+import { iterate } from "../loops/iterate.ts";
+import { NO_EXIT } from "../loops/pass.ts";
 import { call } from "../values/callable.ts";
 import { sameData } from "../values/equality.ts";
 import { execute, execution, hazard, refuse } from "../values/execution.ts";
@@ -28,7 +30,7 @@ import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { SequenceShape, type Shape, shapeOf } from "../values/shapes.ts";
 import { concatenated, SOME_TEXT } from "../values/texts.ts";
-import { branch, integer, isNullish, merge, present, truth, type Value } from "../values/value.ts";
+import { branch, integer, isNullish, merge, present, replaced, truth, type Value } from "../values/value.ts";
 import { isTree, methodAt, previous } from "./rules.ts";
 
 export class Branches {
@@ -51,6 +53,12 @@ export class Branches {
       hazard("limit", not(truth(answer)), message, { isOfValues: true });
     need(this.#run(exists, rounds, at), "this position is not in the tree");
     need(this.#run(isTree, rounds), "a round continues at a position that is not in the tree");
+    // The recursion reads these too, and its hazards are lost.
+    iterate(itemsOf(rounds), (round) => {
+      coordinates(field(round, "parent"));
+      itemsOf(field(round, "methods"));
+      return NO_EXIT;
+    });
     if (execution.isFinite) return unrolled(itemsOf(rounds), at);
     const { shape, unfolded } = this.#recursion(rounds);
     return shape.inflate([unfolded.of(...coordinates(at))]);
@@ -81,19 +89,18 @@ export class Branches {
   #recursion(rounds: Value) {
     const position = [variable("Int"), variable("Int")];
     const { result } = execute(false, () => {
-      const [earlier, method] = [previous, methodAt].map((code) =>
-        this.#run(code, rounds, positionOf(position)),
-      );
+      const earlier = this.#run(previous, rounds, positionOf(position));
+      const from = coordinates(present(earlier));
+      // After a hazard a position may be its own parent, and then the definition would contradict itself.
+      const descends = execution.hazards.length === 0 ? TRUE : precedes(from, position);
+      const method = this.#run(methodAt, rounds, positionOf(position));
+      // A branch has copies of the methods, so none of them may change later.
+      replaced(method, (term) => term);
       const methods = itemsOf(rounds).segments.flatMap(
         ({ item }) => itemsOf(field(item, "methods")).segments,
       );
       const item = shapeOf(methods.map((segment) => segment.item));
-      return {
-        item,
-        goesOn: not(isNullish(earlier)),
-        from: coordinates(present(earlier)),
-        method: item.flatten(method),
-      };
+      return { item, goesOn: and(not(isNullish(earlier)), descends), from, method: item.flatten(method) };
     });
     const { item, goesOn, from, method } = result;
     const shape = new SequenceShape(item, { isStored: false });
@@ -103,7 +110,10 @@ export class Branches {
       const found: Datum[][] = [];
       for (let at = end; world.with(position, at, () => world.value(goesOn)); ) {
         if ((at[1] as number) >= 1) found.unshift(at);
-        at = world.with(position, at, () => from.map((term) => world.value(term)));
+        const next = world.with(position, at, () => from.map((term) => world.value(term) as number));
+        // In a circle, the check of the translation then finds the definition false.
+        if (compareNumbers(next, at as number[]) >= 0) break;
+        at = next;
       }
       return found;
     };

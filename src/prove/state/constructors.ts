@@ -165,7 +165,7 @@ function typeOfClass(real: object, inner: (real: unknown) => Value): Value {
     new Map(fields.map(([name, type]) => [name, scalarOf(type)]));
   if (real instanceof RangeType)
     return rangeType(literal(real.low), literal(real.high), real instanceof NodeType);
-  if (real instanceof EnumerationType) return valueType(namesScalar(List.of(real.names.map(literal))));
+  if (real instanceof EnumerationType) return valueType(namesScalar(List.of(real.names.map(inner))));
   if (real instanceof FlagType) return valueType(flagScalar);
   if (real instanceof OptionType) return option(inner(real.some));
   if (real instanceof SequenceType) return sequence(inner(real.item), literal(real.max));

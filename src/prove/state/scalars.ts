@@ -23,7 +23,7 @@ import {
   TermShape,
 } from "../values/shapes.ts";
 import { contentsOf, firstOf, integer, type Value } from "../values/value.ts";
-import { positions } from "./positions.ts";
+import { positions, STRAY_RANK, strayRank } from "./positions.ts";
 
 export type Tuple = readonly Term[];
 
@@ -46,7 +46,7 @@ export interface Scalar {
   count(): Term;
   /** Its values in order, if they are few. */
   readonly few: readonly Tuple[] | undefined;
-  /** Values come in the lexicographic order of these keys, which differ for any two. */
+  /** Values come in the lexicographic order of these keys, which differ for any two, also outside the type. */
   keys(terms: Tuple): Tuple;
   /** What the terms of a real value are. `undefined` for a message of another type. */
   encode(value: unknown): readonly Datum[] | undefined;
@@ -103,7 +103,10 @@ export function namesScalar(given: List): Scalar {
     refuse("a proof needs strings as the names of oneOf");
   const isFixed = segments.every(({ when, item }) => when === TRUE && (item as Term).literal !== undefined);
   const values = isFixed ? segments.map(({ item }) => item as Term) : undefined;
-  const positionOf = positions("Name", (world, name) => [(plainOf(world, names) as Datum[]).indexOf(name)]);
+  const positionOf = positions("Name", (world, name) => {
+    const at = (plainOf(world, names) as Datum[]).indexOf(name);
+    return [at < 0 ? strayRank(name) : at];
+  });
   return {
     ...SIMPLE,
     shape,
@@ -112,13 +115,16 @@ export function namesScalar(given: List): Scalar {
     initial: () => shape.flatten(names.at(ZERO)),
     allows: ([term]) => includes(names, term),
     few: values?.map((value) => [value]),
-    keys: ([term]) => [
-      values
-        ? integer(firstOf(values.map((value, i) => ({ when: equals(term!, value), value: literal(i) }))))
-        : positionOf(term!),
-    ],
+    keys: ([term]) => [values ? rankAmong(values, term!) : positionOf(term!)],
     items: () => [...segments],
   };
+}
+
+function rankAmong(names: readonly Term[], name: Term): Term {
+  const ranks = names.map((one, i) => ({ when: equals(name, one), value: literal(i) }));
+  // A small size has no facts that rest on the order.
+  const stray = execution.isFinite ? [] : [{ when: TRUE, value: STRAY_RANK.of(name) }];
+  return integer(firstOf([...ranks, ...stray]));
 }
 
 /** The columns of a part that a value may lack. */

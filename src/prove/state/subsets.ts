@@ -5,7 +5,7 @@ import { FiniteSet, keyOf, type Literal } from "../logic/data.ts";
 import { allEqual, and, atMost, greatest, ite, not } from "../logic/formulas.ts";
 import { lengthOf, member, type Span, setOf, size, within } from "../logic/sizes.ts";
 import { plus } from "../logic/sums.ts";
-import { FALSE, literal, ONE, type Sort, Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { FALSE, freeIn, literal, ONE, type Sort, Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { isAtMost } from "../values/numbers.ts";
@@ -26,6 +26,8 @@ export function subsetScalar(of: Scalar, least: Term, most: Value): Scalar {
     of.few !== undefined && (of.few.length <= MAX_FLAGS || span === undefined) ? of.few : undefined;
   if (flags === undefined && span === undefined)
     refuse("a proof needs nodes, a range or a small type in a subset");
+  if (span !== undefined && freeIn([span.low, span.high]).length > 0)
+    refuse("a proof cannot follow the subsets of a type that changes in a loop: count with filter");
   const shape = flags ? new FlagsShape(of, flags) : new SetShape(of, span!);
   const count = (terms: Tuple): Term =>
     flags ? plus(...terms.map((flag) => ite(flag, ONE, ZERO))) : size(terms[0]!);
