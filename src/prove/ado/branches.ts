@@ -1,6 +1,6 @@
 /** The methods on a branch of the ADO's tree, as a symbolic array. The branch has any length, so it is defined by recursion. */
 
-import { exists } from "../../ado/ado-r.ts";
+import { exists, roundAt } from "../../ado/ado-r.ts";
 import { itemsOf, slice } from "../code/lists.ts";
 import { field } from "../code/members.ts";
 import type { Program } from "../code/program.ts";
@@ -15,7 +15,7 @@ import {
   literal,
   type Meaning,
   ONE,
-  type Term,
+  Term,
   TRUE,
   variable,
   type World,
@@ -91,8 +91,10 @@ export class Branches {
     const { result } = execute(false, () => {
       const earlier = this.#run(previous, rounds, positionOf(position));
       const from = coordinates(present(earlier));
-      // After a hazard a position may be its own parent, and then the definition would contradict itself.
-      const descends = execution.hazards.length === 0 ? TRUE : precedes(from, position);
+      // The definition is stated in all states, and would contradict itself where a position came before itself.
+      const descends = hasPlainParent(this.#run(roundAt, rounds, position[0]))
+        ? TRUE
+        : precedes(from, position);
       const method = this.#run(methodAt, rounds, positionOf(position));
       // A branch has copies of the methods, so none of them may change later.
       replaced(method, (term) => term);
@@ -166,6 +168,13 @@ export class Branches {
     );
     return { item, shape, unfolded: unfolded!, folded: folded! };
   }
+}
+
+/** Whether one term is the round of its parent. Of several kinds of value, `previous` may compare one and go on with another. */
+function hasPlainParent(round: Value): boolean {
+  const own = present(round);
+  const parent = own instanceof Fields ? own.get("parent") : undefined;
+  return parent instanceof Fields && parent.get("round") instanceof Term;
 }
 
 /** Whether two shapes write `equal` values as the same terms. */
