@@ -45,7 +45,8 @@ export interface Certificate extends CertifiedRun {
   readonly proof?: Pick<
     Proof,
     "free" | "assumeInRange" | "conjuncts" | "unlimited" | "obligations" | "solver"
-  >;
+  > &
+    Partial<Pick<Proof, "leftOut">>;
   /** A hash of the fields above and of the Muchado build that searched. While it matches, a search need not be repeated; a proof always is. */
   readonly seal?: string;
 }
@@ -86,7 +87,8 @@ export function certify(run: Run, { target, digest, tool }: Provenance): Certifi
 }
 
 function ofProof(proof: Proof, faults: Run["faults"]): Partial<Certificate> {
-  const { conjuncts, unlimited, obligations, solver } = proof;
+  // Parts of a suite from version 0.1 have no `leftOut`.
+  const { conjuncts, unlimited, obligations, solver, leftOut = [] } = proof;
   const settings = certifiedProof(proof, faults);
   return {
     ...settings,
@@ -96,7 +98,14 @@ function ofProof(proof: Proof, faults: Run["faults"]): Partial<Certificate> {
     exact: true,
     collisionProbability: 0,
     coverage: { actions: {}, faults: {}, events: {} },
-    proof: { ...settings.proof!, conjuncts, unlimited, obligations, solver },
+    proof: {
+      ...settings.proof!,
+      conjuncts,
+      unlimited,
+      obligations,
+      solver,
+      ...(leftOut.length > 0 && { leftOut }),
+    },
   };
 }
 

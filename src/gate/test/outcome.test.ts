@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { testForAll } from "../../test/fixtures/for-all.ts";
 import { gravest } from "../../verdict/exit-codes.ts";
+import { blankProof } from "../../verdict/proof.ts";
 import { bareFailure, type Run } from "../../verdict/run.ts";
 import { bareRun } from "../../verdict/test/fixtures/run.ts";
 import { certify, differenceOf, isSameRun } from "../certificate.ts";
@@ -128,6 +129,12 @@ describe("gates", () => {
 describe("a certificate", () => {
   const provenance = { target: "lamp", digest: "sha256:1", tool: { name: "muchado", version: "1.0.0" } };
   const kept = certify(holding, provenance);
+
+  test("of a proof names the sizes that it leaves out", () => {
+    const scope = { free: ["nodes"], fixed: {}, faults: [], properties: [], uncovered: [], conjuncts: [] };
+    const proof = { ...blankProof(scope), leftOut: ["nodes % 2 === 0"] };
+    expect(certify({ ...holding, proof }, provenance).proof).toMatchObject({ leftOut: proof.leftOut });
+  });
 
   test("stands for the same model with the same figures, in any time and by any version", () => {
     const later = certify(
