@@ -12,3 +12,5 @@ if (process.argv[2] !== "linearize") {
   // An engine complains of flags that it does not know, and cannot be asked for them without starting it a second time.
   if (Number.parseInt(process.versions.v8, 10) === 11) setFlagsFromString("--interrupt-budget=500000");
 }
+// The solver's thread sets this. If that changed it, the engine's compiled code would no longer fit.
+if (process.argv[2] === "prove") setFlagsFromString("--wasm-tiering-budget=200000000");

@@ -22,8 +22,8 @@ function compile() {
   const source = `(function (${parameters}) {${text}\n})`;
   const script = new Script(source, { filename: file, cachedData });
   const isKept = cachedData !== undefined && !script.cachedDataRejected;
-  // These two run under different flags, so each has a file of its own. Workers get no arguments.
-  const keeps = ["check", "linearize"].includes(process.argv[2]);
+  // These run under different flags, so each has a file of its own. Workers get no arguments.
+  const keeps = ["check", "linearize", "prove"].includes(process.argv[2]);
   if (!isKept && keeps) process.on("exit", () => keep(script));
   return script.runInThisContext();
 }

@@ -21,6 +21,9 @@ export interface Reflection extends Pick<FunctionFacts, "scopes"> {
   isHidden(name: string, value: unknown): boolean;
 }
 
+/** The inspector copies all of the engine's variables for each of its functions. Those that they read stay as they are. */
+const ofEngine = new WeakMap<RealFunction, FunctionFacts>();
+
 /** `undefined` for a class, and for a function without source. */
 export function reflect(code: RealFunction): Reflection | undefined {
   // Blanks in place of the audit's probes keep the columns.
@@ -28,7 +31,9 @@ export function reflect(code: RealFunction): Reflection | undefined {
   const parsed = parse(`(${text})`, 1) ?? parse(`({${text}})`, 2);
   if (parsed === undefined) return undefined;
   const { syntax, source, offset } = parsed;
-  const { start, scopes } = factsOf(code);
+  const { start, scopes } = ofEngine.get(code) ?? factsOf(code);
+  const isOfModel = !isEngineFile(scriptAt(start)?.file ?? "");
+  if (!isOfModel) ofEngine.set(code, { start, scopes });
   const origin = syntax.type === "ArrowFunctionExpression" ? 0 : text.indexOf("(");
   const name = `${start?.scriptId}:${start?.lineNumber}:${start?.columnNumber}:${hashText(text)}`;
   const places = new Map<Node, CodeLocation>();
@@ -39,13 +44,13 @@ export function reflect(code: RealFunction): Reflection | undefined {
       key: `${name}:${node.start}:${node.end}`,
       range: () =>
         (range ??= `${start?.scriptId}:${start && positionAfter(start, before())}+${node.end - node.start}`),
-      isOfModel: () => !isEngineFile(scriptAt(start)?.file ?? ""),
+      isOfModel: () => isOfModel,
       locate: () => locate(start, before()),
     };
   };
   const isHidden = (own: string, value: unknown): boolean =>
     start !== undefined &&
-    placeOf(syntax).isOfModel() &&
+    isOfModel &&
     expressionsAround(code, start.scriptId).some((one) => one.name === own && one.text !== textOf(value));
   return { syntax, source, scopes, isHidden, placeOf: (node) => entry(places, node, () => placeOf(node)) };
 }

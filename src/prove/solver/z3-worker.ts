@@ -21,7 +21,7 @@ interface Z3Package {
   }>;
 }
 
-// By its own measure, the engine spends as long on optimizing Z3 as a short proof spends in it.
+// By its own measure, the engine spends as long on optimizing Z3 as a short proof spends in it. `bin/engine-flags.js` has the same value.
 setFlagsFromString("--wasm-tiering-budget=200000000");
 
 /**
