@@ -53,7 +53,7 @@ const fast = { ...shared, testTimeout: 300_000, maxWorkers: 2, isolate: false };
 
 /** The longest files. Without earlier timings, vitest takes short files for quick ones, and would end on one core. */
 const LONGEST =
-  /\/(?:agreement|applications|compositions|coordinator|entry-points|explore-parallel|lead-search|resume|traces)\.slow/;
+  /\/(?:agreement|applications|compositions|coordinator|entry-points|explore-parallel|guides|lead-search|mutants|prove|raft-rs|resume|traces)\.slow/;
 
 class LongestFirst extends BaseSequencer {
   async sort(files) {

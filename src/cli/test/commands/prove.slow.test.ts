@@ -60,7 +60,7 @@ describe("muchado prove", () => {
     expect(again.stdout).not.toContain("warning");
   });
 
-  test.runIf(isDue(2))("infers no proof for a defect that needs seven nodes", async () => {
+  test.runIf(isDue(3))("infers no proof for a defect that needs seven nodes", async () => {
     const rest = "usurp: action({ at: server }, (s, { at }) => nodes > 6 && void s.leaders.add(at)),";
     const { exitCode, violation } = await proof(
       project(election({ rest, conjuncts: {} })),
