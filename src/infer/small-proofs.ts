@@ -59,6 +59,8 @@ export class SmallProofs {
       writtenOut(() =>
         induction.attempts(goal === "model" ? undefined : goal.test, action, {
           assumesModel: this.assumesModel,
+          // The prover can carry a branch over from another clause, but not from a property that finds its position otherwise.
+          assumesProperties: goal === "model" || !needsTree(goal),
           isImplied,
         }),
       );

@@ -81,12 +81,13 @@ export class FiniteInduction {
    * @param goal a clause; without one, the properties and the author's conjuncts
    * @param action `undefined` for the first states
    * @param assumesModel whether those properties and conjuncts hold before the step
+   * @param assumesProperties whether the properties of states are among them
    * @param isImplied whether the properties of states need not be kept
    */
   attempts(
     goal: Expression | undefined,
     action: string | undefined,
-    { assumesModel = true, isImplied = false } = {},
+    { assumesModel = true, assumesProperties = true, isImplied = false } = {},
   ): Attempt[] {
     const failures =
       goal === undefined
@@ -95,7 +96,7 @@ export class FiniteInduction {
           )
         : [this.#breach(goal, action)];
     if (failures.every((wire) => wire === OFF)) return [];
-    const implied = action === NO_STEP ? this.#obligations.properties : [];
+    const implied = action === NO_STEP || !assumesProperties ? this.#obligations.properties : [];
     const hypotheses = assumesModel && action !== undefined ? this.#obligations.hypotheses(implied) : [];
     // The prover's quick strategies do without the minor ones.
     const givens = [this.#system.setup, ...hypotheses.filter(({ isMinor }) => !isMinor)].map(({ term }) =>
