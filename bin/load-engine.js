@@ -13,7 +13,10 @@ const parameters = ["exports", "require", "module", "__filename", "__dirname"];
 // may have the same version of V8.
 const { size, mtimeMs } = statSync(process.execPath);
 const key = [text.slice(3, 19), cachedDataVersionTag(), process.version, size, Math.trunc(mtimeMs)];
-const compiled = `${file}-${key.join("-")}.compiled`;
+/** The processes that build and run a harness in JavaScript need other functions than a command. */
+const harnessProcess = /javascript.(build|child)-main\.js$/.exec(process.argv[1])?.[1];
+const compiled = `${file}-${key.join("-")}${harnessProcess ? "-harness" : ""}.compiled`;
+const unfinished = `${compiled}-${process.pid}`;
 
 function compile() {
   // In a context of its own, as test runners make them, the engine is to have the objects of that one.
@@ -23,7 +26,7 @@ function compile() {
   const script = new Script(source, { filename: file, cachedData });
   const isKept = cachedData !== undefined && !script.cachedDataRejected;
   // These run under different flags, so each has a file of its own. Workers get no arguments.
-  const keeps = ["check", "linearize", "prove"].includes(process.argv[2]);
+  const keeps = ["check", "linearize", "prove"].includes(process.argv[2]) || harnessProcess === "build";
   if (!isKept && keeps) process.on("exit", () => keep(script));
   return script.runInThisContext();
 }
@@ -42,8 +45,8 @@ function readCompiled() {
 function keep(script) {
   try {
     const one = script.createCachedData();
-    writeFileSync(`${compiled}-${process.pid}`, Buffer.concat([one, one]), { flush: true });
-    renameSync(`${compiled}-${process.pid}`, compiled);
+    writeFileSync(unfinished, Buffer.concat([one, one]), { flush: true });
+    renameSync(unfinished, compiled);
   } catch {
     // Where nothing can be written, the engine is compiled each time.
   }

@@ -26,6 +26,9 @@ interface BuiltHarness extends Built {
 /** The child's watchdog finds the place of an endless call. The time after which the child is killed leaves room for that. */
 const SPARE_SECONDS = 5;
 
+/** Nodes open no connections, and parsing these certificates would take longer than Node's own start. */
+const ENVIRONMENT = { NODE_EXTRA_CA_CERTS: undefined };
+
 const UNSHARED = "nodes change no module-level or global object";
 const NONE_UNSEEN =
   "keep no state where a dump cannot see it, as in native or generated code, an async context, or which of two equal objects outside them they hold";
@@ -107,6 +110,7 @@ function build(setup: Setup): BuiltHarness {
   const printed = runTool({
     command: [process.execPath, builder, JSON.stringify(setup)],
     folder: process.cwd(),
+    env: ENVIRONMENT,
   });
   if (!printed.endsWith("}"))
     throw new HostError(
@@ -119,6 +123,7 @@ function build(setup: Setup): BuiltHarness {
   return {
     command: [process.execPath, child, JSON.stringify(setup)],
     folder: process.cwd(),
+    env: ENVIRONMENT,
     digest,
     files,
     assumptions: [

@@ -15,6 +15,8 @@ export interface Built extends Prepared {
   readonly command: readonly string[];
   /** Its working directory. */
   readonly folder: string;
+  /** Changes to its environment. */
+  readonly env?: NodeJS.ProcessEnv;
   /** What messages call it; by default its command. */
   readonly name?: string;
   /** SHA-256 of the executable's bytes. Unlike `digest`, it depends on the toolchain and the machine. */
@@ -106,7 +108,7 @@ export class ProgramHost implements Host {
   #start(first: Input): Reply | undefined {
     this.#built ??= this.#build();
     const { command, folder } = this.#built;
-    const env = { ...process.env, MUCHADO_CALL_SECONDS: String(this.#callSeconds) };
+    const env = { ...process.env, ...this.#built.env, MUCHADO_CALL_SECONDS: String(this.#callSeconds) };
     this.#running = new RunningProgram({ command, folder, env });
     const seconds = Math.max(START_SECONDS, this.#callSeconds);
     for (const when of ["", " after one reply, but must reply to every line"]) {

@@ -95,7 +95,7 @@ export interface ToolCall {
   readonly command: readonly string[];
   readonly folder: string;
   /** Added to Muchado's own environment. */
-  readonly env?: { readonly [name: string]: string };
+  readonly env?: NodeJS.ProcessEnv;
   /** What to do if the tool is missing: "install Go from https://go.dev/dl". */
   readonly advice?: string;
 }
