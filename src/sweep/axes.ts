@@ -40,6 +40,10 @@ export function isAtLeast(axes: readonly Axis[], one: Choice, other: Choice): bo
 export const isFeature = ({ kind, min, usual }: Axis, value: number): boolean =>
   kind !== "size" && kind !== "restriction" && value !== usual && (kind === "variant" || usual === min);
 
+/** Whether it is a budget of ordinary steps that a check uses by default. */
+export const isInUse = ({ kind, isFault, min, usual }: Axis): boolean =>
+  kind === "budget" && !isFault && usual > min;
+
 export const isRestricted = (axes: readonly Axis[], choice: Choice): boolean =>
   axes.some(({ kind, usual }, i) => kind === "restriction" && choice[i] !== usual);
 

@@ -3,7 +3,7 @@
  * has seen all states. Each probe gets a little time, and twice as much whenever its turn comes again.
  */
 
-import { type Axis, type Choice, isFeature } from "./axes.ts";
+import { type Axis, type Choice, isFeature, isInUse } from "./axes.ts";
 import { MIN_SHARE_SECONDS, type Report, type Turn } from "./turn.ts";
 
 interface Probe {
@@ -18,10 +18,6 @@ const [STEP_AFTER_END, STEP_AFTER_CUT] = [1.5, 3];
 
 /** How far one bound is raised alone. Two more nodes make a larger quorum, with a larger minority. */
 const LEAP = 2;
-
-/** Whether it is a budget of ordinary steps that a check uses by default. */
-const isInUse = ({ kind, isFault, min, usual }: Axis): boolean =>
-  kind === "budget" && !isFault && usual > min;
 
 export class Probes {
   readonly #axes: readonly Axis[];

@@ -2,7 +2,7 @@
 
 import type { Random } from "../explore/steps/random.ts";
 import type { Assignments } from "../model/assignments.ts";
-import type { Axis, Choice } from "./axes.ts";
+import { type Axis, type Choice, isInUse } from "./axes.ts";
 import { MIN_SHARE_SECONDS, type Turn } from "./turn.ts";
 
 /** The features of a target, by what they change. */
@@ -27,7 +27,7 @@ const FEATURE_TURNS = [
   { sizeStep: 0, seconds: 3 },
 ];
 
-/** Goes round the usual system, that with all inputs, short turns with options, and a larger system. Each round has twice the time. */
+/** Goes round the usual system, that with all inputs, short turns with options, and larger systems. Each round has twice the time. */
 export function* randomTurns(
   axes: readonly Axis[],
   switches: Switches,
@@ -52,6 +52,13 @@ export function* randomTurns(
   const features = featureSets(switches, random);
   for (let seconds = 2 * MIN_SHARE_SECONDS; ; seconds = Math.min(MAX_SECONDS, 2 * seconds)) {
     yield { choice: generous(0, []), seconds: seconds / 2 };
+    // Where sizes limit the runs, searches cover the smaller systems.
+    if (!axes.some(isInUse) && switches.inputs.length === 0) {
+      yield { choice: generous(1, []), seconds: 2 * seconds };
+      if (all.length > 0) yield { choice: generous(1, features.next().value), seconds };
+      yield { choice: generous(2, []), seconds };
+      continue;
+    }
     // Longer turns share more of their calls, and most users keep the usual options.
     if (switches.inputs.length > 0)
       for (const sizeStep of [-1, 0]) yield { choice: generous(sizeStep, switches.inputs), seconds };
@@ -60,6 +67,8 @@ export function* randomTurns(
       for (const { sizeStep, seconds } of FEATURE_TURNS) yield { choice: generous(sizeStep, on), seconds };
     }
     yield { choice: generous(2, []), seconds };
+    // An even number of nodes has halves that do not meet.
+    yield { choice: generous(1, switches.inputs), seconds: seconds / 4 };
   }
 }
 

@@ -29,7 +29,7 @@ const CHECKED_PART = 0.2;
 /** While other searches wait, a check must be worth this part of the table's largest row. */
 const MIN_WORTH = 1 / 20;
 /** The part for random runs, which find more in a library. They begin when the least choices have had their time. */
-const [RANDOM_PARTS, RANDOM_DELAY_SECONDS] = [{ library: 0.5, model: 0.15 }, 3];
+const [RANDOM_PARTS, RANDOM_DELAY_SECONDS] = [{ library: 0.5, model: 0.25 }, 3];
 /** The time for a search of a violation that a random run has found. */
 const FITTED_SECONDS = 4;
 /** With a longer share, a model gets a check at once. That is then as quick as a scout, and quicker with reductions. */

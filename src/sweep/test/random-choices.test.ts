@@ -18,6 +18,13 @@ test("random runs get every size and feature within the ranges, large budgets an
   expect(values).toEqual([[2, 3, 4], [6], [0, 1], [0], [2]]);
 });
 
+test("a model without budgets gets its random runs from the usual size up, even sizes too", () => {
+  const sized = [{ ...axes[0]!, max: 9 }, axes[2]!];
+  const turns = randomTurns(sized, { inputs: [], options: [axes[2]!], properties: [] }, new Random(1));
+  const choices = new Set(Array.from({ length: 100 }, () => turns.next().value.choice.join()));
+  expect([...choices].sort()).toEqual(["3,0", "4,0", "4,1", "5,0"]);
+});
+
 test("inputs are on with every option, and a further property is on in some turns only", () => {
   const features = ["reads", "preVote", "recovers"].map((name) => ({ ...axes[2]!, name }));
   const switches = { inputs: [features[0]!], options: [features[1]!], properties: [features[2]!] };
