@@ -19,7 +19,7 @@ const mutants = killable(all.flatMap(({ mutant }) => mutant ?? [])).filter(
 );
 
 describe("the trace of every mutant", () => {
-  test.each(sliceOfEach(mutants.filter(isAffordable), ({ of }) => of))(
+  test.each(sliceOfEach(mutants.filter(isAffordable), ({ of }) => of, 12))(
     "$model.name is shown, exported, run again, and parts from the repaired model",
     (mutant) => {
       const document = traceOf(mutant);

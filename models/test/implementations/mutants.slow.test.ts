@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sliceOf } from "../../../src/test/fixtures/length.ts";
 import { mutants } from "../../implementations/mutants.ts";
 import { check, outcome } from "../fixtures/check.ts";
 
@@ -21,14 +22,13 @@ const catches: { readonly [defect: string]: string } = {
 };
 
 describe("a defect in C", () => {
-  test.each(mutants)("is caught: $model.about", ({ model, at }) => {
+  test.each(sliceOf(mutants))("is caught: $model.about", ({ model, at }) => {
     expect(outcome(check(model, at))).toBe(catches[model.name.replace("multi-paxos-c/", "")]);
   });
 
-  test.each(mutants.flatMap(({ model, survivesAt = [] }) => survivesAt.map((at) => ({ model, at }))))(
-    "survives below its least bounds: $model.name at $at",
-    ({ model, at }) => {
-      expect(check(model, at).properties.map(({ verdict }) => verdict)).not.toContain("violated");
-    },
-  );
+  const survivors = mutants.flatMap(({ model, survivesAt = [] }) => survivesAt.map((at) => ({ model, at })));
+
+  test.each(sliceOf(survivors))("survives below its least bounds: $model.name at $at", ({ model, at }) => {
+    expect(check(model, at).properties.map(({ verdict }) => verdict)).not.toContain("violated");
+  });
 });

@@ -27,7 +27,7 @@ async function isCompared(source: string): Promise<boolean> {
 
 const calls = BUILT_INS.map((one, i) => [`${one.name} of ${one.owner}`, one, i] as const);
 
-test.for(sliceOf(calls))("%s is read exactly, or refused", async ([, builtIn, i]) => {
+test.for(sliceOf(calls, 8))("%s is read exactly, or refused", async ([, builtIn, i]) => {
   let compared = 0;
   const tryCall = async (seed: number): Promise<void> => {
     for (const source of callsOf(builtIn, new Random(seed * calls.length + i)))

@@ -7,7 +7,7 @@ import { withInvariant } from "../../../../properties/proofs.ts";
 import { toBeProved } from "../../../embed/matchers.ts";
 import { prove } from "../../../index.ts";
 import { schemaErrors } from "../../../report/test/fixtures/schemas.ts";
-import { isDue, sliceOf } from "../../../test/fixtures/length.ts";
+import { isDue, isLong, sliceOf } from "../../../test/fixtures/length.ts";
 import { expectRefused, folder, muchado, type Surroundings } from "../fixtures/command.ts";
 import { CONJUNCTS, election } from "../fixtures/proofs.ts";
 
@@ -347,12 +347,17 @@ describe("the bundled protocols", () => {
     },
   );
 
+  test.runIf(isLong).for(["single-paxos", "cas-paxos"])("%s is proved by inference alone", async (name) => {
+    const { verdict, conjuncts, inferred } = await proof(project(""), name, "--infer");
+    expect([verdict, conjuncts.length]).toEqual(["proved", inferred.conjuncts.length]);
+  });
+
   const killed = catalog.filter(
     ({ mutant }) =>
       mutant?.survives === undefined && /(-paxos|^raft|^chain-replication)$/.test(mutant?.of ?? ""),
   );
 
-  test.for(sliceOf(killed, 16).map(({ model }) => model.name))(
+  test.for(sliceOf(killed, 24).map(({ model }) => model.name))(
     "the mutant %s is not proved",
     async (name) => {
       // The solver takes minutes over its sorting, and a longer search does not.
