@@ -14,6 +14,7 @@ import { muted } from "../schema/drafts/alarm.ts";
 import { EagerWalker } from "./eager-walker.ts";
 import { LazyWalker } from "./lazy-walker.ts";
 import { type MinimizeOptions, minimize } from "./minimize.ts";
+import { PropertyMonitor } from "./property-monitor.ts";
 import { BATCH_RUNS, CountAt, type Shared, SharedAt } from "./shared.ts";
 import type { StrategyName } from "./strategy.ts";
 import { type Finding, runWalk, type Walk, Walks } from "./walk.ts";
@@ -34,6 +35,8 @@ export interface SimulationOptions {
   readonly isRaw?: boolean;
   /** @internal The last run is the first that begins after this time, on the clock of `performance.now()`. */
   readonly until?: number;
+  /** @internal Further invariants, which are asked only about the last state of each run. It needs `isRaw`. */
+  readonly askedLast?: readonly string[];
   /** @internal Witnesses that earlier runs have found. */
   readonly witnessed?: readonly string[];
 }
@@ -82,6 +85,7 @@ export class Simulation {
   readonly #walker: Walker;
   /** A second walker, so that shrinking does not affect the step counts. */
   readonly #shrinker: Walker;
+  readonly #lastMonitor: PropertyMonitor;
   readonly #attempts: typeof ATTEMPTS;
   /** The names of the wanted witnesses. */
   readonly #wanted: ReadonlySet<string>;
@@ -103,6 +107,7 @@ export class Simulation {
         : new EagerWalker(instance, options.properties, this.#activity, isAudited);
     this.#walker = walker(true);
     this.#shrinker = walker(false);
+    this.#lastMonitor = new PropertyMonitor(instance, options.askedLast ?? [], this.#activity);
     this.#attempts = isBlackBox ? BLACK_BOX_ATTEMPTS : ATTEMPTS;
     const witnesses = instance.properties.flatMap(([name, property]) => witnessesOf(name, property));
     this.#wanted = new Set(witnesses.filter((name) => !options.witnessed?.includes(name)));
@@ -147,16 +152,18 @@ export class Simulation {
     const fresh = new Map<string, Finding & { readonly run: number }>();
     let run = start + skipped;
     const walks = new Walks({ strategy, steps: longest, isStopped });
+    const onWitness = (witness: Finding): void => {
+      const { property: name } = witness;
+      const isKnown = this.#witnesses.has(name) || fresh.has(name);
+      if (!isKnown && this.#wanted.has(name)) fresh.set(name, { ...witness, run });
+    };
     const property = fc.property(walks, (walk) => {
       if (isStopped() || run > this.#leastRun) return true;
       if (now() > until) this.#tell(run);
       this.#shared.counts[CountAt.run] = run;
-      const isFine = this.#guard(run, () =>
-        runWalk(this.#walker, walk, (witness) => {
-          const { property: name } = witness;
-          const isKnown = this.#witnesses.has(name) || fresh.has(name);
-          if (!isKnown && this.#wanted.has(name)) fresh.set(name, { ...witness, run });
-        }),
+      const isFine = this.#guard(
+        run,
+        () => runWalk(this.#walker, walk, onWitness) && this.#walker.satisfies(this.#lastMonitor),
       );
       if (isFine) {
         this.#count(this.#walker.length);

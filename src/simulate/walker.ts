@@ -78,6 +78,12 @@ export abstract class Walker implements Candidates {
     if (!this.hasEnded) this.look();
   }
 
+  /** Asks further properties about the current state.  @returns whether the walk may go on */
+  satisfies(monitor: PropertyMonitor): boolean {
+    this.report(monitor.first(this.state));
+    return !this.hasEnded;
+  }
+
   /** Takes the i-th candidate step, or strikes it out if it turns out not to be enabled. */
   abstract take(i: number): void;
   /** Takes a step if it is enabled.  @param isLoose whether the most similar step of the same action will do otherwise */

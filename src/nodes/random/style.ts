@@ -12,6 +12,8 @@ export type Reach = "all" | "majority" | "minority" | "handover";
 export interface Reign {
   /** Without one, the leader of the last reign goes on. */
   readonly electorate?: Reach;
+  /** How long a chain of messages may get in a campaign. With 2, a pre-vote is won and no vote is asked for. */
+  readonly campaignHops?: number;
   readonly reach: Reach;
   readonly turns: number;
   /** How many turns the former leader gets afterwards, if it still leads. */
@@ -109,6 +111,28 @@ const catchingUp: Plot = (random) => ({
   repeating: 0,
 });
 
+/** A node campaigns in vain while the leader goes on, so one has the later term and the other the longer log. */
+const disruption: Plot = (random) => ({
+  reigns: [
+    reign("all", random.pick([0, 1])),
+    { ...reign("minority", 0), campaignHops: random.pick([0, 2]), staleTurns: 1 },
+    ...some(Number(random.oneIn(3)), () => reign("all", 1)),
+  ],
+  lateness: 0,
+  faultiness: random.pick([0, 0.6]),
+});
+
+/** A leader gets one timer again and again, such as a change of members, while jobs wait. Then it is cut off. */
+const overhaul: Plot = (random) => ({
+  reigns: [
+    reign("all", 2),
+    { electorate: "majority", reach: "majority", turns: random.below(2), staleTurns: 1 },
+  ],
+  ticking: 0.9,
+  repeating: 0.9,
+  slowness: 1,
+});
+
 const wild: Plot = (random) => {
   const trouble = (): number => random.pick([0, 0, 0.1, 0.3]);
   return {
@@ -136,9 +160,10 @@ const wild: Plot = (random) => {
 const WILD_ONCE_IN = 20;
 
 export function drawStyle(random: Random): Style {
+  const rare = random.pick([disruption, overhaul]);
   const plot = random.oneIn(WILD_ONCE_IN)
     ? wild
-    : random.pick([rivalry, split, failover, interruption, catchingUp]);
+    : random.pick([rivalry, split, failover, interruption, catchingUp, rare]);
   const hasOldMessages = random.oneIn(2);
   return {
     isWild: false,

@@ -91,14 +91,15 @@ export class Turns {
   }
 
   /** @returns the partition of the reign */
-  *#elect({ electorate, reach, silentAfter }: Reign): Generator<Turn, Partition> {
+  *#elect({ electorate, campaignHops, reach, silentAfter }: Reign): Generator<Turn, Partition> {
     for (let campaign = 0; electorate !== undefined && campaign < MAX_CAMPAIGNS; campaign++) {
-      const offer = this.#offer([ELECTION], this.#candidates(campaign));
+      const offer = this.#offer([ELECTION], this.#candidates(campaignHops === undefined ? campaign : 0));
       if (offer === undefined) break;
       this.#leader = offer.at;
       const partition = this.#partition(offer.at, reach);
       const afterSuccess = silentAfter === "election" ? SILENCE : partition;
-      yield this.#turn(offer, this.#partition(offer.at, electorate), afterSuccess);
+      const turn = this.#turn(offer, this.#partition(offer.at, electorate), afterSuccess);
+      yield { ...turn, hops: campaignHops ?? turn.hops };
       if (this.#cluster.leads(offer.at)) return partition;
     }
     return this.#partition(this.#leader ?? 0, reach);

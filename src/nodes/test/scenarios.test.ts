@@ -53,6 +53,19 @@ test("they find a defect among five nodes, and a run does not depend on those be
   expect(again.violation).toEqual(violation);
 });
 
+test("a run that violates an invariant at its end does so too if all its states are asked", async () => {
+  const model = smallRaft(undefined, {
+    properties: ({ always }) => ({ leaderless: always((s) => !s.nodes.values().some(({ leads }) => leads)) }),
+  });
+  const runs = { strategy: "scenarios", steps: 100, seed: 1, from: 0, to: 100, isRaw: true } as const;
+  const late = (await simulate(instantiate(model), { ...runs, properties: [], askedLast: ["leaderless"] }))
+    .violation!;
+  const early = (await scenariosOf(model, late.run, late.run + 1)).violation!;
+  expect([late.property, early.property]).toEqual(["leaderless", "leaderless"]);
+  expect(early.actions.length).toBeLessThan(late.actions.length);
+  expect(late.actions.slice(0, early.actions.length)).toEqual(early.actions);
+});
+
 test("they are the default, unless runs are restricted or a property is about their end", () => {
   const ending = smallRaft(undefined, { properties: ({ atEnd }) => ({ ends: atEnd(() => true) }) });
   const instances = [

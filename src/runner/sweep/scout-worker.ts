@@ -4,7 +4,7 @@ import { explore } from "../../explore/explore.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { prepareLibraries } from "../../model/audit/audit.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
-import { type Instance, instantiate } from "../../model/instance.ts";
+import { type Instance, instantiate, propertiesNamed } from "../../model/instance.ts";
 import { loadModel, type ModelReference } from "../../model/load.ts";
 import { isConfined } from "../../schema/plain/address-space.ts";
 import { MAX_RUNS } from "../../simulate/shared.ts";
@@ -60,9 +60,15 @@ async function instanceFor({ reference, bounds, faults, seconds }: ScoutTask): P
 
 async function runAtRandom(task: ScoutTask, random: RandomRuns): Promise<RandomReport> {
   const instance = await instanceFor(task);
+  // One test of recovery takes more calls than a whole run. Some clusters stay stuck, and others are so in one state only.
+  const isSparing = blackBoxOf(instance) !== undefined && random.seed % 2 === 0;
+  const askedLast = propertiesNamed(instance, task.properties)
+    .filter(([name, { kind }]) => isSparing && name === "recovers" && kind === "always")
+    .map(([name]) => name);
   const { runs, violation } = await simulate(instance, {
     ...random,
-    properties: task.properties,
+    properties: task.properties.filter((name) => !askedLast.includes(name)),
+    askedLast,
     strategy: defaultStrategy(instance),
     from: 0,
     to: MAX_RUNS,
