@@ -4,7 +4,6 @@ import { type Instance, locate } from "../../model/instance.ts";
 import { isFine, isWitness, type Property, type Refines, viewIn } from "../../model/property.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { checkFirstView, checkViewStep } from "../../model/violation.ts";
-import { bitsOf } from "../../schema/drafts/bits.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { DictionaryFull } from "../../schema/types/interned.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
@@ -181,7 +180,6 @@ export class PropertySubject implements Subject {
       [this.#answer, this.#isMemoized] = [this.#ofViews(property), true];
     else if (property.kind === "step")
       this.#answer = this.#asking(([before, after]) => isFine(property.test(before!.draft, after!.draft)));
-    else if (property.kind === "always" && property.parts !== 1) this.#answer = this.#ofParts(property);
     else this.#answer = this.#asking(([view]) => holdsIn(property, view!.draft));
   }
 
@@ -223,29 +221,6 @@ export class PropertySubject implements Subject {
     };
   }
 
-  /** A part reads little, so most states agree on that with an earlier one. */
-  #ofParts({ parts, test }: Extract<Property<unknown>, { kind: "always" }>): () => Outcome {
-    const shown = viewsOf(this.#instance).one;
-    const memos = Array.from({ length: parts }, (_, part) => {
-      const ask = (draft: unknown) => {
-        const outcome = this.#ask(() => isFine(test(draft, part)), PROPERTY_WORK / parts);
-        this.#proof?.ofProperty(shown);
-        return { outcome, read: bitsOf(shown.touched) };
-      };
-      return new StateMemo(this.#instance, ask, [], BYTES_OF_PARTS / parts);
-    });
-    return () => {
-      let all: Outcome = true;
-      for (const memo of memos) {
-        const { outcome, read } = memo.answer(this.#before);
-        for (const { word, mask } of read) this.reads[word]! |= mask;
-        // The search asks every part, so one that throws counts even after one that fails.
-        if (outcome !== true && all !== THROWS) all = outcome;
-      }
-      return all;
-    };
-  }
-
   /** Many states have the same abstract view, so views are kept as text, and the specification explains each pair once. */
   #ofViews(property: Refines<unknown, unknown>): () => Outcome {
     const verdicts = new Map<Outcome, Map<Outcome, Outcome>>();
@@ -276,13 +251,17 @@ export class PropertySubject implements Subject {
 }
 
 /** The limits of what the test of one property remembers. */
-const [MEMO_BYTES, BYTES_OF_PARTS, MAX_VIEWS] = [2 ** 22, 2 ** 21, 2 ** 14];
+const [MEMO_BYTES, MAX_VIEWS] = [2 ** 22, 2 ** 14];
 
 /** Liveness properties do not get here, since they rule out the reduction. */
 function holdsIn(property: Exclude<Property<unknown>, { kind: "step" }>, draft: unknown): boolean {
   switch (property.kind) {
-    case "always":
-      return isFine(property.test(draft, 0));
+    case "always": {
+      let holds = true;
+      // The search asks every part, so one that throws counts even after one that fails.
+      for (let part = 0; part < property.parts; part++) holds = isFine(property.test(draft, part)) && holds;
+      return holds;
+    }
     case "sometimes":
       return isWitness(property, draft);
     case "refines":
