@@ -10,7 +10,8 @@ import { roundAt, showOwner } from "../ado/ado-r.ts";
 import { distinct, isSameData } from "../schema/plain/same.ts";
 import { type Members, neededWith, quorumsOverlap, showMembers } from "./members.ts";
 import type { Entry } from "./observation.ts";
-import { type Observed, objecting } from "./observed.ts";
+import { type Forgotten, type Observed, objecting } from "./observed.ts";
+import { entriesTo } from "./observed-rounds.ts";
 
 /** A node after a step, with its whole log. */
 export interface Member {
@@ -29,22 +30,21 @@ export interface Member {
  */
 export function withMembers(before: Observed, after: Observed, member: Member): Observed {
   const { node, term, leads, members } = member;
-  const { learners: _learners, ...now } = members;
-  const { configurations: known = [], changes = [], forgotten = [] } = before;
+  const now = withoutLearners(members);
+  const { configurations: known = [], changes = [] } = before;
   const earlier = known[node] ?? now;
   const length = Math.max(known.length, node + 1);
   const configurations = Array.from({ length }, (_, at) => (at === node ? now : (known[at] ?? null)));
   const round = roundAt(before.rounds, term);
-  const isOwner = round?.owner === node;
-  // What the leader of an interrupted call has committed may first show at another node, or after its restart.
-  const unseen = leads ? [] : [...forgotten, ...(isOwner ? [] : known.filter((one) => one !== null))];
-  const acted = [earlier, now, ...unseen];
+  const hasLeft = round?.owner === node && !leads && !isSameData(earlier, now);
+  const held = hasLeft && entriesTo(before.rounds, { round: term, index: round.methods.length });
   const observed: Observed = {
-    ...after,
+    ...withForgotten(after, held ? [{ members: earlier, count: held.length }] : []),
     configurations,
-    ...(isOwner && !leads && !isSameData(earlier, now) && { forgotten: distinct([...forgotten, earlier]) }),
     changes: changes.filter(({ index }) => index > after.committed.length),
-    ...(after.committed.length > before.committed.length && { committedBy: distinct(acted) }),
+    ...(after.committed.length > before.committed.length && {
+      committedBy: distinct(committersOf(after, member, [earlier, now])),
+    }),
   };
   if (!leads) return observed;
   const elected = round ? observed : refusing(observed, objectionToElection(before, member, [earlier, now]));
@@ -52,6 +52,36 @@ export function withMembers(before: Observed, after: Observed, member: Member): 
   const inherited = member.log.findLastIndex((entry) => entry.term !== term) + 1;
   const settled = Math.max(inherited + (round?.methods.length ?? 0), after.committed.length);
   return changing(elected, member, { from: earlier, to: now, index: settled + 1 });
+}
+
+const withoutLearners = ({ learners: _learners, ...voting }: Members): Members => voting;
+
+/** Adds configurations that leaders have left, and drops those that can have committed nothing new. */
+export function withForgotten(
+  { forgotten = [], ...observed }: Observed,
+  more: readonly Forgotten[],
+): Observed {
+  const open = [...forgotten, ...more]
+    .filter(({ count }) => count > observed.committed.length)
+    .map(({ members, count }) => ({ members: withoutLearners(members), count }));
+  return open.length === 0 ? observed : { ...observed, forgotten: distinct(open) };
+}
+
+/**
+ * The configurations on which a commit may rest that a node shows first. A follower's own may be stale, so those of the
+ * entry's leaders count, if any is known.
+ */
+function committersOf(
+  { rounds, committed, configurations = [], forgotten = [] }: Observed,
+  { node, term, leads }: Member,
+  own: readonly Members[],
+): readonly Members[] {
+  if (leads) return own;
+  const ofLeaders = rounds
+    .filter(({ round }) => committed.at(-1)!.term <= round && round <= term)
+    .flatMap(({ owner }) => (owner === node ? own : (configurations[owner] ?? [])));
+  const left = forgotten.filter(({ count }) => count >= committed.length).map(({ members }) => members);
+  return [...(ofLeaders.length > 0 ? ofLeaders : own), ...left];
 }
 
 const refusing = (observed: Observed, why: string | undefined): Observed =>

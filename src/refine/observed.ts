@@ -18,12 +18,18 @@ export interface Observed {
   readonly configurations?: readonly (Members | null)[];
   /** The latest commit needs a quorum of one of these: a step can both commit and change the voters, in either order. */
   readonly committedBy?: readonly Members[];
-  /** The configurations that former leaders have left in their own terms, as by a restart. */
-  readonly forgotten?: readonly Members[];
+  /** The configurations that leaders have left, as in a crash, and on which they may have committed more than any node has shown. */
+  readonly forgotten?: readonly Forgotten[];
   /** The entries that have changed their leaders' voters, and are not committed. */
   readonly changes?: readonly { readonly term: number; readonly index: number }[];
   /** Why the last step violates a property, by the property's name. */
   readonly wrong: Objections;
+}
+
+export interface Forgotten {
+  readonly members: Members;
+  /** The most entries that it can have committed. */
+  readonly count: number;
 }
 
 export type Objections = { readonly [property: string]: string };

@@ -3,14 +3,16 @@
 import { roundAt, showOwner } from "../ado/ado-r.ts";
 import { majorityOf, membersOf } from "./members.ts";
 import { committedCount, type Entry, type Observation } from "./observation.ts";
-import { type Objections, type Observed, objecting, showEntries } from "./observed.ts";
+import { type Forgotten, type Objections, type Observed, objecting, showEntries } from "./observed.ts";
 import { refusingCommit, withApplied, withCommitted, withLearnersChecked } from "./observed-commits.ts";
-import { type Member, withMembers } from "./observed-members.ts";
+import { type Member, withForgotten, withMembers } from "./observed-members.ts";
 import { entriesTo, type Holder, isBranch, lead, push, withOwner } from "./observed-rounds.ts";
 
 /** What the observer learns in a step. */
 export interface Sight {
   readonly nodes: readonly (readonly [node: number, observation: Observation])[];
+  /** The configurations of a call that has committed and was interrupted. Its commit may first show later, at any node. */
+  readonly interrupted?: readonly Forgotten[];
   /** What else is wrong with the step. */
   readonly wrong?: Objections;
 }
@@ -21,12 +23,12 @@ type Context = Pick<Holder, "reaccepts" | "isHeldByAll"> & Pick<Member, "quorum"
 /** The observer after a step. If that {@link mayBeExcused}, ask again with `isHeldByAll`, provided that it is true. */
 export function observe(
   before: Observed,
-  { nodes, wrong = {} }: Sight,
+  { nodes, interrupted, wrong = {} }: Sight,
   { reaccepts = false, isHeldByAll = false, quorum = majorityOf }: Partial<Context> = {},
 ): Observed {
   // In one step of a model, followers may already hold what their leader appends.
   const leadersFirst = nodes.toSorted(([, a], [, b]) => Number(b.leads ?? false) - Number(a.leads ?? false));
-  let observed = { ...before, wrong };
+  let observed = { ...(interrupted ? withForgotten(before, interrupted) : before), wrong };
   for (const [node, seen] of leadersFirst)
     observed = observeNode(observed, node, seen, { reaccepts, isHeldByAll, quorum });
   return observed;

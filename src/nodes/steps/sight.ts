@@ -1,7 +1,9 @@
 /** What the observer sees of the calls that a node makes in one step. */
 
 import { showOwner } from "../../ado/ado-r.ts";
-import type { Observation } from "../../refine/observation.ts";
+import { membersOf } from "../../refine/members.ts";
+import { committedCount, type Observation } from "../../refine/observation.ts";
+import type { Forgotten } from "../../refine/observed.ts";
 import type { Sight } from "../../refine/observer.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import type { Call } from "../calls/calls.ts";
@@ -31,7 +33,17 @@ export function sightOf(locals: LocalType, parts: readonly PartialCall[]): Sight
     else if (leads && mayHaveLasted(locals, parts[i]!, parts[i + 1]))
       nodes.push([node, { term, leads, log, compacted } as Observation]);
   }
-  return { nodes, wrong };
+  const interrupted = parts.flatMap((part) => interruptedCommit(locals, part));
+  return { nodes, wrong, ...(interrupted.length > 0 && { interrupted }) };
+}
+
+/** The configurations of a leader before and after a call that commits, if only some of its effects happen. */
+function interruptedCommit(locals: LocalType, { call, effects }: PartialCall): Forgotten[] {
+  if (effects === 0 || effects === call.effects.length) return [];
+  const [before, after] = [locals.decode(call.local), locals.decode(call.next)];
+  const count = committedCount(after);
+  if (!(before.leads || after.leads) || count <= committedCount(before)) return [];
+  return [before, after].flatMap((one) => membersOf(one) ?? []).map((members) => ({ members, count }));
 }
 
 /** Whether the entries of an interrupted call may be on their way to others, or in the log after the restart. */

@@ -57,6 +57,21 @@ test("a commit that shows only after its leader's restart may be one of that lea
   expect(after.committedBy).toEqual([THREE, FOUR]);
 });
 
+test("a commit that a follower shows first is judged by its leader's voters, and by no stale ones", () => {
+  const stale = [1, 2].map((node) => [node, { term: 1, members: THREE }] as const);
+  const before = observe(led([1, 1, THREE], [2, 1, FOUR]), { nodes: stale });
+  const after = observe(before, { nodes: [[1, { term: 1, log: logOf(2), committed: 2, members: THREE }]] });
+  expect(after.committedBy).toEqual([FOUR]);
+});
+
+test("the voters of an interrupted call count for no more than it has committed", () => {
+  const before = observe(led([3, 1, FOUR]), { nodes: [], interrupted: [{ members: THREE, count: 2 }] });
+  const showing = (committed: number): Observed =>
+    observe(before, { nodes: [[1, { term: 1, log: logOf(3), committed, members: FOUR }]] });
+  expect([showing(2).committedBy, showing(3).committedBy]).toEqual([[FOUR, THREE], [FOUR]]);
+  expect(showing(2).forgotten).toBeUndefined();
+});
+
 test("a quorum is one of the voters, and of both sets if they are joint", () => {
   const objection = (members: object, holders: readonly number[]) => {
     const nodes = FIVE.voters.map((at) => ({ log: logOf(holders.includes(at) ? 1 : 0) }));
