@@ -14,6 +14,35 @@ pub(crate) fn call(line: &str) -> Result<Vec<&RawValue>> {
     from_str(fields.get("inputs").ok_or(Error::missing_field("inputs"))?.get())
 }
 
+/// `serde_json` can miss the last digit of a float. Its feature against that would also change the code under test.
+pub(crate) fn exactly(json: &RawValue) -> Result<Value> {
+    let text = json.get();
+    let mut value = from_str(text)?;
+    if !has_float(&value) {
+        return Ok(value);
+    }
+    match &mut value {
+        Value::Array(items) => {
+            *items = from_str::<Vec<_>>(text)?.into_iter().map(exactly).collect::<Result<_>>()?;
+        }
+        Value::Object(fields) => {
+            for (name, field) in from_str::<HashMap<String, _>>(text)? {
+                fields.insert(name, exactly(field)?);
+            }
+        }
+        float => *float = text.parse::<f64>().map_err(Error::custom)?.into(),
+    }
+    Ok(value)
+}
+
+fn has_float(value: &Value) -> bool {
+    match value {
+        Value::Array(items) => items.iter().any(has_float),
+        Value::Object(fields) => fields.values().any(has_float),
+        other => other.is_f64(),
+    }
+}
+
 pub(crate) fn start(input: &Value) -> Result<Start> {
     Ok(Start {
         node: field(input, "node")?,

@@ -66,6 +66,6 @@ impl<N: Node> Replay<N> {
 }
 
 fn parse<T>(input: &RawValue, read: fn(&Value) -> serde_json::Result<T>) -> Result<T, String> {
-    let parsed = serde_json::from_str(input.get()).and_then(|value| read(&value));
+    let parsed = read::exactly(input).and_then(|value| read(&value));
     parsed.map_err(|error| format!("the node cannot read the input {input}: {error}"))
 }

@@ -37,13 +37,13 @@ const ASSUMPTION_OF_RELEASE =
   "the code does the same in a release build: no `debug_assert!` or `cfg(debug_assertions)` changes a node";
 
 const ASSUMPTION_OF_JSON =
-  "serde's JSON keeps all that a node sends, stores and shows: no field is skipped, no `Some(None)` or NaN occurs, and no two untagged variants look alike";
+  "serde's JSON keeps all that a node sends, stores and shows: no field is skipped, no `Some(None)`, `Some(())`, NaN or infinity occurs, the order of no map matters, and no two untagged variants look alike";
 
 const ASSUMPTION_OF_PANICS =
   "a panic that the code catches, as Tokio does for its tasks, or that ends another thread, is no defect by itself";
 
-const ASSUMPTION_OF_C =
-  "a build script names with `rerun-if-changed` each source of C outside its package's folder, or none of those has changed since it ran";
+const ASSUMPTION_OF_SCRIPTS =
+  "a build script names with `rerun-if-changed` each file that it reads outside its package's folder, or none of those has changed since it ran";
 
 function build({ bin, features = [], assumptions = [], ...options }: RustProgramOptions): Built {
   const folder = folderAt(options.folder);
@@ -57,7 +57,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
   ];
   const stamp = join(cargo.target, "muchado-stamp.json");
   for (const id of missedByCargo(stamp)) cargo.clean(id);
-  const { artifacts, libraries, linking, compiling } = cargo.build([
+  const { artifacts, libraries, linking, scripted } = cargo.build([
     ...choice,
     ...(existsSync(lock) ? ["--locked"] : []),
   ]);
@@ -68,12 +68,14 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
   const inputs = [...sourcesOf(executable, folder), ...libraries];
   const sources = inputs.filter((file) => !file.startsWith(cargo.target + sep));
   const files = [...new Set([workspace, lock, ...locals.map((one) => one.manifest_path), ...sources])].sort();
-  const withC = locals.filter((one) => compiling.includes(one.package_id));
+  const withScript = locals.filter((one) => scripted.includes(one.package_id));
+  const isUnwatched = (file: string): boolean =>
+    !files.includes(file) && !file.startsWith(cargo.target + sep);
   writeStamp(stamp, {
     packages: [...new Set([...locals.map((one) => one.package_id), ...linking])],
     files: stamped(sources),
     unwatched: Object.fromEntries([
-      ...withC.map((one) => [one.package_id, stamped(filesOf(one).filter(isSourceOfC))]),
+      ...withScript.map((one) => [one.package_id, stamped(filesOf(one).filter(isUnwatched))]),
       ...artifacts.filter(isVendored).map((one) => [one.package_id, stamped(filesOf(one))]),
     ]),
   });
@@ -90,7 +92,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
       ASSUMPTION_OF_RELEASE,
       ASSUMPTION_OF_JSON,
       ASSUMPTION_OF_PANICS,
-      ...(withC.length > 0 ? [ASSUMPTION_OF_C] : []),
+      ...(withScript.length > 0 ? [ASSUMPTION_OF_SCRIPTS] : []),
       ...assumptions,
     ],
   };
@@ -106,7 +108,13 @@ interface Stamp {
 
 type Stamped = readonly [path: string, digest: string];
 
-const digestOfFile = (file: string): string => digestOf(dirname(file), [file], null);
+/** A package's folder may also hold data or checkpoints. */
+const MAX_READ_BYTES = 2 ** 26;
+
+function digestOfFile(file: string): string {
+  const { size, ctimeMs } = statSync(file);
+  return size > MAX_READ_BYTES ? `${size} ${ctimeMs}` : digestOf(dirname(file), [file], null);
+}
 
 const stamped = (files: readonly string[]): Stamped[] => files.map((file) => [file, digestOfFile(file)]);
 
@@ -131,8 +139,6 @@ function missedByCargo(path: string): readonly string[] {
 }
 
 const filesOf = (artifact: Artifact): string[] => filesAt(dirname(artifact.manifest_path));
-
-const isSourceOfC = (file: string): boolean => /\.([ch](pp|xx)?|cc|hh|in[cl]|s|asm)$/i.test(file);
 
 const isVendored = (artifact: Artifact): boolean =>
   existsSync(join(dirname(artifact.manifest_path), ".cargo-checksum.json"));

@@ -82,6 +82,13 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(host.run([start, add(3), timer("load")])).toMatchObject({ effects: [{ result: 3 }] });
     });
 
+    test("reads every digit of a float", () => {
+      const values = { leases: [1.0715660391465826e-75, { rate: 0.9856906946328695 }] };
+      expect(host.run([{ ...start, settings: { overwrite: values } }])).toMatchObject({
+        effects: [{ values }],
+      });
+    });
+
     test("keeps no node that has panicked", () => {
       host.run([start, add(1)]);
       host.run([start, add(1), timer("fail")]);
@@ -205,6 +212,18 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
         expect(reportIn(folder)).toBe("Some((2, 2))");
       },
     );
+
+    test("follows a file from which a build script generates code", () => {
+      const folder = packageOf({
+        "build.rs": `fn main() { println!("cargo:rerun-if-env-changed=PROTOC");
+          std::fs::copy("term.proto", std::env::var("OUT_DIR").unwrap() + "/term.rs").unwrap(); }`,
+        "src/main.rs": reporting('include!(concat!(env!("OUT_DIR"), "/term.rs"))'),
+        "term.proto": "1",
+      });
+      expect(reportIn(folder)).toBe("Some(1)");
+      writeFileSync(join(folder, "term.proto"), "2");
+      expect(reportIn(folder)).toBe("Some(2)");
+    });
 
     test("runs what it has built, also after a later build", () => {
       const folder = packageOf({ "src/main.rs": reporting("1") });

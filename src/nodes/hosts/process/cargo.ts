@@ -31,8 +31,8 @@ export interface CargoBuild {
   readonly libraries: readonly string[];
   /** The ids of the packages that take such libraries from outside the build. */
   readonly linking: readonly string[];
-  /** The ids of those whose build scripts make such libraries themselves. */
-  readonly compiling: readonly string[];
+  /** The ids of all that have build scripts. */
+  readonly scripted: readonly string[];
 }
 
 /** Cargo's `dev` profile, with the least optimisation that makes calls fast, and with panics that can be caught. */
@@ -117,7 +117,7 @@ export class Cargo {
     const isOutside = (path: string): boolean => !path.includes(this.target);
     return {
       linking: links.filter((one) => one.linked_paths.some(isOutside)).map((one) => one.package_id),
-      compiling: links.filter((one) => !one.linked_paths.every(isOutside)).map((one) => one.package_id),
+      scripted: links.map((one) => one.package_id),
       artifacts: reports.filter((one) => one.reason === "compiler-artifact"),
       libraries: librariesIn(
         folders.map((folder) => resolve(this.#folder, folder)),
