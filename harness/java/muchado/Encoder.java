@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.BlockingQueue;
 
 /** Writes objects as JSON from which {@link Decoder} makes copies. A value names its class unless its place tells it. */
 final class Encoder {
@@ -27,6 +28,8 @@ final class Encoder {
   private static final int MAX_DEPTH = 200;
   /** JSON reads these back by itself. */
   private static final List<Class<?>> NATIVE = List.of(String.class, Boolean.class, Integer.class, ArrayList.class);
+  /** By the name of a constant, the first enum that has been shown with it. */
+  private static final Map<String, Class<?>> FIRST_ENUMS = new LinkedHashMap<>();
 
   /** What the JSON so far lacks. */
   final Set<String> lost = new TreeSet<>();
@@ -55,14 +58,51 @@ final class Encoder {
 
   /** An answer or an observation, which only Muchado reads. */
   Object shown(Object value) {
-    if (value instanceof Collection<?> items) return items.stream().map(this::shown).toList();
+    if (value instanceof Collection<?> items) {
+      noteOwnFields(items);
+      return items.stream().map(this::shown).toList();
+    }
     if (value instanceof Object[] items) return shown(Arrays.asList(items));
-    if (value instanceof Enum<?> constant) return constant.name();
+    if (value instanceof Enum<?> constant) return shownName(constant);
     if (!(value instanceof Map<?, ?> map && map.keySet().stream().allMatch(String.class::isInstance)))
       return stored(value);
+    noteOwnFields(map);
     Map<String, Object> object = new LinkedHashMap<>();
     map.forEach((key, field) -> object.put((String) key, shown(field)));
     return object;
+  }
+
+  /** Takes a collection or a map that is shown as its items. */
+  private void noteOwnFields(Object value) {
+    if (Types.isOfJdk(value.getClass())) return;
+    for (Field field : Types.fieldsOf(value.getClass()))
+      if (!field.isSynthetic() && !Types.isOfJdk(field.getDeclaringClass())) noteLost(field);
+  }
+
+  private String shownName(Enum<?> constant) {
+    Class<?> type = constant.getDeclaringClass();
+    Class<?> first = FIRST_ENUMS.computeIfAbsent(constant.name(), name -> type);
+    if (first != type) List.of(first, type).forEach(this::noteLost);
+    return constant.name();
+  }
+
+  /** Takes a collection, a map or an array, whose copy is made from its items alone. */
+  private void noteLostTraits(Object value) {
+    if (classOfCopy(value) != value.getClass()) lost.add("that a collection is unmodifiable or a view");
+    if (value instanceof BlockingQueue<?> queue && queue.remainingCapacity() < Integer.MAX_VALUE - queue.size())
+      lost.add("the capacity of a queue");
+    if (value instanceof LinkedHashMap) {
+      Field order = Types.fieldsByKey(LinkedHashMap.class).get("accessOrder");
+      if ((Boolean) Types.read(order, value)) noteLost(order);
+    }
+  }
+
+  private void noteLost(Class<?> type) {
+    lost.add("the class " + ClassNames.brief(type.getName()));
+  }
+
+  private void noteLost(Field field) {
+    lost.add(ClassNames.brief(field.getDeclaringClass().getName()) + "." + field.getName());
   }
 
   /** The JDK's views and unmodifiable collections arrive as ordinary ones with the same order. */
@@ -99,6 +139,7 @@ final class Encoder {
 
   private List<Object> itemsOf(Object value, Type declared) {
     if (hasComparator(value)) throw Failures.misuse("a collection with a comparator cannot travel as JSON");
+    noteLostTraits(value);
     List<Object> items = new ArrayList<>();
     Type first = Types.argumentOf(declared, 0);
     Type second = Types.argumentOf(declared, 1);
@@ -124,8 +165,7 @@ final class Encoder {
       Object held = Types.read(field, value);
       if (held == null) continue;
       // The JDK marks fields as transient that it serializes in another way.
-      if (Modifier.isTransient(field.getModifiers()) && !Types.isOfJdk(field.getDeclaringClass()))
-        lost.add(ClassNames.brief(field.getDeclaringClass().getName()) + "." + field.getName());
+      if (Modifier.isTransient(field.getModifiers()) && !Types.isOfJdk(field.getDeclaringClass())) noteLost(field);
       else object.put(keyed.getKey(), encode(held, field.getGenericType()));
     }
     return object;

@@ -15,7 +15,7 @@ export function parseExactly(text: string): Json {
   return JSON.parse(MAY_ROUND.test(text) ? text.replace(TEXT_OR_NUMBER, wrap) : text);
 }
 
-const MAY_CHANGE = /"\d+"\s*:|\d\.0+\b|\d[eE]\+/;
+const MAY_CHANGE = /"\d+"\s*:|\d\.0+\b|\d[eE]\+|\.\d+(?<=[\d.]{19})/;
 const TEXT_AND_COLON = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?/g;
 
 const keysIn = (text: string): string =>
@@ -23,13 +23,19 @@ const keysIn = (text: string): string =>
 
 const isWholeFloat = (token: string): boolean => /^-?\d+[.eE]/.test(token) && /^-?\d+$/.test(String(+token));
 
+/** Seventeen digits are enough for any double, so more come from a decimal. */
+const isLongFraction = (token: string): boolean =>
+  /^-?\d+\./.test(token) && /[1-9]\d{16,}[1-9]/.test(token.replace(".", ""));
+
 /** What other languages can tell in a valid JSON text, and {@link parseExactly} does not keep. */
 export function lostInParsing(text: string): string[] {
   if (!MAY_CHANGE.test(text)) return [];
   const isReordered = keysIn(text) !== keysIn(JSON.stringify(JSON.parse(text)));
+  const tokens = text.match(TEXT_OR_NUMBER)!;
   return [
     ...(isReordered ? ["the order of keys that are numbers"] : []),
-    ...(text.match(TEXT_OR_NUMBER)!.some(isWholeFloat) ? ["that a whole number is a float"] : []),
+    ...(tokens.some(isWholeFloat) ? ["that a whole number is a float"] : []),
+    ...(tokens.some(isLongFraction) ? ["the last digits of long fractions"] : []),
   ];
 }
 

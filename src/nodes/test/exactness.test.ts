@@ -32,6 +32,8 @@ test.for<[string, string[]]>([
   ['{"2": 5, "1": 7}', ["the order of keys that are numbers"]],
   ['[{"a": 5, "1": 7}]', ["the order of keys that are numbers"]],
   ["[1.0]", ["that a whole number is a float"]],
+  ["[1700000000.500000001]", ["the last digits of long fractions"]],
+  ["[0.10000000000000001]", []],
   ['{"1": "1.0", "2": 1.05, "\\u00e9": 1e+300}', []],
 ])("what the reading of %s changes is named", ([text, lost]) => {
   expect(lostInParsing(text)).toEqual(lost);

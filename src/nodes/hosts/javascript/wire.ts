@@ -196,13 +196,17 @@ function ownClassOf(value: object): string | undefined {
   return isKept ? undefined : name;
 }
 
-/** The fields of an object that its JSON lacks. Its getters are lost only for display, which drops its class. */
+/** The fields of an object that its JSON lacks. What it inherits is lost only for display, which drops its class. */
 function lostFields(value: object, isForDisplay: boolean): string[] {
   if (value instanceof Promise) return [];
   const keys = Reflect.ownKeys(value);
   if (Array.isArray(value)) {
     const items = keys.indexOf("length");
-    return [...keys.slice(items + 1).map(String), ...(items < value.length ? ["(holes)"] : [])];
+    return [
+      ...keys.slice(items + 1).map(String),
+      ...(items < value.length ? ["(holes)"] : []),
+      ...(isForDisplay && value.includes(undefined) ? ["(undefined items)"] : []),
+    ];
   }
   if (isPlainData(value, keys)) return [];
   if (types.isTypedArray(value)) return keys.slice(value.length).map(String);
@@ -224,7 +228,8 @@ function lostFields(value: object, isForDisplay: boolean): string[] {
     ...(!isForDisplay && Object.getPrototypeOf(value) === null ? ["(null prototype)"] : []),
     ...(isInWeakMap ? ["(fields in weak maps)"] : []),
     ...unset.map(([name]) => `${name} if undefined`),
-    ...(isForDisplay ? gettersOf(Object.getPrototypeOf(value)) : []),
+    ...(hasInnerContents(value) ? ["(contents)"] : []),
+    ...(isForDisplay ? inheritedFrom(Object.getPrototypeOf(value)) : []),
   ];
 }
 
@@ -235,12 +240,18 @@ function isPlainData(value: object, keys: readonly PropertyKey[]): boolean {
   return items.length === keys.length && !items.includes(undefined);
 }
 
-function gettersOf(prototype: object | null): string[] {
+/** Iterators, `Headers` and the like keep theirs in no property. */
+const hasInnerContents = (value: object): boolean =>
+  types.isBoxedPrimitive(value) || (Symbol.iterator in value && Object.keys(value).length === 0);
+
+/** Getters, and the fields of an object that `Object.create` has taken. Those of a class are the same for all its instances. */
+function inheritedFrom(prototype: object | null): string[] {
   if (prototype === null || prototype === Object.prototype) return [];
   const members = Object.entries(Object.getOwnPropertyDescriptors(prototype));
+  const isOfClass = Object.hasOwn(prototype, "constructor");
   return [
-    ...members.flatMap(([name, { get }]) => (get ? name : [])),
-    ...gettersOf(Object.getPrototypeOf(prototype)),
+    ...members.flatMap(([name, { get, enumerable }]) => (get || (enumerable && !isOfClass) ? name : [])),
+    ...inheritedFrom(Object.getPrototypeOf(prototype)),
   ];
 }
 

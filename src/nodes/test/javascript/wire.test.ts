@@ -67,6 +67,10 @@ test.for([
   ["encode", new Array(2), "Array.(holes)"],
   ["encode", Object.create(null), "Object.(null prototype)"],
   ["display", 2n, "that a number is a bigint"],
+  ["display", [undefined], "Array.(undefined items)"],
+  ["display", Object.create({ key: 1 }), "Object.key"],
+  ["display", Object(1), "Number.(contents)"],
+  ["display", new Set([1]).values(), expect.stringContaining("(contents)")],
 ] as const)("%s names what it loses of %o", ([how, value, loss]) => {
   const wire = new Wire();
   wire[how]({ term: 1n, value }, "it");

@@ -61,6 +61,16 @@ describe.skipIf(lacksJava)("on the JVM", () => {
     });
   });
 
+  test.for<[string, string[]]>([
+    ["sent List.of", ["that a collection is unmodifiable or a view"]],
+    ["sent queue", ["the capacity of a queue"]],
+    ["sent cache", ["LinkedHashMap.accessOrder"]],
+    ["shown batch", ["Probe$Batch.serial"]],
+    ["shown namesakes", ["the class Probe$Role", "the class Probe$Wish"]],
+  ])("what the JSON loses of the %s is named", ([name, lost]) => {
+    expect(holding(host, name).lost).toEqual(lost);
+  });
+
   test("what cannot travel is named", () => {
     expect(holding(host, "sent transient").lost).toEqual(["Probe$Derived.cache"]);
     expect(() => holding(host, "sent circle")).toThrow("leads back to itself");
