@@ -32,6 +32,12 @@ describe("a call", () => {
     expect(sent("defer")).toEqual(["stream", "timeout", "tick"]);
   });
 
+  test("knows dates and weak maps by their constructors", () => {
+    expect(sent("compareClasses")).toEqual([[true, true]]);
+  });
+
+  test("can dispose of a timer", () => expect(sent("dispose")).toEqual([false]));
+
   test("can print", () => expect(sent("print")).toEqual(["printed"]));
 
   test("finds module-level variables as no other node has changed them", () => {

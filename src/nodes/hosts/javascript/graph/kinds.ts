@@ -1,5 +1,6 @@
 /** Tells what the objects with a given prototype hold besides their properties. */
 
+import { originalOf } from "../world/world.ts";
 import { type Constants, nameOf, sourceOf, textName } from "./constants.ts";
 import { PROBE, siteIn } from "./probe.ts";
 
@@ -38,7 +39,7 @@ export class Kinds {
   #examine(prototype: object): Kind {
     const inherited = this.of(Object.getPrototypeOf(prototype));
     const own = (key: PropertyKey): unknown => Object.getOwnPropertyDescriptor(prototype, key)?.value;
-    const owner = own("constructor");
+    const owner = originalOf(own("constructor"));
     if (typeof owner !== "function" || owner.prototype !== prototype) {
       const tag = String(own(Symbol.toStringTag));
       const opaque = /(Iterator|Generator|Helper)$/.test(tag) ? tag : inherited.opaque;

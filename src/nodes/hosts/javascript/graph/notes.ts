@@ -1,6 +1,7 @@
 /** Keeps notes of what built-in objects hide: the parts of bound functions, the entries of weak maps and sets, and new names of functions. */
 
 import { entry } from "../../../../schema/plain/entry.ts";
+import { replaceClass } from "../world/world.ts";
 import { bindOnceListeners } from "./once-listeners.ts";
 
 type Weak = WeakMap<object, unknown> | WeakSet<object>;
@@ -47,15 +48,14 @@ export function keepNotes(): () => void {
   noteKeys(WeakMap.prototype, "set");
   noteKeys(WeakSet.prototype, "add");
   let [count, isLoading] = [0, true];
-  for (const name of ["WeakMap", "WeakSet"] as const) {
-    const numbering = new Proxy(globalThis[name], {
+  for (const original of [WeakMap, WeakSet]) {
+    replaceClass(original, {
       construct(target, given, newTarget) {
         const weak = Reflect.construct(target, given, newTarget);
         if (isLoading) weakNumbers.set(weak, count++);
         return weak;
       },
     });
-    Reflect.set(globalThis, name, numbering);
   }
   return () => {
     isLoading = false;

@@ -47,6 +47,10 @@ export class Timer {
     return this;
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   [Symbol.toPrimitive](): number {
     this.id ||= ++this.clock.ids;
     return this.id;

@@ -4,7 +4,7 @@ import timers from "node:timers";
 import timerPromises from "node:timers/promises";
 import { promisify } from "node:util";
 import { Timer } from "./clock.ts";
-import { current, replace } from "./world.ts";
+import { current, replace, replaceClass } from "./world.ts";
 
 type Run = (...given: unknown[]) => void;
 
@@ -36,13 +36,12 @@ const elapsed = (): number => current.world.clock.read();
 
 function replaceClocks(): void {
   const now = (): number => current.world.origin + Math.floor(elapsed());
-  const date = new Proxy(Date, {
+  replaceClass(Date, {
     construct: (target, given, newTarget) =>
       Reflect.construct(target, given.length === 0 ? [now()] : given, newTarget),
     apply: (target) => new target(now()).toString(),
   });
   replace(Date, { now });
-  replace(globalThis, { Date: date });
   replace(performance, { now: elapsed });
   Object.defineProperty(performance, "timeOrigin", { get: () => now() - Math.floor(elapsed()) });
   const bigint = (): bigint => BigInt(Math.round(elapsed() * 1e6));

@@ -42,3 +42,19 @@ export function replace(target: object, values: { readonly [name: string]: unkno
   for (const [name, value] of Object.entries(values))
     Object.defineProperty(target, name, { value, configurable: true, writable: true });
 }
+
+const originals = new Map<unknown, unknown>();
+
+/** Puts a proxy in place of a built-in class, also as the `constructor` of its instances, which libraries compare with the class. */
+export function replaceClass<Class extends { readonly name: string; readonly prototype: object }>(
+  original: Class,
+  traps: ProxyHandler<Class>,
+): void {
+  const proxy = new Proxy(original, traps);
+  originals.set(proxy, original);
+  replace(globalThis, { [original.name]: proxy });
+  replace(original.prototype, { constructor: proxy });
+}
+
+/** The class for which a value stands, or else the value. */
+export const originalOf = (value: unknown): unknown => originals.get(value) ?? value;
