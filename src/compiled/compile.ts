@@ -223,6 +223,9 @@ function splitOptions(options: readonly string[]) {
 
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
+/** A header that the code only asks for must be there too, or other code would be compiled. */
+const NAMED_HEADER = /(?:^\s*#\s*include|__has_include\s*\()\s*(["<])([^">]+)[">]/gm;
+
 /** Reads a file, and the headers that it includes from its own folder or from `searched`. The compiler provides the others. */
 function readWithIncludes(path: string, searched: readonly string[], found: Map<string, string>): void {
   if (found.has(path)) return;
@@ -234,7 +237,7 @@ function readWithIncludes(path: string, searched: readonly string[], found: Map<
     throw new CompileError(`${path} cannot be read`);
   }
   found.set(path, text);
-  for (const [, sign, name] of text.matchAll(/^\s*#\s*include\s*(["<])([^">]+)[">]/gm)) {
+  for (const [, sign, name] of text.matchAll(NAMED_HEADER)) {
     const folders = sign === "<" ? searched : [dirname(path), ...searched];
     for (const included of folders.map((folder) => resolve(folder, name!)).filter(isFile))
       readWithIncludes(included, searched, found);

@@ -23,6 +23,7 @@ test.each([
   ["#include <b.h>", (folder: string) => [`-I${folder}`]],
   ['#include "b.h"', (folder: string) => ["-I", folder]],
   ["#include <b.h>", (folder: string) => ["-isystem", folder]],
+  ["#if __has_include(<b.h>)", (folder: string) => [`-I${folder}`]],
   ["", (folder: string) => ["-include", join(folder, "b.h")]],
   ["", (folder: string) => ["-include", "b.h", `-I${folder}`]],
 ])("headers that options lead to count, and their folder does not (%#)", (text, optionsFor) => {
