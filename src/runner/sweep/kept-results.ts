@@ -72,9 +72,13 @@ export class KeptResults {
       this.#results.set(key, result);
       appendFileSync(this.#file, `${JSON.stringify([key, result])}\n`);
     };
-    return { result: this.#results.get(key), keep };
+    const result = this.#results.get(key);
+    return { result: result && blackBoxOf(plan.instance) ? asScouted(result) : result, keep };
   }
 }
+
+/** A library can load or read what no digest covers, such as a patched package. So its rows need a check in each sweep. */
+const asScouted = ({ row: _row, ...result }: Result): Result => ({ ...result, isChecked: false });
 
 /** At other bounds, a model may read other files, and a library may run other code. */
 async function keyOf(plan: PlannedRun): Promise<string | undefined> {

@@ -95,6 +95,21 @@ describe.concurrent("muchado sweep", () => {
     expect((await swept(cwd, ...words)).verdict).toBe("violated");
   });
 
+  test("checks a library's kept rows again, since it may read what no digest covers", async () => {
+    const cwd = project({
+      "m.js": `import { nodeModel, program } from "muchado/nodes";
+        const host = program({ command: [process.execPath, "node.cjs"] });
+        export default nodeModel({ name: "m", about: "a node", host, without: ["refines-ado"] });`,
+      "node.cjs": `require("node:readline").createInterface(process.stdin)
+        .on("line", () => console.log(JSON.stringify(require("./library.cjs"))));`,
+      "library.cjs": "module.exports = { effects: [], observed: {} };",
+    });
+    const words = ["--results", "kept", "--bound", "nodes=1", "--faults", "crash=0,duplicate=0"];
+    expect(rowsOf(await swept(cwd, ...words))).toHaveLength(1);
+    writeFileSync(join(cwd, "library.cjs"), 'module.exports = { failure: "a defect" };');
+    expect((await swept(cwd, ...words)).verdict).toBe("violated");
+  });
+
   test.for([
     [["m.js", "--bound", "top=3..2"], "top=3..2 leaves no value"],
     [["m.js", "--bound", "top=.."], "is not name=number or name=from..to"],
