@@ -18,6 +18,8 @@ type server struct {
 	network     *transport
 	disk        *storage
 	machine     *machine
+
+	hasWaitingChange bool
 }
 
 // features is the setting of that name.

@@ -19,21 +19,33 @@ func (s *server) changeMembers(change string) {
 	for distance := 1; distance < s.host.Nodes; distance++ {
 		other := (s.host.ID + distance) % s.host.Nodes
 		id, votes := idOf(other), slices.Contains(members.Voters, other)
-		// Each call blocks until the leader can take another change.
 		switch {
 		case change == "addLearner" && !votes && !slices.Contains(members.Learners, other):
-			go s.raft.AddNonvoter(id, raft.ServerAddress(id), 0, 0)
+			s.ask(func() { s.raft.AddNonvoter(id, raft.ServerAddress(id), 0, 0) })
 		case change == "addVoter" && !votes:
-			go s.raft.AddVoter(id, raft.ServerAddress(id), 0, 0)
+			s.ask(func() { s.raft.AddVoter(id, raft.ServerAddress(id), 0, 0) })
 		case change == "removeVoter" && votes:
-			go s.raft.RemoveServer(id, 0, 0)
+			s.ask(func() { s.raft.RemoveServer(id, 0, 0) })
 		case change == "removeLeader" && votes:
-			go s.raft.RemoveServer(idOf(s.host.ID), 0, 0)
+			s.ask(func() { s.raft.RemoveServer(idOf(s.host.ID), 0, 0) })
 		default:
 			continue
 		}
 		return
 	}
+}
+
+// ask makes a call that blocks until the leader can take another change, unless one waits already. A last
+// voter would take both within one input, and commit on a configuration that is never observed.
+func (s *server) ask(change func()) {
+	if s.hasWaitingChange {
+		return
+	}
+	s.hasWaitingChange = true
+	go func() {
+		change()
+		s.hasWaitingChange = false
+	}()
 }
 
 func (s *server) Members() *node.Members {

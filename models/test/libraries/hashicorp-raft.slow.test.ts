@@ -55,6 +55,7 @@ describe.skipIf(lacksGo || !isLong)("hashicorp/raft, at length,", () => {
     { snapshot: 1, recovers: 1 },
     { outside: 1, addVoter: 1 },
     { removeVoter: 1, crash: 1 },
+    { outside: 1, addVoter: 1, removeVoter: 1, request: 0 },
     { sendFailed: 1, commit: 1 },
     { order: 7, crash: 1 },
   ])("holds with %o", (bounds) => {
