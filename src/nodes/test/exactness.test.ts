@@ -194,3 +194,28 @@ test("a property sees a crash between a store and an answer", async () => {
   });
   expect((await run(host, { ...ANSWERED, faults: { crash: 1 } })).verdict).toBe("violated");
 });
+
+test("a commit that only a follower shows may rest on voters that its leader loses in a crash", async () => {
+  const log = [{ term: 1 }];
+  const host = plainHost({
+    start: ({ node, stored }) => ({
+      node,
+      leads: node === 0 && !stored.hasLed,
+      committed: 0,
+      voters: [0, 1, 2, 3],
+    }),
+    step(self, { kind }, effects) {
+      if (kind === "message") self.committed = 1;
+      if (!self.leads) return;
+      [self.committed, self.voters] = [1, [0, 1, 2]];
+      effects.push(
+        { kind: "store", values: { hasLed: true } },
+        { kind: "send", to: 1, message: "commit" },
+        { kind: "store", values: { committed: 1 } },
+      );
+    },
+    observe: ({ node, voters, ...seen }) => ({ ...seen, log: node < 2 ? log : [], members: { voters } }),
+  });
+  const { holds } = await run(host, { nodes: 4, request: 0, timers: { remove: 1 }, faults: { crash: 1 } });
+  expect(holds).toBe(true);
+});
