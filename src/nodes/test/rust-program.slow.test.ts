@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readdirSync, utimesSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, describe, expect, test, vi } from "vitest";
@@ -220,6 +220,7 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
         "src/main.rs": reporting('include!(concat!(env!("OUT_DIR"), "/term.rs"))'),
         "term.proto": "1",
       });
+      symlinkSync(folder, join(folder, "circle"), "junction");
       expect(reportIn(folder)).toBe("Some(1)");
       writeFileSync(join(folder, "term.proto"), "2");
       expect(reportIn(folder)).toBe("Some(2)");

@@ -2,7 +2,16 @@
 
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
+import {
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+} from "node:fs";
 import { join, relative, sep } from "node:path";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { isLeadingThread } from "../../../schema/plain/leading-thread.ts";
@@ -24,10 +33,15 @@ export function folderAt(given: string | URL): string {
 const NO_SOURCES = /^(\..*|node_modules|target|__pycache__)$/;
 
 /** A file, or the files below a folder, sorted. Hidden files and the usual folders of packages and builds are left out. */
-export function filesAt(path: string): string[] {
+export const filesAt = (path: string): string[] => filesWithin(path, []);
+
+/** @param above the real paths of the folders on the way, to which a link may lead back */
+function filesWithin(path: string, above: readonly string[]): string[] {
   if (!statSync(path, { throwIfNoEntry: false })?.isDirectory()) return existsSync(path) ? [path] : [];
+  const real = realpathSync(path);
+  if (above.includes(real)) return [];
   const names = readdirSync(path).filter((name) => !NO_SOURCES.test(name));
-  return names.sort().flatMap((name) => filesAt(join(path, name)));
+  return names.sort().flatMap((name) => filesWithin(join(path, name), [...above, real]));
 }
 
 /**
