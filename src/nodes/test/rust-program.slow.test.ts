@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readdirSync, utimesSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, describe, expect, test, vi } from "vitest";
@@ -80,6 +80,13 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(host.run([overwriting(2), add(0)])).toMatchObject({ observed: { term: 2 } });
       expect(host.run([overwriting(null)])).toMatchObject({ observed: { term: 0 } });
       expect(host.run([start, add(3), timer("load")])).toMatchObject({ effects: [{ result: 3 }] });
+    });
+
+    test("reads every digit of a float", () => {
+      const values = { leases: [1.0715660391465826e-75, { rate: 0.9856906946328695 }] };
+      expect(host.run([{ ...start, settings: { overwrite: values } }])).toMatchObject({
+        effects: [{ values }],
+      });
     });
 
     test("keeps no node that has panicked", () => {
@@ -205,6 +212,19 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
         expect(reportIn(folder)).toBe("Some((2, 2))");
       },
     );
+
+    test("follows a file from which a build script generates code", () => {
+      const folder = packageOf({
+        "build.rs": `fn main() { println!("cargo:rerun-if-env-changed=PROTOC");
+          std::fs::copy("term.proto", std::env::var("OUT_DIR").unwrap() + "/term.rs").unwrap(); }`,
+        "src/main.rs": reporting('include!(concat!(env!("OUT_DIR"), "/term.rs"))'),
+        "term.proto": "1",
+      });
+      symlinkSync(folder, join(folder, "circle"), "junction");
+      expect(reportIn(folder)).toBe("Some(1)");
+      writeFileSync(join(folder, "term.proto"), "2");
+      expect(reportIn(folder)).toBe("Some(2)");
+    });
 
     test("runs what it has built, also after a later build", () => {
       const folder = packageOf({ "src/main.rs": reporting("1") });
