@@ -130,10 +130,16 @@ describe("a certificate", () => {
   const provenance = { target: "lamp", digest: "sha256:1", tool: { name: "muchado", version: "1.0.0" } };
   const kept = certify(holding, provenance);
 
-  test("of a proof names the sizes that it leaves out", () => {
+  test("of a proof names the sizes that it leaves out, and stands for no others", () => {
     const scope = { free: ["nodes"], fixed: {}, faults: [], properties: [], uncovered: [], conjuncts: [] };
-    const proof = { ...blankProof(scope), leftOut: ["nodes % 2 === 0"] };
-    expect(certify({ ...holding, proof }, provenance).proof).toMatchObject({ leftOut: proof.leftOut });
+    const without = (...leftOut: string[]) =>
+      certify({ ...holding, proof: { ...blankProof(scope), leftOut } }, provenance);
+    const odd = without("lamp.ts:2:5: nodes % 2 === 0");
+    expect(odd.proof).toMatchObject({ leftOut: ["lamp.ts:2:5: nodes % 2 === 0"] });
+    expect(differenceOf(odd, without("models/lamp.ts:9:3: nodes % 2 === 0"))).toBeUndefined();
+    expect(differenceOf(odd, without("lamp.ts:2:5: nodes > 3"))).toContain("other sizes");
+    expect(differenceOf(without(), odd)).toContain("other sizes");
+    expect(differenceOf({ ...without(), tool: { name: "muchado", version: "0.1.0" } }, odd)).toBeUndefined();
   });
 
   test("stands for the same model with the same figures, in any time and by any version", () => {
