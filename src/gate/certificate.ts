@@ -151,8 +151,8 @@ export function differenceOf(kept: Certificate, now: Certificate): string | unde
     }
   }
   if (kept.exact && !now.exact) return "the certified search was exact, but this one was not";
-  // Certificates of version 0.1 do not record these sizes.
-  if (!kept.tool.version.startsWith("0.1.") && leftOutBy(kept) !== leftOutBy(now))
+  // Certificates of version 0.1.0 do not record these sizes.
+  if (kept.tool?.version !== "0.1.0" && leftOutBy(kept) !== leftOutBy(now))
     return "the proof leaves out other sizes than the certified one";
   return undefined;
 }
