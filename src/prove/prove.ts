@@ -26,6 +26,7 @@ import { digestOfFormulas } from "./stages/digest.ts";
 import { MissedBranches } from "./stages/missed-branches.ts";
 import { PlainInduction } from "./stages/plain-induction.ts";
 import { SmallSize, smallSizes, TooLarge } from "./stages/small-size.ts";
+import { unreadProperties } from "./stages/uncovered.ts";
 import type { Obligation } from "./system/obligations.ts";
 import { NOWHERE, Unprovable } from "./values/execution.ts";
 
@@ -65,7 +66,7 @@ const SECOND_OPINION = { sizes: 6, beyond: 16, steps: 500_000 };
 
 /** The formulas have integers of any size. */
 const IS_EXACT =
-  "arithmetic is exact: numbers stay below 2^53, 2^42 in a sum with a fraction, and 2^31 before >>";
+  "arithmetic is exact: numbers stay below 2^53, 2^42 where fractions are used, and 2^31 before >>";
 
 export class Prover {
   /** The actions that no state enables, as far as the solver can tell. */
@@ -78,6 +79,8 @@ export class Prover {
   #first: SmallSize | undefined;
   /** For each free bound, the largest value at which a counterexample to the open obligations was sought. */
   readonly #soughtUpTo: { [bound: string]: number } = {};
+  /** The properties outside the proof whose code could not be followed. */
+  #unread: readonly string[] = [];
   #stage = "translating";
 
   constructor(task: ProofTask) {
@@ -98,8 +101,16 @@ export class Prover {
   /** What a proof with these options does not show, to follow "assuming that". */
   get assumptions(): string[] {
     const parts = this.#task.scope.assumeInRange ? (this.#all?.overflowing ?? []) : [];
-    const inRange = `no step gives a field a value outside its type: ${parts.join(", ")}`;
-    return parts.length === 0 ? [IS_EXACT] : [inRange, IS_EXACT];
+    const about = (names: readonly string[], text: string): string[] =>
+      names.length === 0 ? [] : [`${text}: ${names.join(", ")}`];
+    return [
+      ...about(parts, "no step gives a field a value outside its type"),
+      ...about(
+        this.#unread,
+        "these properties change nothing outside the state, as sorting a shared array would",
+      ),
+      IS_EXACT,
+    ];
   }
 
   get scripts(): Script[] {
@@ -211,7 +222,8 @@ export class Prover {
 
   /** Code that no translation covers has run too, such as `system` at other values of a fixed bound. */
   async #requireUnchanged(): Promise<void> {
-    const { instance, pace, pristineDigest } = this.#task;
+    const { instance, scope, pace, pristineDigest } = this.#task;
+    this.#unread = await pace.run(() => unreadProperties(instance.model, scope));
     if (pristineDigest === undefined) return;
     if ((await pace.run(() => digestOfFormulas(instance.model, this.#task))) !== pristineDigest)
       throw new Unprovable(

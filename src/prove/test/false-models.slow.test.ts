@@ -30,6 +30,22 @@ test("a value that system computes only the first time is refused", async () => 
   expect(refusal).toContain("this changes a variable or an object outside the state");
 });
 
+test("a property outside the proof may not sort what an action reads, and is named if it cannot be read", async () => {
+  const provedWith = (sorting: string) => {
+    const source = sourceOf({
+      before: "const order = id.values().toReversed();",
+      state: "owner: id",
+      parts: `actions: { take: action({}, (s) => void (s.owner = order[0])) },
+        properties: { rises: step((was, now) => now.owner >= was.owner), far: sometimes((s) => s.owner > 5 && ${sorting}[0] === 0) }`,
+    });
+    return prove(modelFrom(source), OPTIONS);
+  };
+  expect((await provedWith("order.sort((a, b) => a - b)")).refusal).toContain("outside the state");
+  expect((await provedWith("order.sort()")).assumptions).toContainEqual(
+    expect.stringMatching(/array would: far$/),
+  );
+});
+
 const COMMAND = fileURLToPath(new URL("../../../../bin/muchado.js", import.meta.url));
 const STAY = "actions: { stay: action({}, () => {}) }";
 
@@ -78,6 +94,18 @@ test.for([
     "seconds: range(0, 2 ** 30), nanos: range(0, 3)",
     `${STAY}, properties: { early: always((s) => s.seconds + s.nanos / 1e9 > nodes) }`,
     "so fine a fraction",
+  ],
+  [
+    "two fractions that round to one number",
+    "a: range(0, 2 ** 30)",
+    `${STAY}, properties: { less: always((s) => s.a / 1_000_000_007 < (s.a + 1) / 1_000_000_008) }`,
+    "cannot compare these fractions",
+  ],
+  [
+    "a comparison that is undefined",
+    "log: list(id, 2)",
+    `${STAY}, properties: { few: always((s) => [...s.log].toSorted(undefined).length < 3) }`,
+    "needs a comparison",
   ],
   [
     "a Set of parts of the state",

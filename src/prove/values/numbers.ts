@@ -88,14 +88,26 @@ const both = (a: Value, b: Value, code: (a: Single, b: Single) => Value): Value 
 const fractionOf = (value: Single): Fraction =>
   value instanceof Fraction ? value : new Fraction(integer(value), 1);
 
+/** With a larger one, JavaScript rounds a fraction away beside numbers that models have, such as milliseconds since 1970. */
+const MAX_BOTTOM = 1024;
+const ROUNDED_TOGETHER =
+  "a proof cannot compare these fractions, which JavaScript rounds: multiply both sides";
+
+/** Refuses two fractions whose order may change as they are rounded. */
+function requireApart(a: Fraction, b: Fraction): void {
+  const [coarse, fine] = a.bottom < b.bottom ? [a, b] : [b, a];
+  const factor = fine.bottom % coarse.bottom === 0 ? 1 : coarse.bottom;
+  if (a.isBlurred || b.isBlurred || factor > MAX_BOTTOM) refuse(ROUNDED_TOGETHER);
+  for (const top of [fine.top, times(fine.top, -1)]) noteLimit(top, 2 ** 52 / factor, ROUNDED_TOGETHER);
+}
+
 /** `a <= b` */
 export function isAtMost(a: Value, b: Value): Term {
   const result = both(a, b, (one, other) => {
     if (one instanceof Infinite || other instanceof Infinite)
       return literal(one === MINUS_INFINITY || other === INFINITY);
     const [left, right] = [fractionOf(one), fractionOf(other)];
-    if ((left.isBlurred || right.isBlurred) && left.bottom > 1 && right.bottom > 1)
-      refuse("a proof cannot compare these fractions, which JavaScript rounds: multiply both sides");
+    if (left.bottom > 1 && right.bottom > 1) requireApart(left, right);
     return atMost(times(left.top, right.bottom), times(right.top, left.bottom));
   });
   return result instanceof Term ? result : literal(false);
@@ -113,15 +125,13 @@ export function negated(value: Value): Value {
   });
 }
 
-/** With a larger one, JavaScript rounds a fraction away beside numbers that models have, such as milliseconds since 1970. */
-const MAX_ADDED_BOTTOM = 1024;
 const ROUNDED_AWAY =
   "a proof cannot add so fine a fraction, which JavaScript may round away: multiply both sides";
 
 export function add(a: Value, b: Value): Value {
   return both(a, b, (one, other) => {
     if (one instanceof Fraction) {
-      if (one.bottom > MAX_ADDED_BOTTOM) refuse(ROUNDED_AWAY);
+      if (one.bottom > MAX_BOTTOM) refuse(ROUNDED_AWAY);
       const top = plus(one.top, times(integer(other), one.bottom));
       for (const amount of [top, times(top, -1)]) noteLimit(amount, 2 ** 52, ROUNDED_AWAY);
       const isBlurred = !Number.isInteger(Math.log2(one.bottom));

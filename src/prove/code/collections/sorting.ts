@@ -3,10 +3,10 @@
 import { allEqual, and, atMost, below, equals, ite, not, or, precedes } from "../../logic/formulas.ts";
 import { substitution } from "../../logic/quantifiers.ts";
 import { linear, minus, plus, sum, times } from "../../logic/sums.ts";
-import { literal, ONE, type Term, ZERO } from "../../logic/term.ts";
+import { FALSE, literal, ONE, type Term, ZERO } from "../../logic/term.ts";
 import { asOne } from "../../loops/effects.ts";
 import { call } from "../../values/callable.ts";
-import { apart, execution, hazard, where } from "../../values/execution.ts";
+import { apart, execution, hazard, refuse, where } from "../../values/execution.ts";
 import { withoutEffects } from "../../values/journal.ts";
 import { List } from "../../values/list.ts";
 import { existsFor, renamed, type Segment, single, variablesOf } from "../../values/segment.ts";
@@ -17,6 +17,7 @@ const INCONSISTENT =
   "a proof needs a comparison here that orders by some numbers, as in a.term - b.term || a.id - b.id";
 
 export function sorted(list: List, compare: Value): List {
+  if (holdsOf(compare, (one) => literal(one === undefined)) !== FALSE) refuse(INCONSISTENT);
   const { segments } = list;
   const isDefined = (item: Value): Term => holdsOf(item, (one) => literal(one !== undefined));
   hazard("limit", not(allItems(list, isDefined)), "a proof cannot sort an array with undefined in it");

@@ -1,0 +1,31 @@
+/** Reads the properties that a proof does not cover. A search runs them between steps, so they could change what actions do. */
+
+import type { Model } from "../../model/model.ts";
+import type { ProofScope } from "../../verdict/proof.ts";
+import { field } from "../code/members.ts";
+import { withinSteps } from "../logic/work.ts";
+import { SymbolicSystem } from "../system/symbolic-system.ts";
+import { call } from "../values/callable.ts";
+import { CHANGES_OUTSIDE, execute, Unprovable } from "../values/execution.ts";
+
+const MAX_STEPS = 300_000;
+
+/** Those whose code cannot be followed to its end.  @throws Unprovable if one changes something outside the state */
+export function unreadProperties(model: Model, { fixed, uncovered }: ProofScope): string[] {
+  if (uncovered.length === 0) return [];
+  const system = new SymbolicSystem(model, { fixed });
+  return uncovered.filter((name) => !["from", "test"].every((test) => isRead(system, name, test)));
+}
+
+function isRead(system: SymbolicSystem, name: string, test: string): boolean {
+  const run = (): void => {
+    const code = field(system.find(name, "properties", "extraProperties"), test);
+    if (code !== undefined) call(code, system.draftOfModel(system.arbitrary.copy()));
+  };
+  try {
+    return withinSteps(MAX_STEPS, () => execute(false, run)) !== undefined;
+  } catch (error) {
+    if (error instanceof Unprovable && !error.message.endsWith(CHANGES_OUTSIDE)) return false;
+    throw error;
+  }
+}
