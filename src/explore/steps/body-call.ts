@@ -1,8 +1,10 @@
 /** Generates the code that calls the body of an action on a packed state. */
 
 import type { Instance, Transition } from "../../model/instance.ts";
-import { choiceOn, isUntyped, Stage, type StepLabel } from "../../model/plain.ts";
+import { isUntyped, Stage, type StepLabel } from "../../model/plain.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
+import { isHashConsed } from "../../schema/plain/hash-consing.ts";
+import { chosenAgain } from "./choice-loops.ts";
 import { each } from "./word-source.ts";
 
 /**
@@ -41,10 +43,20 @@ export function bodyCall(runs: PlainReruns, transition: Transition, choice: stri
 function choiceSource(unit: Unit, transition: Transition, choice: string): string {
   const computed = unit.opensArrays ? transition.parameters.filter(isUntyped) : [];
   if (computed.length === 0) return choice;
-  const holdsArray = computed.map(
-    ([name]) => `Array.isArray(${choice}.${name}) && "$path" in ${choice}.${name}`,
-  );
-  return `${holdsArray.join(" || ")} ? ${unit.bind(choiceOn, "choiceOn")}(draft, ${unit.bind(transition, "transition")}, ${choice}) : ${choice}`;
+  const tests = computed.map(([name]) => `${unit.bind(mayHoldArray, "mayHoldArray")}(${choice}.${name})`);
+  const again = `${unit.bind(chosenAgain, "chosenAgain")}(draft, ${unit.bind(transition, "transition")}, ${choice})`;
+  return `${tests.join(" || ")} ? ${again} : ${choice}`;
+}
+
+const MAX_DEPTH = 4;
+
+/** Whether an array of the state may be within a value. Other parts of the state open their arrays when they are asked for them. */
+function mayHoldArray(value: unknown, depth = 0): boolean {
+  if (typeof value !== "object" || value === null) return typeof value === "function";
+  if ("$path" in value) return Array.isArray(value);
+  if (isHashConsed(value)) return false;
+  const isData = Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
+  return !isData || depth === MAX_DEPTH || Object.values(value).some((part) => mayHoldArray(part, depth + 1));
 }
 
 /** Runs interrupted bodies again on plain data. */
@@ -73,7 +85,7 @@ export class PlainReruns {
     this.unit.opened.abandon();
     this.#stage ??= new Stage(this.instance);
     const draft = this.#stage.show(root.load(before, address));
-    const answer = transition.body(draft, choiceOn(draft, transition, choice));
+    const answer = transition.body(draft, chosenAgain(draft, transition, choice));
     root.store(words, address, this.#stage.state, "");
     return answer;
   }

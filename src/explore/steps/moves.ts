@@ -13,6 +13,7 @@ import type { Address, Position } from "../../schema/drafts/layout.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 import { internedIn } from "../../schema/parts.ts";
 import { bodyCall, PlainReruns } from "./body-call.ts";
+import { choosingSource } from "./choice-loops.ts";
 import { answerSource, breachSource } from "./contract.ts";
 import { draftSource, each, some } from "./word-source.ts";
 import { grown, offHeap } from "./words.ts";
@@ -240,7 +241,8 @@ function actionSource(
   visit: (answer: string) => string,
 ): { functions: string; list: string; end: number } {
   const { unit } = runs;
-  const choice = unit.bind(transition.makeChoice(), "choice");
+  const chosen = transition.makeChoice();
+  const choice = unit.bind(chosen, "choice");
   const placeOf = (name: string): string => `${choice}[${JSON.stringify(name)}]`;
   const tests = numbered.flatMap(({ name, numbering: { passes } }) =>
     passes === undefined ? [] : [`unwritten(${unit.bind(passes, "passes")}(draft, ${placeOf(name)}))`],
@@ -249,7 +251,12 @@ function actionSource(
   const answer = tests.length === 0 ? call : `${tests.join(" && ")} ? ${call} : false`;
   const drawing = drawn.reduceRight(
     (inner, { name, domain, address }) =>
-      domain.loopSource(unit, words, address, (_, value) => `${placeOf(name)} = ${value}; ${inner}`),
+      domain.loopSource(
+        unit,
+        words,
+        address,
+        (code, value) => `${choosingSource(unit, chosen, [name, domain], { code, value })} ${inner}`,
+      ),
     visit(answer),
   );
   const [one, list] = [unit.fresh(`one_${transition.name}`), unit.fresh(`list_${transition.name}`)];

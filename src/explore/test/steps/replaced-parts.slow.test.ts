@@ -36,20 +36,36 @@ const sideOf = (x: number) => ({
 });
 const first = () => ({ out: 0, a: sideOf(1), b: sideOf(2) }) as unknown as Draft;
 
+/** How `chosen` hands out a part of the state, and how the body gets it back. */
+interface Wrapping {
+  wrap(part: object): unknown;
+  unwrap(value: never): never;
+}
+
+const WRAPPINGS = {
+  itself: { wrap: (part) => part, unwrap: (part) => part },
+  "an object": { wrap: (part) => ({ part }), unwrap: ({ part }: { part: never }) => part },
+  "a closure": { wrap: (part) => () => part, unwrap: (get: () => never) => get() },
+} satisfies { [name: string]: Wrapping };
+
 /** A model that runs `body` once, as the last of many choices that all replace a record. */
-function once(body: Body): Instance {
+function once(body: Body, { wrap, unwrap }: Wrapping): Instance {
   const build = () =>
     system(fields, ({ action, chosen }) => ({
       init: action({}, (s) => void Object.assign(s, first())),
       actions: {
         go: action(
-          { row: chosen((s) => [s.b.rows[1]!]), line: chosen((s) => [s.b.grid[1]!]), turn: range(0, 69) },
+          {
+            row: chosen((s) => [wrap(s.b.rows[1]!)]),
+            line: chosen((s) => [wrap(s.b.grid[1]!)]),
+            turn: range(0, 69),
+          },
           (s, { row, line, turn }) => {
             if (s.out !== 0) return false;
             if (turn < 69) s.a.point = { x: 1 };
             else {
               s.out = 3;
-              body(s, row, line);
+              body(s, unwrap(row as never), unwrap(line as never));
             }
           },
         ),
@@ -100,39 +116,48 @@ const bodies: { readonly [what: string]: Body } = {
 
 const maxBytes = 2 ** 22;
 
-describe.each([false, true])("Where arrays are open (%s), a body", (indexesArrays) => {
-  const search = (body: Body) => {
-    const instance = once(body);
-    instance.accessPatterns.indexesArrays = indexesArrays;
-    return { instance, ...explore(instance, { maxBytes }) };
-  };
+const settings = [false, true].flatMap((isOpen) =>
+  Object.entries(WRAPPINGS).map((wrapping) => [isOpen, ...wrapping] as const),
+);
 
-  test.each(Object.entries(bodies))("%s", (_, body) => {
-    const after = first();
-    body(Object.assign(after, { out: 3 }), after.b.rows[1]!, after.b.grid[1]!);
-    const { instance, fault, memory } = search(body);
-    expect(fault?.message).toBeUndefined();
-    expect(statesIn(instance, memory).map((state) => JSON.parse(state))).toEqual([first(), after]);
-    expect(searchPlainly(instance).states.map(({ state }) => state)).toEqual([first(), after]);
-  });
+describe.each(settings)(
+  "Where arrays are open (%s) and a part is chosen as %s, a body",
+  (indexesArrays, _, wrapping) => {
+    const search = (body: Body) => {
+      const instance = once(body, wrapping);
+      instance.accessPatterns.indexesArrays = indexesArrays;
+      return { instance, ...explore(instance, { maxBytes }) };
+    };
 
-  test("cannot write to a part that it replaced", () => {
-    const { fault } = search((s) => {
-      const { cells } = s.a;
-      s.a = { ...s.a };
-      cells[1] = 3;
+    test.each(Object.entries(bodies))("%s", (_, body) => {
+      const after = first();
+      body(Object.assign(after, { out: 3 }), after.b.rows[1]!, after.b.grid[1]!);
+      const { instance, fault, memory } = search(body);
+      expect(fault?.message).toBeUndefined();
+      expect(statesIn(instance, memory).map((state) => JSON.parse(state))).toEqual([first(), after]);
+      expect(searchPlainly(instance).states.map(({ state }) => state)).toEqual([first(), after]);
     });
-    expect(fault?.message).toContain("a was replaced, so a write through an earlier variable would be lost");
-  });
 
-  test("needs no second run to use what it assigned", () => {
-    const { instance, ending } = search((s) => {
-      s.a = { ...s.a, point: { x: s.a.point.x + 1 } };
-      s.a.cells[1] = s.a.point.x;
+    test("cannot write to a part that it replaced", () => {
+      const { fault } = search((s) => {
+        const { cells } = s.a;
+        s.a = { ...s.a };
+        cells[1] = 3;
+      });
+      expect(fault?.message).toContain(
+        "a was replaced, so a write through an earlier variable would be lost",
+      );
     });
-    expect([ending, instance.accessPatterns.keepsReplaced]).toEqual(["complete", false]);
-  });
-});
+
+    test("needs no second run to use what it assigned", () => {
+      const { instance, ending } = search((s) => {
+        s.a = { ...s.a, point: { x: s.a.point.x + 1 } };
+        s.a.cells[1] = s.a.point.x;
+      });
+      expect([ending, instance.accessPatterns.keepsReplaced]).toEqual(["complete", false]);
+    });
+  },
+);
 
 test("Order reduction knows what a body writes by assigning an element", () => {
   const build = () =>
