@@ -60,7 +60,7 @@ export class Gateway {
     return this.#until(() => this.#read("idleAt") > 0 && this.#read("unsent") === 0);
   }
 
-  /** Likewise, until all delivered states are looked up. */
+  /** Waits in the same way until all delivered states are looked up. */
   settled(): Promise<boolean> {
     return this.#until(() => this.#read("idleAt") === this.#read("given") + 1);
   }

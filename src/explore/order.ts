@@ -80,7 +80,7 @@ export function findIndependence(
     else for (const state of states) look(property, view, state);
   }
   stubborn.addVisible(view.touched);
-  // What the first levels reveal should not restart a long search.
+  // Search the first levels now, so that a discovery there does not restart a long search.
   const { order } = explore(instance, {
     properties,
     groups,

@@ -24,7 +24,7 @@ class Difference extends Error {
   }
 }
 
-/** What came of all observations of a test. */
+/** A summary of all observations of a test. */
 export interface Seen {
   isAsked: boolean;
   /** Whether some value was compared. */

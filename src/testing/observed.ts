@@ -1,4 +1,4 @@
-/** What is seen of a real system, beside the state of a model. */
+/** Compares the observed state of a real system with that of a model. */
 
 import { isDeepStrictEqual } from "node:util";
 import { join, kindOf, noField, show } from "../schema/drafts/errors.ts";

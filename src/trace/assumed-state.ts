@@ -1,4 +1,4 @@
-/** What is said of a counterexample to induction, in a terminal and on a page. All of it follows from the trace. */
+/** The texts about a counterexample to induction, for terminals and pages. They follow from the trace alone. */
 
 import type { Trace } from "./trace.ts";
 

@@ -22,7 +22,7 @@ export interface OtherState {
   readonly label: string;
   /** What the mapping says is wrong with that state. */
   readonly why?: string;
-  /** What `after` read, where it does not say. */
+  /** The fields that `after` read, if it gives no reason. */
   readonly read?: readonly string[];
 }
 
@@ -39,7 +39,7 @@ export function refusalsOf(
   }));
 }
 
-/** Of several steps in a row, the first that is refused explains it. */
+/** A sequence of steps is explained by the first that is refused. */
 function refusalsOfReading(
   steps: KnownSteps,
   state: object,

@@ -97,7 +97,7 @@ async function* answersTo(
       const first = small && (await search(small));
       const least = first && statusOf(first) === "violated" ? first : undefined;
       if (least !== undefined) yield () => print(runText(least, style));
-      // What is violated within the smallest bounds may hold within those that are asked for.
+      // A property that is violated at the smallest bounds may hold at the requested ones.
       const run = await search(asked);
       if (least === undefined || violatedIn(least) !== violatedIn(run))
         yield () => print(textOfRun(run, [], targets.length, style));

@@ -7,7 +7,7 @@ import { ImpureCode } from "../trap.ts";
 import { type AllocatorRole, EVENT } from "../wasm/instrument.ts";
 
 export const PAGE = 65536;
-/** What one call may add to the memory: 256 MiB. */
+/** One call may grow the memory by 256 MiB. */
 const MAX_PAGES = 4096;
 
 /** Thrown through the code when it needs more pages than the room has. The host enlarges the room and repeats the call. */

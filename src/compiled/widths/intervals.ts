@@ -18,7 +18,7 @@ export const isWithin = (inner: Interval, outer: Interval): boolean =>
 
 export const isDisjoint = (a: Interval, b: Interval): boolean => a.high < b.low || b.high < a.low;
 
-/** What a type of that many bits can hold. */
+/** The range of an integer type with that many bits. */
 export const rangeOfInteger = (bits: number, isSigned: boolean): Interval =>
   isSigned ? between(-(2 ** (bits - 1)), 2 ** (bits - 1) - 1) : between(0, 2 ** bits - 1);
 

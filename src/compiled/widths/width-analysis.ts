@@ -64,7 +64,7 @@ class WidthAnalysis {
   /** At most one finding of each kind for each line. */
   readonly findings = new Map<string, Finding>();
   readonly #largestInput: number;
-  /** What is passed to functions and what they return, by their names. */
+  /** The arguments and results of functions, by name. */
   readonly #passed = new Map<string, Value>();
   /** Variables and fields, by their declarations. */
   #values = new Map<string | undefined, Value>();

@@ -62,7 +62,7 @@ export function post<Answer>(method: string, params: object = {}, session = conn
 
 /** What V8 knows of a function. */
 export interface FunctionFacts {
-  /** The start of an arrow function; of any other, the start of its parameters. */
+  /** Where an arrow function starts, or the parameters of any other function. */
   readonly start: (Debugger.Location & { readonly columnNumber: number }) | undefined;
   /** The enclosing scopes, innermost first, without the global one. */
   readonly scopes: readonly { readonly [name: string]: unknown }[];

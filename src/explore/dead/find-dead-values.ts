@@ -62,7 +62,7 @@ export function findDeadValues(
   }
 }
 
-/** What rules the reduction out, as the end of a sentence. */
+/** The reason why the reduction cannot be used, as the end of a sentence. */
 export function obstacleIn(instance: Instance, properties: readonly string[]): string | undefined {
   const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isOfRuns(property));
   if (ofRuns !== undefined)

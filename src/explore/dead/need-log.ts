@@ -77,7 +77,7 @@ export class NeedLog {
     for (const { part, states, beside } of this.#asked) {
       this.unrecorded?.push(part);
       const isKnown = states.at(-1) === this.state;
-      // Of the steps that ask for a message, each may be another node's, and have other guards.
+      // The steps that ask for a message may belong to different nodes, and have different guards.
       if (this.unrecorded || (isKnown && part.kind !== "messages")) continue;
       if (!isKnown) states.push(this.state);
       for (const [order, cell] of [...new Set(cells)].entries())

@@ -185,7 +185,7 @@ export class Observer implements Watcher, CallWatcher {
     }
   }
 
-  /** What the functions that choose parameters have read is needed. */
+  /** Marks as needed all that was read to choose the parameters. */
   beforeBody(call: BodyCall | undefined): void {
     if (this.#cells.length > 0) this.#filterCells = this.#cells.slice(-FILTER_CELLS);
     for (const leaf of this.#leaves) this.log.askForAll(leaf);

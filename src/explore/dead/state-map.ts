@@ -156,7 +156,7 @@ export class StateMap {
       .filter((message) => overlap(fields, message));
   }
 
-  /** What a rule shares with its relatives: the rules for the same field of other nodes, or for other messages of a set. */
+  /** A key that related rules share: those for the same field of other nodes, or for other messages of a set. */
   familyOf({ part, guards }: Rule): string {
     return [
       this.nameOf(part),

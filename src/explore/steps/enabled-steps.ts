@@ -186,10 +186,7 @@ export class EnabledSteps {
     return this.#search(action, (other) => (this.#likeness(action, choice, other) === 1 ? 1 : 0));
   }
 
-  /**
-   * Of the listed steps by this action that change the state, the one with the most similar choice; −1 if there is
-   * none.
-   */
+  /** The listed step of this action that changes the state and has the most similar choice; −1 if there is none. */
   findLike({ action, choice }: NamedStep): number {
     return this.#search(action, (other, step) =>
       this.changes(step) ? 1 + this.#likeness(action, choice, other) : 0,

@@ -14,7 +14,7 @@ import type { SearchReport } from "../search/report.ts";
 import { Activity } from "../steps/activity.ts";
 import { Watchdog } from "./watchdog.ts";
 
-/** What an attempt at a search has found out, if its workers cannot tell. */
+/** The findings of a search whose workers cannot report them. */
 type Blame = Pick<SearchReport, "refutations" | "fault" | "accessPatterns">;
 
 export class EndlessOnDead {
@@ -80,7 +80,7 @@ export class EndlessOnDead {
     return { fault: { message, step: null, state, depth: -1 }, accessPatterns };
   }
 
-  /** What a property reads is known only when it returns, so all guesses that reset something in its states are suspect. */
+  /** A property's reads are known only when it returns, so all guesses that reset something in its states are suspect. */
   #readByProperty({ running }: Activity): number[] {
     const { dead, groups } = this.#search;
     if (running?.kind !== "property" || dead === undefined) return [];

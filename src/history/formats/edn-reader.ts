@@ -22,7 +22,7 @@ export function readEdnValue(cursor: TextCursor): Value {
   return new EdnReader(cursor, new EdnSpelling()).value();
 }
 
-/** What `read` makes of a text, read again if that is needed to tell its names apart. */
+/** Reads a text with `read`, and again if that is needed to tell its names apart. */
 export function readSettled<Read>(cursor: TextCursor, read: (reader: EdnReader) => Read): Read {
   let spelling = new EdnSpelling();
   let found = read(new EdnReader(cursor, spelling));
@@ -185,7 +185,7 @@ export class EdnReader {
     return this.#isContent ? this.#spelling.name(kind, name) : name;
   }
 
-  /** What begins with #. */
+  /** Reads a form that begins with #. */
   #dispatched(): Value {
     const cursor = this.#cursor;
     const next = cursor.text.charCodeAt(cursor.at + 1);
@@ -308,7 +308,7 @@ export class EdnReader {
     return undefined;
   }
 
-  /** What stands here up to white space or a bracket; a character, such as \(, may be one. */
+  /** Reads up to white space or a bracket. A character literal, such as \(, may itself be a bracket. */
   #word(): string {
     const cursor = this.#cursor;
     const { text, at } = cursor;
@@ -332,7 +332,7 @@ export class EdnReader {
     });
   }
 
-  /** What stands between the quotes. */
+  /** Reads the text between the quotes. */
   #rawString(): string {
     const cursor = this.#cursor;
     const { text, at } = cursor;

@@ -2,7 +2,7 @@
 
 import type { Value } from "../operations/value.ts";
 
-/** What EDN has several of where JSON has one: names as strings, keywords and symbols, and numbers as 1 and 1.0. */
+/** EDN makes distinctions that JSON lacks: a name is a string, a keyword or a symbol, and 1 differs from 1.0. */
 export type EdnName = "string" | "keyword" | "symbol";
 
 const MARKS: Readonly<Record<EdnName, string>> = { string: "", keyword: ":", symbol: "'" };

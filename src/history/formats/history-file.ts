@@ -23,7 +23,7 @@ export interface RecordedHistory {
   readonly history: History;
   /** By position in the history, the line of that event, from 1. */
   readonly lines: readonly number[];
-  /** What was called and certainly did not take effect; absent where there is nothing of the sort. */
+  /** The calls that certainly did not take effect; absent if there are none. */
   readonly failed?: readonly FailedCall[];
   /** Set if the file has records and none is of a client, as when only the nemesis ran. */
   readonly hasNoClients?: boolean;
@@ -59,8 +59,11 @@ export function isVacuous({ history, hasNoClients = false }: RecordedHistory): b
   return history.length === 0 ? hasNoClients : history.every(({ kind }) => kind === "pending");
 }
 
-/** What a file says: EDN if its name or its beginning says so, a table or lines of Jepsen's if it has such, else JSON.
- *  @throws HistoryFileError */
+/**
+ * Reads a file as EDN if its name or its beginning says so, as a table or Jepsen's log if it has such lines, and otherwise
+ * as JSON.
+ * @throws HistoryFileError
+ */
 export function readRecords(written: string, file: string): RecordFile {
   // The readers end lines at LF, so one takes the place of each CR that ends a line alone.
   const cursor = new TextCursor(

@@ -5,7 +5,7 @@ import { isList, type Value } from "../operations/value.ts";
 /** A time, comparable with those of the same file. */
 export type Time = number | bigint;
 
-/** What a message advises where a value is no time. */
+/** The advice for a value that is not a time. */
 export const TIME_HINT = "write a number, or a date such as 2024-05-17T09:30:00.123Z";
 
 /** A call or a return. */
@@ -28,8 +28,10 @@ export function compareTimes(a: Time, b: Time): number {
   return a === b ? 0 : a < b ? -1 : 1;
 }
 
-/** The order among moments of the same time. Of a client's moments at one time, each call has as phase the number of returns
- *  before it; a return comes just before the client's next call at that time, or after everything. */
+/**
+ * Orders moments that have the same time. The phase of a call is the number of its client's earlier returns at that time.
+ * A return comes just before the client's next call at that time, or else last.
+ */
 function phasesOf(moments: readonly Moment[]): Float64Array {
   const phases = new Float64Array(moments.length);
   const latest = new Map<string, { time: Time; returns: number; lastReturn: number | undefined }>();
@@ -52,8 +54,10 @@ function phasesOf(moments: readonly Moment[]): Float64Array {
   return phases;
 }
 
-/** What files have as times, made comparable: numbers of any size and precision, and dates with a time of day. `undefined`
- *  for what is no time. */
+/**
+ * Makes timestamps comparable: numbers of any size and precision, and dates with a time of day. Other values give
+ * `undefined`.
+ */
 export function timesOf(values: readonly (Value | undefined)[]): (Time | undefined)[] {
   if (values.every((value) => typeof value === "number" || typeof value === "bigint" || value === undefined))
     return values as (Time | undefined)[];
@@ -74,7 +78,7 @@ function mayHaveThousands(values: readonly (Value | undefined)[]): boolean {
 
 interface Decimal {
   readonly digits: bigint;
-  /** Of ten. */
+  /** The power of ten. */
   readonly exponent: number;
 }
 

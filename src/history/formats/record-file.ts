@@ -3,7 +3,7 @@
 import { isList, type Value } from "../operations/value.ts";
 import type { TextCursor } from "./text-cursor.ts";
 
-/** What a file says: records one after another, whatever its format. */
+/** The records of a file in order, whatever its format. */
 export interface RecordFile {
   readonly cursor: TextCursor;
   readonly records: readonly RecordedMap[];

@@ -27,7 +27,7 @@ export interface RecordedCall {
   ended: number | undefined;
 }
 
-/** What the events of a file tell. */
+/** The calls and events of a file. */
 interface RecordedCalls {
   /** By invocation. */
   readonly calls: readonly RecordedCall[];
@@ -212,7 +212,7 @@ function byTime(events: readonly RecordedEvent[], file: RecordFile): readonly Re
   const moments = events.map((event, i) => {
     return { event, client: event.client, isCall: event.type === "invoke", time: times[i] as Time };
   });
-  // Of one client's events at one time, the first line comes first.
+  // A client's events with equal times keep the order of their lines.
   moments.sort((a, b) => compareTimes(a.time, b.time));
   return inOrderOfTime(moments).map(({ event }) => event);
 }

@@ -25,8 +25,11 @@ export interface EventReadingOptions {
   readonly needsProcesses?: boolean;
 }
 
-/** The history that events tell, one record each: process, type (invoke, ok, fail or info), f, value and key. What failed did
- *  not happen; what ended in info is pending. Events of Jepsen's nemesis are skipped. @throws HistoryFileError */
+/**
+ * Builds a history from events. Each is a record with process, type (invoke, ok, fail or info), f, value and key. A call
+ * that failed did not happen, and one that ended in info is pending. Events of Jepsen's nemesis are skipped.
+ * @throws HistoryFileError
+ */
 export function historyOfEvents(
   file: RecordFile,
   { recording, hasKeyPairs, endsAreEnough = false, needsProcesses = false }: EventReadingOptions,
@@ -86,7 +89,7 @@ function isKeyed(value: Value, method: RecordedMethod | undefined): value is rea
   return value.length === 2 || (arity > 1 && value.length === arity + 1);
 }
 
-/** What stands beside the key. */
+/** The value without its key. */
 function unkeyed(value: readonly Value[]): Value {
   return value.length === 2 ? value[1]! : value.slice(1);
 }
@@ -138,7 +141,7 @@ class CallReading {
     return this.#file.cursor.fail(problem, `write one of ${[...methods.keys()].join(", ")}`, at);
   }
 
-  /** What is called where the log does not say it. */
+  /** The method to assume if the log names none. */
   #onlyMethod(): RecordedMethod | undefined {
     const [only, ...others] = this.#recording.methods.values();
     return others.every(({ method }) => method === only?.method) ? only : undefined;

@@ -129,7 +129,7 @@ class OperationReading {
     return this.#fail(`${canonicalText(fields[field]!)} is no time`, TIME_HINT, record, field);
   }
 
-  /** What would be passed over and change what the history says: a field that is nearly a known one, and a failure. */
+  /** Refuses fields that would change the history if they were ignored: a misspelt one, or one that reports a failure. */
   #refuseStrays(record: RecordedMap, fields: Fields): void {
     for (const name of Object.keys(fields)) {
       if (FIELDS.includes(name)) continue;

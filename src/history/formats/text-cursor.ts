@@ -162,8 +162,8 @@ export function integerOf(digits: string): number | bigint {
 }
 
 /**
- * A number with a fraction or an exponent. What has more digits than a number of the machine keeps, or is too large or too small for
- * one, becomes a record with its digits as the one field `#number`, so that it is the same only as itself.
+ * Parses a number with a fraction or an exponent. If it is too precise, too large or too small for a double, it becomes a
+ * record with its digits in the field `#number`, and so equals only itself.
  */
 export function decimalOf(digits: string): Value {
   const number = Number(digits);

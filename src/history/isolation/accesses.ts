@@ -3,7 +3,7 @@
 import { isList, isSame, type Value } from "../operations/value.ts";
 import { identityOf, type Transaction } from "./transaction.ts";
 
-/** What transactions did to one key, in the order of their invocations; transactions are indices. */
+/** The reads and writes of one key, in the order of their invocations. Transactions are given by index. */
 export interface Accesses {
   readonly key: Value;
   readonly writes: Write[];

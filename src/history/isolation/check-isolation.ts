@@ -14,7 +14,7 @@ import type { Anomaly, Doubt, KeyFindings, Versions } from "./versions.ts";
 
 export interface IsolationOptions {
   readonly level: IsolationLevel;
-  /** What a key reads as that nobody has written; null unless given. Lists are empty at first. */
+  /** The value of a key that nobody has written; null unless given. Lists are empty at first. */
   readonly initial?: Value;
   /** How many steps the search for an order may take. */
   readonly maxSteps?: number;

@@ -52,7 +52,7 @@ export class EventOrder {
     this.#predecessors.pop();
   }
 
-  /** What comes after `first` and not after `last`; `undefined` if `last` does. */
+  /** The events that follow `first` and are not ranked after `last`; `undefined` if `last` follows `first`. */
   #reach(first: number, last: number): number[] | undefined {
     const { successorsAt, successors } = this.#graph;
     const latest = this.rank[last]!;
@@ -75,7 +75,7 @@ export class EventOrder {
     reached.push(event);
   }
 
-  /** What comes before `last`, and has no place before `earliest`. */
+  /** The events that precede `last` and are not ranked before `earliest`. */
   #reachBack(last: number, earliest: number): number[] {
     const { predecessorsAt, predecessors } = this.#graph;
     const reached = this.#begin(last);

@@ -6,8 +6,10 @@ import type { Subhistory } from "./restrict.ts";
 import type { Transaction } from "./transaction.ts";
 import { INITIAL, type Read } from "./versions.ts";
 
-/** What is to be put in order: the moments at which transactions see the state, and those at which they change it. At
- *  levels that do not split transactions they are the same. */
+/**
+ * The events to order: the moments at which transactions see the state, and those at which they change it. The two
+ * coincide at levels that do not split transactions.
+ */
 export interface Moments {
   readonly events: number;
   readonly isSplit: boolean;
@@ -33,9 +35,11 @@ export function momentsOf(transactions: number, isSplit: boolean): Moments {
   };
 }
 
-/** What certainly comes before what: who read, replaced or did not see what others wrote, and at some levels who had
- *  returned when others were called. Its size is linear: where all of some events come before all of others, an event
- *  of its own stands between them. */
+/**
+ * The known order of events. A transaction is ordered against those whose writes it read, replaced or missed, and at some
+ * levels against those that returned before its call. The graph has linear size: if one group of events precedes another,
+ * an extra event stands between them.
+ */
 export function precedenceOf(
   { transactions, versions }: Subhistory,
   moments: Moments,
@@ -89,7 +93,7 @@ class Facts {
   }
 }
 
-/** Who read a version comes before those that wrote later ones. */
+/** The reader of a version precedes the writers of later ones. */
 function addMissed(
   facts: Facts,
   chain: readonly number[],
@@ -130,7 +134,7 @@ export function* sessionPairs(transactions: readonly Transaction[]): Iterable<re
   }
 }
 
-/** Who had returned comes before who was called later. */
+/** A transaction precedes those that were called after it returned. */
 function addTime(facts: Facts, transactions: readonly Transaction[]): void {
   const returns = [...transactions.keys()]
     .filter((index) => transactions[index]!.returned < Infinity)

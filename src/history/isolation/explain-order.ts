@@ -26,8 +26,10 @@ export interface Link {
   readonly key: Value;
   /** What was read, if something was. */
   readonly value: Value;
-  /** If it does not follow from the two alone: of "missed", who wrote what was read, which `because` leads from there to `to`;
-   *  of "replaced", who read what `to` wrote, to which `because` leads from `from`. */
+  /**
+   * The third transaction, if the link does not follow from the two alone. For "missed" it wrote the value that was read,
+   * and `because` leads from it to `to`. For "replaced" it read the write of `to`, and `because` leads from `from` to it.
+   */
   readonly witness?: number;
   /** From what it follows that the writes of the key came in this order. */
   readonly because?: readonly Link[];
@@ -46,7 +48,7 @@ export function explainOrder(part: Subhistory, demands: Demands): readonly Link[
   }
 }
 
-/** What is known of each two transactions by themselves. */
+/** Adds the links that follow from two transactions alone. */
 function addKnown(
   links: Links,
   { transactions, versions }: Subhistory,
@@ -88,8 +90,10 @@ function* readsOfRegisters({
         yield { key, read, loose };
 }
 
-/** Who wrote a key after what was read had been written also wrote after the read. Each of these functions answers
- *  whether there was anything new. */
+/**
+ * A write that follows the version that was read also follows the read. Each of these functions returns whether it added a
+ * link.
+ */
 function addMissed(links: Links, part: Subhistory): boolean {
   const { change } = links.moments;
   const found: Link[] = [];
@@ -104,7 +108,7 @@ function addMissed(links: Links, part: Subhistory): boolean {
   return links.addAll(found, (link) => links.misses(link));
 }
 
-/** Who wrote a key before a read had also written before what was read was written. */
+/** A write that precedes a read also precedes the version that was read. */
 function addReplaced(links: Links, part: Subhistory): boolean {
   const { see, change } = links.moments;
   const found: Link[] = [];
@@ -119,7 +123,7 @@ function addReplaced(links: Links, part: Subhistory): boolean {
   return links.addFirst(found, (link) => links.replaces(link));
 }
 
-/** Of two transactions that wrote the same key, one began after the other had committed. */
+/** If two transactions wrote the same key, one began after the other had committed. */
 function addApart(links: Links, { versions }: Subhistory): boolean {
   const { see, change } = links.moments;
   const found: Link[] = [];

@@ -1,6 +1,6 @@
 /** The isolation levels, and what each one demands of a history. */
 
-/** What a level asks for beyond what all of them do. */
+/** The requirements in which the levels differ. */
 export interface Demands {
   /** Whether a transaction sees each key as it was at one moment, so that it matters what was overwritten when. */
   readonly hasSnapshots: boolean;

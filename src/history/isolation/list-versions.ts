@@ -31,7 +31,7 @@ export function listVersions(
 
 class ListReading {
   readonly anomalies: Anomaly[] = [];
-  /** Who wrote the longest list that was read, one for each run of appends. */
+  /** The writers of the longest list that was read, one for each run of appends. */
   readonly chain: number[] = [];
   readonly loose: number[] = [];
   /** Something that was appended twice, by transactions that can both have committed. */

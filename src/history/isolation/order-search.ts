@@ -6,7 +6,7 @@ import type { Precedence } from "./precedence.ts";
 /** A statement that may be true or false; an even one and the next odd one deny each other. */
 export type Literal = number;
 
-/** What must be true of at least one of its literals. */
+/** At least one of its literals must be true. */
 export type Clause = readonly Literal[];
 
 const FREE = -1;
@@ -112,7 +112,7 @@ export class OrderSearch {
     });
   }
 
-  /** Of the literals that can still be true, the one that moves least. */
+  /** The literal that changes the order least, among those that can still be true. */
   #nearest(clause: Clause): Literal {
     const { rank } = this.order;
     const distance = (literal: Literal): number => {
@@ -149,7 +149,7 @@ export class OrderSearch {
     this.#trail.push(literal);
   }
 
-  /** What follows from the literals that are true; a clause of false ones if that is a contradiction. */
+  /** Propagates the true literals. On a conflict, it returns a clause whose literals are all false. */
   #follow(): Clause | undefined {
     while (this.#followed < this.#trail.length) {
       const literal = this.#trail[this.#followed]!;

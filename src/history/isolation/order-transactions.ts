@@ -107,7 +107,7 @@ function cyclesIn(graph: Precedence, moments: Moments): number[][] {
 /** How many edges are followed in looking for a shorter cycle. */
 const MAX_EDGES = 1_000_000;
 
-/** Of the cycles in a strong component one with few transactions: the fewest, if the component is not large. */
+/** A cycle with few transactions in a strongly connected component. It has the fewest unless the component is large. */
 function shortCycle(graph: Precedence, component: readonly number[], moments: Moments): readonly number[] {
   const members = new Set(component);
   let best: readonly number[] = component;

@@ -6,13 +6,13 @@ import { identityOf, type Transaction } from "./transaction.ts";
 import { type Anomaly, INITIAL, type KeyFindings, type Read } from "./versions.ts";
 
 export interface ReadingOptions {
-  /** What a key that nobody wrote reads as. */
+  /** The value of a key that nobody has written. */
   readonly initial: Value;
   /** Whether a transaction reads the same twice as long as it does not write. */
   readonly hasSnapshots: boolean;
 }
 
-/** The versions of a key that each write replaces. Who wrote a value is known by the value; in which order, is not. */
+/** The versions of a key that each write replaces. A value identifies its writers, but not the order of the writes. */
 export function registerVersions(
   accesses: Accesses,
   transactions: readonly Transaction[],
@@ -67,7 +67,10 @@ export function registerVersions(
   }
 }
 
-/** Who wrote a value: as the last one of a transaction that can have committed, as another one, or in vain. */
+/**
+ * The writers of a value, by whether it was the final or an intermediate write of a transaction that may have committed,
+ * or that of a failed one.
+ */
 interface Writers {
   readonly final: number[];
   readonly intermediate: number[];

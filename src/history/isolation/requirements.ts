@@ -7,8 +7,10 @@ import { INITIAL, type Read, type Versions } from "./versions.ts";
 
 const MAX_LISTED = 8;
 
-/** What transactions saw and wrote, held against a whole order of them. What the order does not explain becomes clauses
- *  that every right order satisfies; so only those are made that the search needs. */
+/**
+ * Checks the reads and writes of transactions against a total order. Each mismatch becomes clauses that every valid order
+ * satisfies, so the search gets only the clauses that it needs.
+ */
 export class Requirements {
   readonly #versions: readonly Versions[];
   readonly #moments: Moments;
@@ -33,7 +35,7 @@ export class Requirements {
     }
   }
 
-  /** What the order of the search does not satisfy; nothing if it explains everything. */
+  /** The clauses that the current order violates; none if it explains everything. */
   unmet(search: OrderSearch): Clause[] {
     const { hasSnapshots } = this.#demands;
     const { rank } = search.order;
@@ -122,7 +124,7 @@ export class Requirements {
       if (source !== INITIAL) clauses.push([choice ^ 1, search.before(change(source), reader)]);
   }
 
-  /** Of two transactions that wrote the same key, one saw what the other had written. */
+  /** If two transactions wrote the same key, one saw the other's write. */
   #requireApart(search: OrderSearch, first: number, second: number, clauses: Clause[]): void {
     const { see, change } = this.#moments;
     const { rank } = search.order;

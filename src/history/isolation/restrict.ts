@@ -47,8 +47,10 @@ export function restrict(
   };
 }
 
-/** Of `members`, a least set of which `isEnough` holds, given that it holds of all of them, and of every set that
- *  contains one of which it holds (Junker 2004). */
+/**
+ * A minimal subset of `members` that `isEnough` (Junker 2004). The test must be monotone, and pass for all members
+ * together.
+ */
 export function leastOf(
   members: readonly number[],
   isEnough: (some: readonly number[]) => boolean,

@@ -104,7 +104,7 @@ function stepsOf({ instance }: { readonly instance?: string }, value: Value): re
   return instance === undefined ? steps : steps.map((step) => ({ ...step, key: [instance, step.key] }));
 }
 
-/** What equal values share and different ones do not; numbers, which are common, stand for themselves. */
+/** A key that only equal values share. Numbers, which are common, stand for themselves. */
 export function identityOf(value: Value): string | number {
   return typeof value === "number" ? value : canonicalText(value);
 }

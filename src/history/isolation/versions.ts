@@ -2,7 +2,7 @@
 
 import type { Value } from "../operations/value.ts";
 
-/** What is known of the versions that one key had. Each is the work of one transaction; they are indices. */
+/** The known versions of one key. Each is given by the index of the transaction that wrote it. */
 export interface Versions {
   readonly key: Value;
   /** Those that wrote the first versions, in their order. */
@@ -15,7 +15,7 @@ export interface Versions {
 /** A committed transaction saw a version that others had written before it. */
 export interface Read {
   readonly transaction: number;
-  /** Who can have written what was read; more than one where a value was written more than once. */
+  /** The possible writers of the value; several if it was written more than once. */
   readonly sources: readonly number[];
   /** How many transactions of the chain had written by then. */
   readonly after: number;
@@ -25,7 +25,7 @@ export interface Read {
 /** In the place of a transaction, that a key was as it is at first. */
 export const INITIAL = -1;
 
-/** What no order of the transactions can explain. */
+/** An observation that no order of the transactions can explain. */
 export interface Anomaly {
   readonly kind: AnomalyKind;
   /** The transaction that saw it; then the others, as the kind says. */
@@ -33,7 +33,7 @@ export interface Anomaly {
   readonly key: Value;
   /** What was read. */
   readonly value: Value;
-  /** What it does not go with, as the kind says. */
+  /** The value that it conflicts with. The kind says how. */
   readonly other: Value;
 }
 
@@ -57,7 +57,7 @@ export type AnomalyKind =
   /** Both transactions saw this version, and each wrote the next. */
   | "lost-update";
 
-/** What comes of looking at one key: versions, or why they cannot be known. */
+/** The versions of one key, or why they cannot be known. */
 export interface KeyFindings {
   readonly anomalies: readonly Anomaly[];
   /** Absent if there are anomalies that leave no sense in the versions, or they cannot be told. */

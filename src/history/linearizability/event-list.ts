@@ -5,7 +5,7 @@ import type { Operation } from "../operations/history.ts";
 /** Entry before the calls and returns of complete operations. */
 export const FIRST = 0;
 
-/** What `operationAt` holds for an entry that is a return, and for the end. */
+/** The value of `operationAt` for a return, and for the end. */
 export const RETURN = -1;
 
 /** The calls and returns of some operations as two linked lists over one numbering of the events in their

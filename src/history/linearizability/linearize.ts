@@ -22,7 +22,7 @@ export type Linearizability = (
       readonly part: IndependentHistory;
       /** All returns of the part before this position can be linearized. */
       readonly furthest: number;
-      /** What returns at that position and shows a value that nobody had brought, if that is why. */
+      /** Set if the cause is that the operation which returns there shows a value that nobody wrote. */
       readonly unwritten?: Unwritten;
     }
   | {
@@ -52,8 +52,10 @@ export const defaultLimits: SearchLimits = {
   keepGoing: () => true,
 };
 
-/** Most searches are over by then, or by this many for each operation. Of a harder one it is first asked whether values come
- *  from nowhere. */
+/**
+ * Most searches end within these limits, in all or for each operation. A harder one first looks for values that nobody
+ * wrote.
+ */
 const CONFIGURATIONS_BEFORE_LOOKING = 2000;
 const CONFIGURATIONS_OF_EACH = 5;
 /** With more additions, a search that looks ahead comes first, and may take so many times as long. */

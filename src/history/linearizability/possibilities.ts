@@ -102,7 +102,7 @@ export function renameClients<State>(
   );
 }
 
-/** What possibilities say of a client, in a number that does not depend on what clients are called. */
+/** Sums up a client's part in the possibilities as a number that does not depend on the names of clients. */
 export function signOf<State>(possibilities: Possibilities<State>, client: number): number {
   const own = <V>(calls: readonly (readonly [number, V])[]) => calls.find(([other]) => other === client)?.[1];
   let sum = 0;
@@ -135,12 +135,12 @@ function reachableFrom<State>(
   return [...found.values()];
 }
 
-/** What follows from possibilities by their texts, for each object: the same few come up again and again. */
+/** Caches the successors of possibilities by object and text, since the same few recur. */
 const known = new WeakMap<object, Map<string, readonly Possibility<unknown>[]>>();
 /** Possibilities of an object whose effects are kept. */
 const MAX_KNOWN = 2 ** 16;
 
-/** What follows when one call takes effect; made once. */
+/** The possibilities after one call takes effect. They are cached. */
 function effects<State>(
   from: Possibility<State>,
   object: SequentialObject<State>,

@@ -1,4 +1,4 @@
-/** What a log may have got wrong where a history is not linearizable. */
+/** Suggests mistakes in the log of a history that is not linearizable. */
 
 import { type Specification, startingWith } from "../objects/specifications.ts";
 import type { History, Operation } from "../operations/history.ts";

@@ -24,7 +24,7 @@ export interface Stay {
 }
 
 export interface Stays {
-  /** Of the items that a call has returned. */
+  /** One for each item that a call has returned. */
   readonly stays: readonly Stay[];
   /** The entries of the items that went in for certain and that no call has returned, by their ends. */
   readonly unseen: readonly Window[];

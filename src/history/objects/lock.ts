@@ -3,8 +3,10 @@
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import type { Value } from "../operations/value.ts";
 
-/** A lock that one at a time can have: acquire and release, which say whether they could. Who releases it does not matter, since a
- *  client may go on as another one after a crash. */
+/**
+ * A mutual-exclusion lock. Its acquire and release return whether they succeeded. Any client may release it, since a
+ * client may go on under another name after a crash.
+ */
 export function lock(isHeld: Value = false): SequentialObject<boolean> {
   if (typeof isHeld !== "boolean") throw new RangeError("a lock begins with true, which is held, or false");
   return {

@@ -5,7 +5,7 @@ import { withTraits } from "../operations/traits.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
 import { type InternedMap, InternedMaps, ValueNumbers } from "./interned-maps.ts";
 
-/** What was enqueued, by place, from the first that is left to the last. */
+/** The items by position, from the first that is left to the last. */
 interface Queued {
   readonly items: InternedMap;
   readonly first: number;

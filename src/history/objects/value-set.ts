@@ -41,7 +41,7 @@ export function setOf(members: readonly Value[]): Value {
   return { "#set": texts.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)).map(([, member]) => member) };
 }
 
-/** What logs have as a set: a list, a set of EDN, or null for an empty one. */
+/** The members of a logged set: a list, a set of EDN, or null for an empty one. */
 export function membersOf(value: Value): readonly Value[] | undefined {
   if (value === null) return [];
   if (isList(value)) return value;

@@ -8,7 +8,7 @@ export interface HistoryInText {
   readonly history: History;
   /** By position in the history, where that event begins in the text. */
   readonly offsets: readonly number[];
-  /** What was called and certainly did not take effect. */
+  /** The calls that certainly did not take effect. */
   readonly failed: readonly FailedCall[];
 }
 

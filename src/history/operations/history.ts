@@ -2,8 +2,7 @@
 
 import type { Value } from "./value.ts";
 
-/** What the clients of a system saw, in any order; the positions of the events tell what happened before
- *  what. */
+/** The operations that clients saw, in any order. The positions of their events give the order in time. */
 export type History = readonly Operation[];
 
 /** One call of a method by a client. A pending one may or may not have taken effect; nobody saw its

@@ -95,7 +95,7 @@ export function recordingOf(
   return { key, methods: new Map(entries) };
 }
 
-/** What a key, or a client, is called in a history: text that reads like another value is in quotes. */
+/** The name of a key or a client in a history. A text that reads like another value gets quotes. */
 export function nameOfKey(key: Value): string {
   return typeof key === "string" && !isJson(key) ? key : canonicalText(key);
 }

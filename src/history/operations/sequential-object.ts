@@ -3,8 +3,10 @@
 import type { CompleteOperation, Operation } from "./history.ts";
 import type { Value } from "./value.ts";
 
-/** What a history is compared with: an object whose methods run one at a time, each a function of the state
- *  and its arguments. */
+/**
+ * The specification of a history: an object whose methods run one at a time, each a function of the state and its
+ * arguments.
+ */
 export interface SequentialObject<State> {
   readonly initial: State;
 
@@ -31,7 +33,7 @@ export interface SequentialObject<State> {
   readonly growth?: Growth<State>;
 }
 
-/** What lets a search drop an order of additions as soon as a later read contradicts it. */
+/** Lets a search drop an order of additions as soon as a later read contradicts it. */
 export interface Growth<State> {
   /** Whether `operation` only adds to the state. */
   isAddition(operation: Operation): boolean;

@@ -1,4 +1,4 @@
-/** What is known of a built-in object beyond its methods, and lets a history be decided sooner. */
+/** Facts about built-in objects, beyond their methods, that decide a history sooner. */
 
 import type { CompleteOperation, Operation } from "./history.ts";
 import type { SequentialObject } from "./sequential-object.ts";
@@ -23,7 +23,7 @@ export interface Origins {
 /** That an object is a queue, a stack or a set, with the methods of the built-in one. */
 export interface Collection {
   readonly kind: "queue" | "stack" | "set";
-  /** What it holds at first, in the order in which that was put in. */
+  /** Its initial items, in the order of insertion. */
   readonly initial: readonly Value[];
 }
 

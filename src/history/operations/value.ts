@@ -19,7 +19,7 @@ export function canonicalText(value: Value): string {
   return `{${fields.map((field) => `${JSON.stringify(field)}:${canonicalText(value[field]!)}`).join(",")}}`;
 }
 
-/** Likewise, but quicker for long text, which stands as it is behind its length; does not read like JSON. */
+/** Another text that identifies a value. It is no JSON, and quicker for long strings, which follow their length unescaped. */
 export function distinctText(value: Value): string {
   if (typeof value === "string") return `${value.length}'${value}`;
   return isList(value) ? `[${value.map(distinctText).join()}]` : canonicalText(value);

@@ -219,7 +219,7 @@ class Naming {
   }
 }
 
-/** What a pull shows, or the FAIL that it is compared with: what becomes of it is looked for in the compiled program. */
+/** Whether it is the result of a pull, or the FAIL that one is compared with. Their uses are traced in the compiled program. */
 function isState(expression: Expression): boolean {
   return expression.kind === "fail" || (expression.kind === "call" && expression.operation.text === "pull");
 }

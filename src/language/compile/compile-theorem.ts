@@ -37,7 +37,7 @@ import { hidesLateInvocations, hidesLatePulls } from "./pre-empted.ts";
 import type { Fault } from "./run-procedure.ts";
 import { unset, type Value } from "./values.ts";
 
-/** What has to be looked at of logical times; see {@link timesThatMatter}. */
+/** The aspects of logical time that a search must cover; see {@link timesThatMatter}. */
 interface TimesThatMatter {
   /** Whether pulls can skip times in all that there is: certificates and checkpoints count on it. */
   readonly canSkipTimes: boolean;
@@ -90,7 +90,7 @@ export interface CompiledCall {
   readonly arguments: readonly Value[];
 }
 
-/** `calls` is part of the workloads already. What is not given is not bounded, save faults: those do not happen. */
+/** `calls` is already part of the workloads. An omitted bound is unlimited, but an omitted fault never happens. */
 export interface Bounds {
   readonly clients: number;
   readonly times?: number;

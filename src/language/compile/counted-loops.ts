@@ -13,8 +13,8 @@ export interface CountedLoop {
 }
 
 /**
- * The instructions with the question left out whether a loop has come to its end, where it just has: `for i in 0..n { … } if (i == n)`.
- * What is read only if it has not is then not read any more, and need not be kept.
+ * Skips the test whether a loop has ended where it just has, as in `for i in 0..n { … } if (i == n)`. Variables that only
+ * the other branch reads are then dead.
  */
 export function withKnownEnds(
   instructions: readonly Instruction[],
@@ -40,7 +40,7 @@ function isCounter(loop: readonly Instruction[], slot: number): boolean {
   return changes.length === 1;
 }
 
-/** What a comparison of the slot with the value comes to where they are equal; `undefined` if it is none. */
+/** The result of a comparison between the slot and the value if they are equal; `undefined` for any other condition. */
 function comparesWith(condition: Term, slot: number, value: Value): boolean | undefined {
   if (condition.kind !== "binary") return undefined;
   const { operator, left, right } = condition;

@@ -1,11 +1,14 @@
-/** What an entry of a map reads as before it is written. */
+/** The default values of a map's unwritten entries. */
 
 import { confusionsIn } from "../types/late-mismatches.ts";
 import type { TypedProgram } from "../types/typed.ts";
 import type { Type } from "../types/types.ts";
 import { emptyMap, isKind, nothingValue, sameValue, unset, type Value } from "./values.ts";
 
-/** What an unwritten entry of this type reads as. It is `unset` where a late mismatch may put a map with another default there. */
+/**
+ * The default of an unwritten entry of this type. It is `unset` if a late mismatch may put a map with another default
+ * there.
+ */
 export function absentEntry(typed: TypedProgram, type: Type): Value {
   const value = defaultOf(typed, type);
   const isOwn = (entry: Type): boolean => sameValue(defaultOf(typed, entry), value);

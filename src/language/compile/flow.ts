@@ -95,8 +95,8 @@ export function compileObjectAlone(
 }
 
 /**
- * One use of an ADO: where it may begin, which `initial` may say for some fields, and its methods. Of the constants, objects know those
- * that the program declares.
+ * Compiles one use of an ADO: its first states, in which `initial` may set some fields, and its methods. An object knows
+ * only the constants that the program declares.
  */
 export function compileAdo(
   typed: TypedProgram,
@@ -185,7 +185,7 @@ export function givenValues(typed: TypedProgram, settings: readonly Setting[]): 
   return new Map(settings.map((setting) => [setting.name.text, compute(setting)]));
 }
 
-/** What the bodies of an application are compiled against. */
+/** The context in which the bodies of an application are compiled. */
 export function ownerOf(typed: TypedProgram, dapp: TypedDapp, constants: ReadonlyMap<string, Value>): Owner {
   const objects = new Map<string, number>();
   const families = new Map<string, number[]>();

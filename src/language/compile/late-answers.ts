@@ -41,7 +41,7 @@ function isSafe(readings: readonly Reading[], changes: Changes): boolean {
   });
 }
 
-/** What is read by each of the ways in which `term` can be `truth`: it is if one of them is. */
+/** Splits "`term` is `truth`" into alternatives, and lists the reads of each. */
 function waysToBe(truth: boolean, term: Term): readonly (readonly Reading[])[] {
   switch (term.kind) {
     case "unary":

@@ -2,9 +2,11 @@
 
 import { type Instruction, isOperation, partsOfTerm, successorsOf, type Term, termsOf } from "./code.ts";
 
-/** The instructions with the `live` slots of each operation filled in: those that may be read before they are set
- *  again, its own operands included. What belongs to the owner is always live and not listed. Two rests that differ in
- *  dead locals only are one state, so a model forgets these. */
+/**
+ * Fills in the `live` slots of each operation: those that may be read before they are set again, its own operands
+ * included. The owner's slots are always live, and not listed. A model forgets dead locals, so two rests that differ only
+ * in those are one state.
+ */
 export function withLiveness(instructions: readonly Instruction[], owned: number): Instruction[] {
   const liveBefore = liveSlots(instructions);
   return instructions.map((instruction, at) => {

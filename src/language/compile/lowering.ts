@@ -9,10 +9,10 @@ import { absentEntry } from "./defaults.ts";
 import { withLiveness } from "./liveness.ts";
 import type { Value } from "./values.ts";
 
-/** What a body is compiled against: the use of its owner, with constants known. */
+/** The context in which a body is compiled: one use of its owner, with known constants. */
 export interface Owner {
   readonly typed: TypedProgram;
-  /** What stands for the type parameters, where the owner is an ADO. */
+  /** The type arguments, if the owner is an ADO. */
   readonly substitution: ReadonlyMap<string, Type>;
   readonly constants: ReadonlyMap<string, Value>;
   /** Fields of the object or variables of the client: their slots. */
@@ -131,7 +131,7 @@ export class Lowering {
     return unifier.look(unifier.substitute(type, this.owner.substitution));
   }
 
-  /** What an entry of a map of type `type` reads as before it is written. */
+  /** The default of an unwritten entry in a map of type `type`. */
   absentOf(type: Type): Value {
     return absentEntry(this.owner.typed, type.kind === "map" ? type.value : type);
   }

@@ -4,7 +4,7 @@ import { type Code, failTest, type Instruction, isOperation, type Operation, suc
 import { beginCall } from "./run-procedure.ts";
 import { unset, type Value } from "./values.ts";
 
-/** What a client that stands somewhere in a procedure may still do with an object before it pulls it again. */
+/** How a client at some point of a procedure may still use an object before its next pull. */
 export interface Use {
   readonly mayInvoke: boolean;
   readonly mayPush: boolean;
@@ -101,7 +101,7 @@ function answersOf(
 export function mayEndAtOnce(code: Code, given: readonly Value[], me: number): boolean {
   const variables = new Array<Value>(code.owned).fill(unset);
   const rest = beginCall(code, variables, given, { me });
-  // What goes wrong here looks at a variable, so it may do something else each time.
+  // Code that fails here reads a variable, so it may do something else each time.
   return rest.kind === "returned" || (rest.kind === "fault" && canReachReturn(code, 0, new Set()));
 }
 

@@ -1,6 +1,6 @@
 /**
- * What a client can tell that does not own the latest time, since it was pre-empted or came late. All its pushes fail until it
- * has pulled again. What it does until then is followed as long as nothing decides it but answers that are known.
+ * Analyses a client that does not own the latest time, since it was pre-empted or came late. All its pushes fail until it
+ * pulls again. The analysis follows its code as long as known answers decide each branch.
  */
 
 import { type Code, failTest, isOperation, type Operation, successorsOf, type Term } from "./code.ts";

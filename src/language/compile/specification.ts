@@ -9,7 +9,7 @@ import { printState } from "./print-state.ts";
 import { runMethod } from "./run-procedure.ts";
 import type { Value } from "./values.ts";
 
-/** Who calls a method of a specification, and as which of its calls. */
+/** The client that calls a method of a specification, and the number of its call. */
 export interface Caller {
   readonly me: number;
   readonly call: number;

@@ -101,7 +101,7 @@ function positionOf({ entries }: MapValue, key: Value): number {
   return low;
 }
 
-/** What was written under `key`, if anything was. */
+/** The value under `key`, if one was written. */
 export function entryOf(map: MapValue, key: Value): Value | undefined {
   const entry = map.entries[positionOf(map, key)];
   return entry !== undefined && sameValue(entry[0], key) ? entry[1] : undefined;

@@ -1,4 +1,4 @@
-/** What can be written at a place of a program. */
+/** Completions for a position in a program. */
 
 import { RETURNING } from "../syntax/ast.ts";
 import { tokenize } from "../syntax/lexer.ts";
@@ -7,7 +7,7 @@ import { words } from "../syntax/tokens.ts";
 import type { TypedProgram } from "../types/typed.ts";
 import { membersAt, placeAt, receiverOf } from "./definition.ts";
 
-/** What may be missing behind a name that is being typed. */
+/** The text that may be missing after a name that is being typed. */
 const ENDINGS = ["", ";", "();", ");", ") {}", " given clients = 1;"];
 
 /** Behind a dot, the members of what stands before it; elsewhere all words and names.  @param read reads another text in place of `source` */

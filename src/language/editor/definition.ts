@@ -70,7 +70,7 @@ export function receiverOf(typed: TypedProgram, place: NameInContext): Type | un
   return found && { kind: "object", instance: found.object.instance };
 }
 
-/** What a name behind a dot can stand for; `undefined` for other names, and where types do not tell. */
+/** The members that a name after a dot can mean; `undefined` for other names, and if the types do not tell. */
 export function membersAt(typed: TypedProgram, place: NameInContext): readonly Definition[] | undefined {
   const { expression, around } = place;
   const owner = ownerOf(typed, place);
@@ -86,7 +86,7 @@ export function membersAt(typed: TypedProgram, place: NameInContext): readonly D
   return type.kind === "state" || around.kind === "theorem" ? ado?.fields : ado?.methods;
 }
 
-/** What the name at `offset` stands for; `undefined` where there is none, or it is declared nowhere. */
+/** The definition of the name at `offset`; `undefined` if there is no name, or it is not declared. */
 export function definitionAt(typed: TypedProgram, offset: number): Definition | undefined {
   const place = placeAt(typed, offset);
   if (place === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** What there is to say of the name at a place of a program: its type, or else its declaration. */
+/** The hover text of a name: its type, or else its declaration. */
 
 import type { Procedure } from "../syntax/ast.ts";
 import { expressionsIn } from "../syntax/visit.ts";
@@ -45,7 +45,7 @@ function signatureOf(
     [...ados.values()].find(({ declaration }) => declaration.methods.some(isIt))?.methods ??
     [...dapps.values()].find(({ declaration }) => declaration.procedures.some(isIt))?.procedures;
   const signature = definition && signatures?.get(definition.name.text);
-  // Of two procedures with one name, only the last has a signature.
+  // If two procedures have the same name, only the last has a signature.
   return signature?.parameters.length === (definition as Procedure | undefined)?.parameters?.length
     ? signature
     : undefined;

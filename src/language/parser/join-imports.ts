@@ -35,7 +35,7 @@ class Joining {
     };
   }
 
-  /** What a file imports, which was come to by way of `importers`. */
+  /** The declarations that a file imports. `importers` is the chain of files that led to it. */
   #importedBy({ program, errors }: Parsed, importers: readonly string[]): Declaration[] {
     this.#errors.push(...errors);
     return program.declarations.flatMap((one) =>

@@ -86,7 +86,7 @@ function parseConstant(reader: TokenReader): Constant {
   return { kind: "constant", name, value, span: reader.since(span) };
 }
 
-/** What stands before the members of an ADO. */
+/** Parses an ADO up to its members. */
 export function parseAdoHead(reader: TokenReader): Pick<Ado, "name" | "parameters"> {
   reader.take();
   const name = reader.expectName("ado");
@@ -96,7 +96,7 @@ export function parseAdoHead(reader: TokenReader): Pick<Ado, "name" | "parameter
   return { name, parameters };
 }
 
-/** What stands before the members of a DApp. */
+/** Parses a DApp up to its members. */
 export function parseDappHead(reader: TokenReader): Pick<Dapp, "name" | "objects"> {
   reader.take();
   const name = reader.expectName("dapp");

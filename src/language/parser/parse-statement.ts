@@ -96,7 +96,7 @@ function parseSimple(reader: TokenReader): Statement {
   return { kind: "assign", target: expression, value, span: reader.since(span) };
 }
 
-/** What stands behind `let`: `x = e;`, `x : T = e;` or `x;`. Enough has been said of it. */
+/** Parses the rest of a `let`, which has been reported already: `x = e;`, `x : T = e;` or `x;`. */
 function parseDeclared(reader: TokenReader): Statement {
   const { text, span } = reader.take();
   const target: Expression = { kind: "name", name: text, isOwn: false, span };
@@ -175,12 +175,12 @@ function parseCondition(reader: TokenReader): Expression {
   return condition;
 }
 
-/** What goes on with a condition behind its parentheses. */
+/** The signs that continue a condition after its parentheses. */
 const continues: ReadonlySet<string> = new Set([
   ...["==", "!=", "<", "<=", ">", ">=", "&&", "||", "==>", "+", "-", "*", "/", "%", "."],
 ]);
 
-/** What a condition or a loop steers: a block. A single statement is reported, and read. */
+/** Parses the block of a condition or a loop. A single statement is reported, and then parsed too. */
 function parseBody(reader: TokenReader): Statement[] {
   if (reader.is("{")) return parseBlock(reader);
   reader.complain("block", "`{`");

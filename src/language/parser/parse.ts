@@ -9,7 +9,7 @@ import { readDeclaration } from "./read-declaration.ts";
 import { splitDeclarations } from "./split-tokens.ts";
 
 export interface Parsed {
-  /** Of what is wrong, as much as could be read. */
+  /** If there are errors, as much as could be parsed. */
   readonly program: Program;
   /** Every syntax error, in the order of the text. */
   readonly errors: readonly LanguageError[];

@@ -32,7 +32,7 @@ export function readDeclaration(piece: Piece, next: Token, report: Report): Decl
   return declaration;
 }
 
-/** What `read` answers, unless it comes upon what cannot be read. */
+/** The result of `read`, or `undefined` if it meets unreadable text. */
 function attempt<T>(read: () => T): T | undefined {
   try {
     return read();

@@ -12,7 +12,7 @@ export interface Piece {
   readonly superfluous: readonly Token[];
 }
 
-/** What begins a member wherever it stands; `var` does so only outside of bodies, where some write it by mistake. */
+/** The words that always begin a member. `var` does so only outside bodies, since some users write it there by mistake. */
 const memberStarts: ReadonlySet<string> = new Set(["shared", "method", "proc"]);
 
 export const hasMembers = (kind: string | undefined): boolean => kind === "ADO" || kind === "DApp";
@@ -77,7 +77,7 @@ function kindOf({ kind, text }: Token, next: Token | undefined): string | undefi
   return kind === "name" && next?.kind === "name" ? nearestTo(text, declarationWords) : undefined;
 }
 
-/** What a declaration of some kind ends with, outside of braces. */
+/** The tokens that end a declaration of this kind, outside braces. */
 function endsOf(kind: string | undefined): readonly string[] {
   switch (kind) {
     case undefined:

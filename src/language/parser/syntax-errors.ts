@@ -4,7 +4,10 @@ import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { shortened } from "../syntax/lexer.ts";
 import { declarationWords, type Token, words } from "../syntax/tokens.ts";
 
-/** What is said where `found` stands and something that is `expected` should; `rule` is what was being read, `before` the token before. */
+/**
+ * The error for `found` in the place of an `expected` token. `rule` is the rule being parsed, and `before` the previous
+ * token.
+ */
 export function complaint(
   rule: string,
   expected: readonly string[],
@@ -70,7 +73,7 @@ function alternativesTo(rule: string, expected: readonly string[]): string[] {
   return [...labels, ...statements];
 }
 
-/** What a word of another language is called here. */
+/** Hints for the keywords of other languages. */
 const foreignWords = new Map([
   ...["class", "struct", "interface", "module", "contract", "object", "MODULE", "type"].map(
     (word) =>

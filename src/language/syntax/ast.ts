@@ -1,5 +1,7 @@
-/** What an `.ado` file says, as plain data. `parse.ts` makes it, `print.ts` writes it back, `check.ts` judges it.
- *  Every node carries the span it was read from; two programs that differ only in spans are the same program. */
+/**
+ * The syntax tree of an `.ado` file, as plain data. `parse.ts` makes it, `print.ts` writes it back, and `check.ts` checks
+ * it. Every node has its span in the source. Programs that differ only in spans are equal.
+ */
 export interface Program {
   readonly file: string;
   /** The text of the file, and behind it that of each file in `imported`. */
@@ -292,7 +294,7 @@ export type Given =
       readonly span: Span;
     };
 
-/** What `times = …` can be at the most. */
+/** The largest value of `times = …`. */
 export const MAX_TIMES = 16;
 
 /** `clients = 2`, a bound or a constant of the application. */

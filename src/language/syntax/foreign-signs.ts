@@ -1,4 +1,4 @@
-/** What other languages write for the signs of this one. None of it stands anywhere in a right program. */
+/** The signs of other languages, and ours for each. None of them occurs in a valid program. */
 export const foreignSigns: ReadonlyMap<string, string> = new Map([
   ["===", "=="],
   ["!==", "!="],
@@ -39,5 +39,5 @@ export const foreignQuotes: ReadonlyMap<string, string> = new Map([
   ["`", "`"],
 ]);
 
-/** What changes a variable elsewhere. */
+/** The compound assignments of other languages. */
 export const changingSigns = ["+=", "-=", "*=", "/=", "%="];

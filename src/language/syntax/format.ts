@@ -36,7 +36,7 @@ export function formatProgram(source: string): string | undefined {
   return `${text.trimEnd()}\n`.replace(/\r?\n/g, lineEnd);
 }
 
-/** What stands between two tokens: `gap` as it should be. */
+/** Formats `gap`, the text between two tokens. */
 function between(before: Token | undefined, after: Token, gap: string, open: readonly string[]): string {
   const parts = gap.match(/\/\/[^\r\n]*|\/\*[\s\S]*?\*\/|\r\n|\r|\n|[^\S\r\n]+/g) ?? [];
   const isComment = (part: string): boolean => part.startsWith("/");

@@ -5,7 +5,7 @@ import type { Report } from "./errors.ts";
 import { changingSigns, foreignQuotes, foreignSigns } from "./foreign-signs.ts";
 import { signs, type Token, words } from "./tokens.ts";
 
-/** What a text is made of. */
+/** The result of tokenizing a text. */
 export interface Lexed {
   /** The last one is a `stop`. */
   readonly tokens: readonly Token[];
@@ -13,8 +13,7 @@ export interface Lexed {
   readonly damaged: ReadonlySet<number>;
 }
 
-/** Takes a program apart, in time linear in its length. What is not of the language is reported, and stands for what it seems
- *  to mean, if anything. */
+/** Splits a program into tokens, in linear time. Foreign syntax is reported, and read as its likely meaning if it has one. */
 export function tokenize(source: string, report: Report): Lexed {
   return new Lexer(source, report).run();
 }

@@ -3,8 +3,10 @@
 import type { Ado, Constant, Dapp, Enumeration, Name, Program, RecordType, Theorem } from "./ast.ts";
 import { errorAt, fileAt, type LanguageError } from "./errors.ts";
 
-/** What the declarations of a program are called. Types (ADO, enum, record) and values (enumeration members,
- *  constants) live in spaces of their own, so `N` may be both. */
+/**
+ * The declarations of a program by name. Types (ADO, enum, record) and values (enumeration members, constants) have
+ * separate namespaces, so `N` may be both.
+ */
 export interface Names {
   readonly ados: ReadonlyMap<string, Ado>;
   readonly dapps: ReadonlyMap<string, Dapp>;
@@ -22,7 +24,7 @@ export const builtIns = ["hash", "len", "the"] as const;
 /** Operations that every object has. */
 export const builtInOperations: readonly string[] = ["pull", "push"];
 
-/** What is known of every client besides its variables. */
+/** The flags that every client has besides its variables. */
 export const builtInStatuses: readonly string[] = ["crashed", "idle"];
 
 /** Collects the names of `program`; a name that is given twice keeps its first meaning and is reported. */

@@ -22,7 +22,7 @@ export function printProgram(program: Pick<Program, "declarations">): string {
   return `${program.declarations.map(printDeclaration).join("\n\n")}\n`;
 }
 
-/** What one of its theorems rests on, likewise: the program without the others, whatever file each part is in. */
+/** Prints the program without its other theorems, whatever file each part is in. */
 export function printAround(theorem: string, { declarations }: Pick<Program, "declarations">): string {
   const own = declarations.filter(
     ({ kind, name }) => kind !== "import" && (kind !== "theorem" || name.text === theorem),

@@ -4,7 +4,7 @@ import type { Span } from "./ast.ts";
 
 /** One word, sign or value of a program. */
 export interface Token {
-  /** A word or sign of the language is its own kind. `stop` is what ends a text: of a declaration, the beginning of the next. */
+  /** A keyword or sign is its own kind. `stop` ends a text; a declaration stops where the next begins. */
   readonly kind: string;
   /** As it is written. */
   readonly text: string;

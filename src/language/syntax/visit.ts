@@ -49,7 +49,7 @@ export function statementsIn(statements: readonly Statement[]): Statement[] {
   return statements.flatMap((statement) => [statement, ...bodiesOf(statement).flatMap(statementsIn)]);
 }
 
-/** What the kinds of nodes that are no expressions are called. */
+/** The kinds of the nodes that are not expressions. */
 const statementKinds = new Set<string>([
   ...([
     "assign",

@@ -49,7 +49,7 @@ export function callsReturn<D extends Observed>(
   return Object.fromEntries(properties);
 }
 
-/** What each sort of step owes to a client, where it is told apart whether the step may bring it on. */
+/** The fairness that each kind of step has for a client. Steps that may bring the client forward are told apart from others. */
 interface FairStep {
   readonly name: string;
   readonly kind: Kind;
@@ -95,7 +95,7 @@ export function fairActions<D>(
       const cells = read(s);
       return moves.of([kind], cells).filter((move) => move.broken !== undefined || isMeant(move, cells));
     };
-    // What one object lets through does not make up for what another one owes.
+    // Progress at one object must not satisfy the fairness of another.
     const isByObject = fair === "strong" && objects > 1;
     // Moves are looked for once, and not for each client.
     const parameters = {

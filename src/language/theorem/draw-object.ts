@@ -9,7 +9,7 @@ import type { Value } from "../compile/values.ts";
 /** The client and time at the end of a cache's name, `2:3`. */
 const turnOf = (id: string): string => id.slice(id.lastIndexOf("/") + 1);
 
-/** Who pulled there; 0 for nobody. */
+/** The client that pulled there; 0 for nobody. */
 const clientOf = (id: string): number => Number.parseInt(turnOf(id), 10);
 
 /** Each pull is an election, on which the methods of its client stand; each method is told by the state after it. */
@@ -30,7 +30,7 @@ export function drawObject(name: string, fields: readonly string[], object: Cond
   const methods = new Map(ado.tree.map(({ id, method }) => [id, method]));
   for (const id of new Set([...methods.keys(), ...ado.next.map(([, next]) => next)])) {
     const parent = parentOf(id);
-    // Of a cache that nobody can push any more it is forgotten who pulled.
+    // A cache that nobody can push any more no longer records who pulled.
     const isFirst = turnOf(parent) !== turnOf(id) && clientOf(id) > 0;
     if (isFirst) cache(id, parent, { kind: "election", label: "pulled" });
     if (!methods.has(id)) continue;

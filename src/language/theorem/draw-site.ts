@@ -8,8 +8,8 @@ import { type Site, waiting } from "../steps/network-moves.ts";
 const EMPTY: CacheTree = { caches: [], log: [], answers: [] };
 
 /**
- * What is committed, and what can still be: the rounds and methods behind the last commit, and what leaders have invoked and
- * not sent yet. `part` is the state of the cluster that serves as many `clients`.
+ * Draws the committed state and all that can still commit: the rounds and methods after the last commit, and the methods
+ * that leaders have invoked but not sent. `part` is the state of the cluster, which serves so many `clients`.
  */
 export function drawSite(
   { name, type, cluster }: Site,

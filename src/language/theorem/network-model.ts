@@ -126,7 +126,7 @@ export function networkSystem(
         crash: fault({ client: range(1, clients.length) }, (s, { client }) => moves.crashes(s, client - 1), {
           budget: crashes,
         }),
-        // Who waits in vain cannot tell whether the push was lost or only its answer.
+        // A client that waits in vain cannot tell whether the push was lost or only its answer.
         ...(fails !== undefined && {
           fails: {
             ...fault(move("pullFails", "pushFails"), (s, choice) => moves.take(s, choice.move), {

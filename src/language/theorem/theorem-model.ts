@@ -43,7 +43,7 @@ import { actionsOf, kindsIn, kindsOfAction, product } from "./workload.ts";
 /** Values of a part of the state, at the most. */
 const MAX_VALUES = 2 ** 20;
 
-/** What bodies and properties hold of a state: each part is read and replaced whole. */
+/** The state as bodies and properties get it. Each part is read and replaced whole. */
 interface Draft extends Observed {
   readonly objects: { [name: string]: Condensed };
   /** How much is spent of the budgets of faults that may happen. */
@@ -180,7 +180,7 @@ function systemOf(
   const objectNames = application.objects.map(({ name }) => name);
   const { read, write } = accessTo<Draft>(objectNames, clientNames, observer !== undefined);
   const returning = new ReturnSearch(moves, theorem.showsLatePulls);
-  // What cannot happen is not counted.
+  // A fault with a budget of 0 has no counter.
   const left = (s: Draft, fault: keyof Budget) =>
     budget[fault] === 0 ? 0 : budget[fault] - s.spent![fault]!;
   const outlook: Outlook<Draft> = {
@@ -317,7 +317,7 @@ function objectType(
   });
 }
 
-/** What each client is called after a renaming of ids, which count from 0; 0 is nobody. */
+/** Maps each client to its number after a renaming of ids. Ids count from 0, but client 0 is nobody. */
 function nameIn(image: readonly number[]): (client: number) => number {
   return (client) => (client > 0 ? image[client - 1]! + 1 : client);
 }

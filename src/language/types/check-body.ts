@@ -187,7 +187,7 @@ function returnsValue(statements: readonly Statement[]): boolean {
   );
 }
 
-/** The names that a body reads. What is only the whole left side of an assignment is not read. */
+/** The names that a body reads. Assigning to a whole variable does not read it. */
 function namesRead(statements: readonly Statement[]): Set<string> {
   const targets = new Set<Expression>(
     statementsIn(statements).flatMap((statement) => (statement.kind === "assign" ? [statement.target] : [])),

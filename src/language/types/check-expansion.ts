@@ -8,7 +8,7 @@ import type { Checking } from "./checking.ts";
 const MAX_STATEMENTS = 10_000;
 const MAX_CALLS_DEEP = 100;
 
-/** What becomes of a procedure when those that it calls stand in their places. */
+/** The size of a procedure once its calls are inlined. */
 interface Expanded {
   readonly statements: number;
   readonly depth: number;
@@ -33,7 +33,7 @@ export function checkExpansion(checking: Checking, dapp: Dapp): void {
     const depth = calls.reduce((most, call) => Math.max(most, call.depth + 1), 0);
     const isLarge = statements > MAX_STATEMENTS || depth > MAX_CALLS_DEEP;
     if (isLarge) reportSize(checking, procedure, statements > MAX_STATEMENTS);
-    // What was reported once is not reported of every caller.
+    // Report a large procedure once, and not again for every caller.
     expanded.set(procedure, isLarge ? { statements: own, depth: 0 } : { statements, depth });
   }
   for (const procedure of dapp.procedures) {

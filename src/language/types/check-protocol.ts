@@ -9,7 +9,7 @@ import type { TypedProgram } from "./typed.ts";
 /** Protocols by name; none where there is no such protocol. */
 export type FindProtocol = (name: string) => Over | undefined;
 
-/** What is wrong with the protocols that theorems run over, and with their bounds. `known` are those that there are. */
+/** Checks the protocols that theorems run over, and their bounds. `known` lists all protocols. */
 export function protocolErrors(
   { program, names }: TypedProgram,
   find: FindProtocol,

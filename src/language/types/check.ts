@@ -277,8 +277,7 @@ function checkDapp(checking: Checking, dapp: Dapp): TypedDapp {
   return { declaration: dapp, objects, constants, variables, procedures, failing, members };
 }
 
-/** What the application leaves open: how many objects its families have, and the capitalised names that bound a `for` and
- *  are declared nowhere. */
+/** The open constants of an application: the sizes of its families, and undeclared capitalised names that bound a `for`. */
 function constantsOf(checking: Checking, dapp: Dapp): Set<string> {
   const { constants, members } = checking.names;
   const found = new Set<string>();

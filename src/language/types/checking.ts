@@ -139,7 +139,7 @@ export class Checking {
     }
     if (parameters.includes(text)) return { kind: "parameter", name: text };
     const basic = basicTypes.get(text);
-    // What is written as a number may be that of a client.
+    // A value that is declared as a number may be a client's.
     if (basic !== undefined) return basic === int && this.client !== int ? this.unifier.fresh() : basic;
     if (this.names.records.has(text)) return { kind: "record", name: text };
     if (this.names.enumerations.has(text)) return { kind: "enumeration", name: text };

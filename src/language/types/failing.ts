@@ -4,8 +4,10 @@ import type { Dapp, Expression, Procedure } from "../syntax/ast.ts";
 import { builtInOperations } from "../syntax/names.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
 
-/** What of an application may be FAIL, as names: `procedure.local`, `this.variable`, and `procedure` for its answer.
- *  Grows a set until nothing is added; FAIL comes from operations that may fail, from the word itself and from `return;`. */
+/**
+ * The names in an application that may be FAIL: `procedure.local`, `this.variable`, and `procedure` for its result. This
+ * is a fixed point. FAIL comes from operations that may fail, from the word itself, and from `return;`.
+ */
 export function findFailing(dapp: Dapp): Set<string> {
   const failing = new Set<string>();
   const byName = new Map(dapp.procedures.map((procedure) => [procedure.name.text, procedure]));

@@ -36,7 +36,7 @@ const functions: ReadonlyMap<string, string> = new Map([
   ),
 ]);
 
-/** What a list, a map or a string has elsewhere, as fields or as operations. */
+/** Hints for the members that lists, maps and strings have in other languages. */
 const parts: ReadonlyMap<string, string> = new Map([
   ...each(["append", "push", "add", "push_back", "Append", "concat", "extend"], "write `xs[len(xs)] := x;`"),
   ...each(["length", "size", "len", "count", "Length"], "write `len(x)`"),

@@ -159,8 +159,10 @@ function inferBuiltInOperation(
   return answerOf(checking, ado, instance);
 }
 
-/** What a push answers: the answer of the method committed last, whichever it was. Where the methods' answers have
- *  several types it cannot be told, and is taken for what the program makes of it. */
+/**
+ * The type of a push, which returns the result of the last committed method. If the methods have different result types,
+ * it is inferred from its use.
+ */
 function answerOf(checking: Checking, ado: TypedAdo, instance: ObjectInstance): Type {
   const names = new Map<string, Type>();
   for (const method of ado.methods.keys()) {

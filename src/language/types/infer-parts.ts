@@ -55,7 +55,7 @@ export function inferField(
   const errorCount = checking.errors.length;
   const of = inferPart(field.of, "object");
   const result = checking.unifier.fresh();
-  // What stands before it is wrong already.
+  // The expression before it already has an error.
   if (checking.errors.length > errorCount) return result;
   checking.postpone((isLast) => settleField(checking, scope, of, field.name, result, isLast));
   return result;

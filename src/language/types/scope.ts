@@ -5,7 +5,7 @@ import type { Checking } from "./checking.ts";
 import { objectNamed, type Signature, type TypedObject } from "./typed.ts";
 import { int, type Type } from "./types.ts";
 
-/** What the words inside a body, a predicate or a constant mean. */
+/** The names in scope within a body, a predicate or a constant. */
 export interface Scope {
   readonly place: "method" | "procedure" | "predicate" | "constant" | "workload";
   /** Parameters, locals and quantified variables. */
@@ -23,7 +23,7 @@ export interface Scope {
   readonly mayFail: (expression: Expression) => boolean;
 }
 
-/** What may stand in a place beside ordinary values: FAIL, or an object. */
+/** Whether a position also allows FAIL or an object, besides ordinary values. */
 export type Allowed = "value" | "fail" | "object";
 
 /** Infers the type of a subexpression, in the scope of the expression that contains it. */
@@ -42,7 +42,7 @@ export const constantScope: Scope = {
   mayFail: () => false,
 };
 
-/** What a name means. Locals hide what the object or client owns, which hides members and constants. */
+/** The meaning of a name. Locals hide the names of the object or client, and those hide members and constants. */
 export type Meaning =
   | { readonly kind: "local" | "own" | "constant" | "member"; readonly type: Type }
   | { readonly kind: "object"; readonly type: Type };

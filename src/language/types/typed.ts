@@ -94,7 +94,7 @@ export interface FamilyMember {
 /** An object parameter by its name, or a family by its stem; then `count` is a number or the name of a constant. */
 export interface TypedObject {
   readonly instance: ObjectInstance;
-  /** What some of its fields begin with, rather than what the ADO says. */
+  /** Initial values of some fields, which override the ADO's. */
   readonly initial: readonly InitialValue[];
   readonly count?: string;
 }

@@ -12,7 +12,7 @@ export type Type =
 /** One use of an ADO: its fields' and methods' types with the type parameters filled in. Members of a family share one. */
 export interface ObjectInstance {
   readonly ado: string;
-  /** What stands for the ADO's type parameters and for the variables left open by its fields, in order. */
+  /** The types for the ADO's type parameters and for the variables that its fields leave open, in order. */
   readonly substitution: ReadonlyMap<string, Type>;
 }
 
@@ -24,7 +24,7 @@ export const request: Type = { kind: "request" };
 /** The number of a client, where a program does no more with it than to keep and compare it: never inferred otherwise. */
 export const client: Type = { kind: "client" };
 
-/** What is known about type variables so far. */
+/** The bindings of type variables so far. */
 export class Unifier {
   readonly #known: (Type | undefined)[] = [];
 

@@ -40,7 +40,7 @@ export class NodesPanel {
     this.element.hidden = state === undefined;
     if (state === undefined) return;
     const before = story.clusterAt(Math.max(0, at - 1))!;
-    // What is stored matters only where a node crashes.
+    // The disks matter only if a node crashes.
     if (story !== this.#story) this.#disks.open = story.steps.some(({ action }) => action === "crash");
     this.#story = story;
     this.#logs.replaceChildren(logsTable(state, before), ...requestList(state));

@@ -106,7 +106,7 @@ export function textLines(lines: readonly string[]): HTMLElement {
   return h("div", { class: "lines" }, ...paragraphs);
 }
 
-/** What a step changes. Of black-box nodes it lists no inbox and no tree, but what is sent, written and lost. */
+/** Lists the changes of a step. For black-box nodes it lists what is sent, written and lost, and no inbox or tree. */
 function changeLines(story: DisplayedPath, at: number): Child[][] {
   const [all, step] = [differences(story, at), story.stepAt(at)];
   if (step === undefined || story.clusterAt(at) === undefined) return all.map(changeText);

@@ -19,7 +19,7 @@ export function valueText(value: Value): string {
   return shortened(printable(canonicalText(value)), LONGEST_VALUE);
 }
 
-/** `would answer 7, not 8`. Of two sets that are too long to compare by eye, it names the members that differ. */
+/** `would answer 7, not 8`. If two sets are too long to compare by eye, it names the members that differ. */
 export function mismatchText(answer: Value, recorded: Value): string {
   const [due, given] = [answer, recorded].map((value) =>
     value === null || isList(value) ? undefined : membersOf(value),
@@ -36,7 +36,7 @@ export function mismatchText(answer: Value, recorded: Value): string {
   return `would answer ${differences.join(" and ") || "each member only once"}`;
 }
 
-/** What a call would answer; that of a nondeterministic object has several possibilities, or none. */
+/** Prints the answer that a call would give. A nondeterministic object may have several, or none. */
 function answerText(answer: Value): string {
   const several =
     typeof answer === "object" && answer !== null && !isList(answer) ? answer[ANY_OF] : undefined;

@@ -10,7 +10,7 @@ export const isFolder = (path: string): boolean => existsSync(path) && statSync(
 interface RecordingKind {
   /** Picks among the names of the files in one folder. */
   readonly choose: (names: string[]) => string[];
-  /** What to say of a folder that has none. */
+  /** The message for a folder that has none. */
   readonly lack: string;
 }
 

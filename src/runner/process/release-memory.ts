@@ -6,7 +6,7 @@ import { nextTurn } from "./next-turn.ts";
 
 /** Shared buffers do not count towards the heap, so the collector sees no reason to run until memory is full of them. */
 export async function releaseMemory(): Promise<void> {
-  // What the first pass finds unreachable is freed in the background.
+  // The first pass frees unreachable memory in the background.
   collectGarbage();
   await nextTurn();
   collectGarbage();

@@ -13,7 +13,7 @@ export interface Participant {
   readonly threads: number;
 }
 
-/** What a worker says of a batch. It repeats `working` while it has one, and a batch that it `left` is to be done again. */
+/** A worker's report on a batch. It repeats `working` while it has one. A batch that it `left` must be done again. */
 export type BatchReport =
   | ({ readonly kind: "working" | "left" } & RunRange)
   | ({ readonly kind: "failed"; readonly why: string } & RunRange)

@@ -174,7 +174,7 @@ function doubtOnSymmetry(
   return fault === undefined || isNamed ? undefined : "the reduced search failed";
 }
 
-/** What partial order has observed holds only together with the symmetry. */
+/** Drops the symmetry, and with it the observations of partial order, which depend on it. */
 function withoutSymmetry({ instance, properties }: Plan, { dead, order }: Reducers): Reducers {
   return order === undefined ? { ...NO_REDUCERS, dead } : allowedReducers(instance, properties, ["order"]);
 }

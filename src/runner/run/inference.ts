@@ -66,7 +66,7 @@ export async function inferAndProve(
   );
   try {
     const run = await rounds.run();
-    // What one round has proved for the next is no answer of an earlier run.
+    // Answers from an earlier round of this run do not count as recalled.
     if (context.settings.isFresh) Object.assign(run.proof!, { recalled: 0 });
     return { ...run, seconds: context.seconds };
   } catch (error) {

@@ -37,7 +37,7 @@ export interface RandomReport {
 
 /** How much memory finished turns may keep. With a library's calls on the heap, a collection takes longer than most turns. */
 const MAX_LEFT_BYTES = 2 ** 28;
-/** What a turn leaves besides its states. */
+/** The garbage that a turn leaves, besides its states. */
 const BYTES_PER_SECOND = 2 ** 22;
 
 let leftBytes = 0;

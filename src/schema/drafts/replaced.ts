@@ -2,7 +2,7 @@
 
 import type { Address } from "./layout.ts";
 
-/** What bodies do that costs time to provide for: it is done for models that do it. */
+/** Ways in which bodies use the state. Support for each costs time, so only models that need it get it. */
 export interface AccessPatterns {
   /** They assign elements of arrays of records. */
   assignsElements: boolean;
@@ -10,13 +10,13 @@ export interface AccessPatterns {
   replacesRecords: boolean;
   /** They use a part from before it was replaced whole. */
   keepsReplaced: boolean;
-  /** They read or write elements of arrays of values by index. What is not provided for this is right, but slow. */
+  /** They read or write elements of arrays of values by index. Without support, that is correct but slow. */
   indexesArrays: boolean;
-  /** Likewise, of properties. */
+  /** Properties read such elements by index. */
   readsElements: boolean;
 }
 
-/** What is known of bodies that nobody has looked at. */
+/** The patterns to assume before any body has run. */
 export const noAccessPatterns = (): AccessPatterns => ({
   assignsElements: false,
   replacesRecords: false,
@@ -25,9 +25,9 @@ export const noAccessPatterns = (): AccessPatterns => ({
   readsElements: false,
 });
 
-/** Whether what bodies did is right where `provided` was provided for. */
+/** Whether code that supports the `provided` patterns runs bodies with the `seen` ones correctly. */
 export function areProvidedFor(seen: AccessPatterns, provided: AccessPatterns): boolean {
-  // What provides for one of these provides for those before it.
+  // Support for one of these includes those before it.
   const vital = ["replacesRecords", "keepsReplaced", "assignsElements"] as const;
   return (
     vital.findLastIndex((pattern) => seen[pattern]) <= vital.findLastIndex((pattern) => provided[pattern])

@@ -65,7 +65,7 @@ const MAX_NARROW_WORDS = 5;
 export class Unit {
   /** Costly checks that can be switched off. `names` checks the fields of messages, and the parameters of tests. */
   readonly checks = { names: true };
-  /** What bodies replaced whole. */
+  /** Tracks the parts that bodies replace whole. */
   readonly replaced: Replaced;
   readonly #length: number;
   readonly #notes: Notes | undefined;
