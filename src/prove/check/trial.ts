@@ -5,8 +5,8 @@
 
 import type { Random } from "../../explore/steps/random.ts";
 import type { Instance, Transition } from "../../model/instance.ts";
-import { INEXACT, ifExact } from "../logic/sums.ts";
-import { spend, stepsTaken, withinSteps } from "../logic/work.ts";
+import { INEXACT, InexactNumber } from "../logic/sums.ts";
+import { spend, stepsTaken, Unbounded, withinSteps } from "../logic/work.ts";
 import { Unprovable } from "../values/execution.ts";
 import { Comparison } from "./comparison.ts";
 import { goes, type Way } from "./coverage.ts";
@@ -50,6 +50,10 @@ const TRIES = 8;
 const LONGEST_WALK = 60;
 /** How often each field and parameter of a witness is changed. */
 const VARIATIONS = 24;
+
+/** The code goes through finitely many values. To leave such states out would hide a misreading. */
+const UNBOUNDED =
+  "the formulas for this code range over infinitely many values, so they cannot be compared with it: please report this";
 
 export class Trial {
   readonly instance: Instance;
@@ -157,11 +161,12 @@ export class Trial {
     const code = sample.step ? translation.obligations.step(sample.step.action) : translation.system.setup;
     const isDone = withinSteps(MAX_STEPS, () => {
       spend(this.#weight);
-      const isExact = ifExact(() => {
+      try {
         compare();
-        return true;
-      });
-      if (!isExact) throw new Unprovable(startOf(code), INEXACT);
+      } catch (error) {
+        if (error instanceof InexactNumber) throw new Unprovable(startOf(code), INEXACT);
+        throw error instanceof Unbounded ? new Unprovable(startOf(code), UNBOUNDED) : error;
+      }
       return true;
     });
     for (const way of coverage.newlyTaken.splice(0)) witnesses.push({ way, trial: this, sample });

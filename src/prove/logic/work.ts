@@ -5,6 +5,9 @@ export class TooMuchWork extends Error {
   override readonly name = "TooMuchWork";
 }
 
+/** No number of steps would do, since a variable has infinitely many values to try. */
+export class Unbounded extends TooMuchWork {}
+
 const STEPS_BETWEEN_POLLS = 4096;
 
 const meter = { steps: 0, limit: Infinity, nextPoll: 0, poll: (): void => {} };

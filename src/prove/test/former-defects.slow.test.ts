@@ -130,3 +130,20 @@ describe("with its defect put back, the check of the translation stops the proof
     expect([verdict, failure?.message]).toEqual(["unknown", expect.stringMatching(message)]);
   });
 });
+
+test("a defect that makes an array endless in some states does not hide those from the check", () => {
+  const source = sourceOf({
+    state: "isOn: flag(), count: range(0, 2), log: list(id, 2 * nodes)",
+    parts: `actions: { count: action({}, (s) => {
+      const all = [];
+      if (s.count > 0) for (const at of id.values()) if (s.isOn) all.push(at); else all.push(at, 0);
+      s.log = all;
+    }) }, properties: { few: always((s) => s.count < 3) }`,
+  });
+  const defect = ["loops/effects.js", "isChosen = and(", "isChosen = or("] as const;
+  expect(provedWith(defect, source)).toMatchObject({
+    verdict: "refused",
+    failure: null,
+    refusal: expect.stringContaining("infinitely many values"),
+  });
+});
