@@ -16,6 +16,7 @@ import {
   type OpenObligation,
   type Proof,
 } from "../verdict/proof.ts";
+import { assumedOf } from "./check/mistakes.ts";
 import { Difference, startOf } from "./check/translation.ts";
 import { TranslationCheck } from "./check/translation-check.ts";
 import { withinSteps } from "./logic/work.ts";
@@ -109,6 +110,7 @@ export class Prover {
         this.#unread,
         "these properties change nothing outside the state, as sorting a shared array would",
       ),
+      ...(this.#all ? assumedOf(this.#all) : []),
       IS_EXACT,
     ];
   }

@@ -2,7 +2,6 @@
 
 import { inspect } from "node:util";
 import type { Instance } from "../../model/instance.ts";
-import { thrownText } from "../../model/thrown.ts";
 import type { Domain } from "../../schema/domain.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { blankDatum, type Datum, keyOf } from "../logic/data.ts";
@@ -76,22 +75,20 @@ export class Comparison {
     if ("error" in result && !this.#isAssumedAway(step, result.error))
       this.#claims.breach(action, "the step throws");
     const after = "error" in result ? undefined : result.value;
-    if (after === undefined || trouble.kind === "limit") return after;
-    this.#claims.ofStep(action, after);
-    if (action === undefined || !this.#claims.isAssumed) return after;
-    scene.findings.enabled.add(action);
-    this.#audit.step(scene.state, labelWith(transition, values), scene);
+    if (trouble.kind !== "none") return after;
+    if (after !== undefined) this.#claims.ofStep(action, after);
+    if (action === undefined) this.#audit.start(labelWith(transition, values), scene);
+    else if (this.#claims.isAssumed) {
+      if (after !== undefined) scene.findings.enabled.add(action);
+      this.#audit.step(scene.state, labelWith(transition, values), scene);
+    }
     return after;
   }
 
   #compareResults(step: Step, trouble: Trouble, result: Result<object | undefined>): void {
     const { scene } = this;
     if ("error" in result) {
-      if (trouble.kind === "none")
-        scene.differ(
-          startOf(step),
-          `the step throws ${thrownText(result.error)}, and the formulas have no error`,
-        );
+      if (trouble.kind === "none") scene.unforeseen(startOf(step), "the step", result.error);
       return;
     }
     const after = result.value;
@@ -128,8 +125,7 @@ export class Comparison {
         return "error" in real
           ? undefined
           : differ(`choosing ${name} has no error, and the formulas have one`);
-      if ("error" in real)
-        return differ(`choosing ${name} throws ${thrownText(real.error)}, and the formulas have no error`);
+      if ("error" in real) return scene.unforeseen(startOf(step), `choosing ${name}`, real.error);
       // The constants still stand for the last value that was tried.
       this.#operands.compare(parameter.probes, ({ steps }) =>
         steps.offered(scene.state, steps.transition(action).parameters[i]![1], picks[i]),

@@ -2,7 +2,6 @@
 
 import { propertiesNamed } from "../../model/instance.ts";
 import type { StepProperty } from "../../model/property.ts";
-import { thrownText } from "../../model/thrown.ts";
 import { violationAt } from "../../model/violation.ts";
 import { not } from "../logic/formulas.ts";
 import { partsOf, skolemized } from "../logic/goals.ts";
@@ -148,11 +147,7 @@ export class SameClaims {
       if (trouble.kind === "limit") return undefined;
       const result = attempt(() => test(this.#plain));
       const claim = scene.stepText === undefined ? name : `after the step, ${name}`;
-      if (holds && "error" in result)
-        scene.differ(
-          startOf(formula),
-          `${claim} throws ${thrownText(result.error)}, and in the formulas it holds`,
-        );
+      if (holds && "error" in result) scene.unforeseen(startOf(formula), claim, result.error);
       if ("value" in result && result.value !== holds)
         scene.differ(
           trouble.kind === "throws" ? trouble.hazard.place : startOf(formula),

@@ -1,10 +1,12 @@
 /** The size, the state and the step that are being compared. */
 
 import type { Instance } from "../../model/instance.ts";
+import { isThrownByEngine } from "../../model/stack.ts";
+import { thrownText } from "../../model/thrown.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import type { Term } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";
-import type { CodeLocation, Hazard, Remains } from "../values/execution.ts";
+import { type CodeLocation, type Hazard, type Remains, Unprovable } from "../values/execution.ts";
 import { type Coverage, requireQuick } from "./coverage.ts";
 import { hasLargeNumbers } from "./random-values.ts";
 import { worldAt } from "./same-system.ts";
@@ -73,6 +75,14 @@ export class Scene {
 
   differ(place: CodeLocation, what: string): never {
     throw new Difference(place, what, this.occasion);
+  }
+
+  /** Some code has thrown, and the formulas have no error.  @throws Unprovable if it has built an invalid type; else Difference */
+  unforeseen(place: CodeLocation, code: string, error: unknown): never {
+    const what = `${code} throws ${thrownText(error)}`;
+    // A value outside its type has a class of its own.
+    if (error?.constructor === RangeError && isThrownByEngine(error)) throw new Unprovable(place, what);
+    return this.differ(place, `${what}, and the formulas have no error`);
   }
 
   /** It must be asked before the real code runs.  @throws Difference if the solver is told something else of a hazard */

@@ -17,6 +17,7 @@ import type { Formula } from "../system/symbolic-system.ts";
 import { type Extent, placed } from "../values/execution.ts";
 import { Coverage, extentsOfBounds, isRareWay, type Origin, type Way } from "./coverage.ts";
 import { Facts } from "./facts.ts";
+import { requireKnownFields } from "./mistakes.ts";
 import { cellsIn, requireOwnOrders, sameSystemAt, worldAt } from "./same-system.ts";
 import type { Breach } from "./scene.ts";
 import { sizesFor } from "./sizes.ts";
@@ -59,10 +60,9 @@ export class TranslationCheck {
       ...actions.map((action) => [{ action }, obligations.step(action)] as const),
       ...actions.flatMap((action) => steps.get(action)!.map(({ formula }) => [{ action }, formula] as const)),
     ];
-    requireOwnOrders(
-      instance,
-      code.flatMap(([origin, formula]) => (origin === "system" ? [] : [formula])),
-    );
+    const inStates = code.flatMap(([origin, formula]) => (origin === "system" ? [] : [formula]));
+    requireOwnOrders(instance, inStates);
+    requireKnownFields(instance, inStates);
     for (const action of actions)
       for (const { probes } of obligations.step(action).parameters) coverage.watch({ action }, probes);
     for (const [origin, { probes }] of code) coverage.watch(origin, probes);

@@ -12,9 +12,11 @@ import type {
   Pattern,
 } from "acorn";
 import { literal, ONE } from "../logic/term.ts";
+import { isWholeState } from "../state/draft.ts";
 import { callWith } from "../values/callable.ts";
 import { probeOperands } from "../values/concrete.ts";
-import { type CodeLocation, forked, refuse } from "../values/execution.ts";
+import { type CodeLocation, execution, forked, refuse } from "../values/execution.ts";
+import type { Cell } from "../values/journal.ts";
 import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
 import { template } from "../values/printed.ts";
@@ -227,11 +229,16 @@ function reference(
     get: () => (target.type === "Identifier" ? scope.find(target.name).value : readMember(object, key)),
     set(value) {
       scope.visit(target);
-      if (target.type === "Identifier") scope.find(target.name).assign(value);
+      if (target.type === "Identifier") assignVariable(scope.find(target.name), value);
       else writeMember(object, key, value);
       return value;
     },
   };
+}
+
+function assignVariable(cell: Cell, value: Value): void {
+  if (isWholeState(cell.value) && value !== cell.value) execution.doubts.add("next state");
+  cell.assign(value);
 }
 
 function assign({ operator, left, right }: AssignmentExpression, scope: Scope): Value {

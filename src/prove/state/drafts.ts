@@ -56,6 +56,10 @@ function replace(position: Position, value: Value): void {
 }
 
 class RecordDraft extends Draft {
+  override get isRow(): boolean {
+    return this.position.part.path.endsWith("]");
+  }
+
   override read(key: Term): Value {
     return this.#atField(key, partAt);
   }

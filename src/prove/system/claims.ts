@@ -20,7 +20,7 @@ import type { Store } from "../state/store.ts";
 import { call, callWith } from "../values/callable.ts";
 import { dataOf } from "../values/data.ts";
 import { sameViews } from "../values/equality.ts";
-import { execute, hazard, type Remains, where } from "../values/execution.ts";
+import { execute, hazard, type Remains, refuse, where } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { interval, renamed, variablesOf } from "../values/segment.ts";
@@ -73,11 +73,12 @@ export function claimsOf(system: SymbolicSystem, properties: readonly string[]):
     };
   });
   const all = properties.map((name) => claimsOfProperty(system, name));
-  return {
-    states: [...conjuncts, ...all.flatMap(({ states = [] }) => states)],
-    steps: all.flatMap(({ steps = [] }) => steps),
-    consequences: all.flatMap(({ consequences = [] }) => consequences),
-  };
+  const states = [...conjuncts, ...all.flatMap((one) => one.states ?? [])];
+  const steps = all.flatMap((one) => one.steps ?? []);
+  const names = [...states, ...steps].map(({ name }) => name);
+  const twice = names.find((name, i) => names.indexOf(name) < i);
+  if (twice !== undefined) refuse(`${twice} is also the name of a part of a refinement: rename it`);
+  return { states, steps, consequences: all.flatMap(({ consequences = [] }) => consequences) };
 }
 
 function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims> {

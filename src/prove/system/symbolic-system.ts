@@ -30,7 +30,17 @@ import {
 } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
-import { contentsOf, fixedText, holdsOf, is, NEVER, Opaque, replaced, type Value } from "../values/value.ts";
+import {
+  casesOf,
+  contentsOf,
+  fixedText,
+  holdsOf,
+  is,
+  NEVER,
+  Opaque,
+  replaced,
+  type Value,
+} from "../values/value.ts";
 import { type Choice, choose } from "./domains.ts";
 import { historyIn, updateApart, withoutHistory } from "./history.ts";
 import { openProgram } from "./vocabulary.ts";
@@ -93,6 +103,9 @@ export class SymbolicSystem {
         "a proof needs a model in TypeScript: it cannot follow .ado programs, compiled code or libraries",
       );
     const declared = Object.entries(model.bounds);
+    for (const [name, { min, default: usual }] of declared)
+      if (!Number.isSafeInteger(min) || (fixed[name] ?? usual) < min)
+        refuse(`a proof needs a min for the bound ${name}: a whole number that is at most its default`);
     this.isFinite = slots !== undefined;
     this.bounds = new Map(
       declared.map(([name]) => [name, Object.hasOwn(fixed, name) ? literal(fixed[name]!) : anyBound(name)]),
@@ -271,10 +284,19 @@ class ChosenValues extends Fields {
   }
 }
 
+/** Whether a value is or lists an object of the model's own that the state has not taken. */
+const hasUnusedRecord = (value: Value): boolean =>
+  casesOf(value).some(({ value: one }) =>
+    one instanceof List
+      ? !one.isCopied && one.segments.some(({ item }) => hasUnusedRecord(item))
+      : one instanceof Fields && !one.isStored && !one.isCopied,
+  );
+
 /** A search fails on a body that changes the state and then returns `false`, or that returns its work as a function. */
 function requireContract(answer: Value, before: Store, after: Store): void {
   const isFunction = holdsOf(answer, (one) => literal(one instanceof Callable));
   hazard("limit", isFunction, "the body returns a function, which nobody calls");
+  if (hasUnusedRecord(answer)) execution.doubts.add("next state");
   const isDisabled = is(answer, FALSE);
   for (const [leaf, { when, place }] of after.written) {
     if (and(when, isDisabled) === FALSE) continue;

@@ -14,6 +14,7 @@ export abstract class Compound extends Thing {
   #aliases: Compound[] | undefined;
   #isFrozen = false;
   #isStale = false;
+  #isCopied = false;
   /** Whether a loop has read it that is younger. That read happens again after each change in the loop. */
   #isReadInLoop = false;
 
@@ -55,6 +56,16 @@ export abstract class Compound extends Thing {
     this.#isReadInLoop ||= Journal.around(this.birth) !== undefined;
   }
 
+  /** Notes that its contents were taken, as the state does to store it. */
+  noteCopy(): void {
+    for (const alias of this.#aliases ?? [this]) alias.#isCopied = true;
+  }
+
+  /** Whether the state may have a copy of it. */
+  get isCopied(): boolean {
+    return (this.#aliases ?? [this]).some((alias) => alias.#isCopied);
+  }
+
   /** It is a hazard to change a value from the state.  @throws Unprovable if a copy would miss the change */
   protected mayChange(): boolean {
     if (this.isStored) {
@@ -62,6 +73,7 @@ export abstract class Compound extends Thing {
       return false;
     }
     if (this.#isFrozen || this.#isStale) this.#refuseChange();
+    if (this.isCopied) execution.doubts.add("lost change");
     for (const alias of this.#aliases ?? []) {
       if (alias !== this && alias.#isReadInLoop && Journal.current !== undefined) this.#refuseChange();
       alias.#isStale = alias !== this;

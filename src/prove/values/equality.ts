@@ -34,6 +34,7 @@ const pairwise = (a: Value, b: Value, test: (a: Single, b: Single) => Term): Ter
 /** `a === b` */
 export function identical(a: Value, b: Value): Term {
   return pairwise(a, b, (one, other) => {
+    if (mayMeanContents(one, other)) execution.doubts.add("identity");
     if (!(one instanceof Compound && other instanceof Compound) || one === other)
       return sameSimple(one, other);
     if (one instanceof List !== other instanceof List) return FALSE;
@@ -43,6 +44,10 @@ export function identical(a: Value, b: Value): Term {
     );
   });
 }
+
+/** Of the parts of a state, only the records of one array are surely compared for which they are, as in `peer !== me`. */
+const mayMeanContents = (a: Single, b: Single): boolean =>
+  isObject(a) && isObject(b) && (a.isDraft || b.isDraft) && !(a.isRow && a.kind === b.kind);
 
 /** Compares contents. It `isLenient` if a field that is `undefined` counts as absent. */
 interface Comparing {

@@ -126,6 +126,16 @@ export interface Birth {
   readonly path: Term;
 }
 
+/** A mistake that a search would report, and that the formulas do not exclude; see `check/mistakes.ts`. */
+export type Doubt = "identity" | "lost change" | "next state" | "computed field";
+
+/** A read of a field that a value of the state lacks. */
+interface Absence {
+  readonly name: string;
+  readonly fields: readonly string[];
+  readonly place: CodeLocation;
+}
+
 /** What an execution leaves besides its result. */
 export interface Remains {
   readonly hazards: readonly Hazard[];
@@ -136,6 +146,8 @@ export interface Remains {
   readonly entered: readonly CodeLocation[];
   /** Where it depends on the order of an object's fields. */
   readonly listings: readonly CodeLocation[];
+  readonly doubts: ReadonlySet<Doubt>;
+  readonly absences: readonly Absence[];
 }
 
 const noRemains = () => ({
@@ -144,6 +156,8 @@ const noRemains = () => ({
   constants: new Set<number | readonly number[]>(),
   entered: [] as CodeLocation[],
   listings: [] as CodeLocation[],
+  doubts: new Set<Doubt>(),
+  absences: [] as Absence[],
 });
 
 export const execution = {
@@ -164,8 +178,8 @@ export function execute<T>(isSmall: boolean, code: () => T): { readonly result: 
   Object.assign(execution, { path: TRUE, start: ++clock, isFinite: isSmall }, noRemains());
   try {
     const result = code();
-    const { hazards, probes, constants, entered, listings } = execution;
-    return { result, hazards, probes, constants, entered, listings };
+    const { hazards, probes, constants, entered, listings, doubts, absences } = execution;
+    return { result, hazards, probes, constants, entered, listings, doubts, absences };
   } catch (error) {
     if (error instanceof InexactNumber) refuse(INEXACT);
     if (error instanceof RangeError && error.message.includes("call stack"))

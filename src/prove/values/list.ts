@@ -129,6 +129,7 @@ export class List extends ChangingItems implements Listed {
   }
 
   override contents(): List {
+    this.noteCopy();
     return this.isStored ? this : this.changed(contentsOf);
   }
 

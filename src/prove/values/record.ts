@@ -5,7 +5,7 @@ import { assuming, type Substitution } from "../logic/quantifiers.ts";
 import { valuesOf } from "../logic/sums.ts";
 import { literal, Term, TRUE } from "../logic/term.ts";
 import { Compound } from "./compound.ts";
-import { hazard, pathSince, refuse, where } from "./execution.ts";
+import { execution, hazard, pathSince, refuse, where } from "./execution.ts";
 import { Cell, Journal } from "./journal.ts";
 import { contentsOf, firstOf, merge, replaced, termsOf, type Value } from "./value.ts";
 
@@ -15,6 +15,8 @@ const INHERITED = Object.getOwnPropertyNames(Object.prototype);
 const INHERITED_REFUSAL = "a proof cannot follow what an object inherits, such as hasOwnProperty: use `in`";
 
 const NO_TABLE = "a proof cannot add a field to an object here: declare all its fields at once, or use a Map";
+
+const HEAD_OF_CHANNEL = JSON.stringify(["from", "to", "message"]);
 
 export class Fields extends Compound {
   readonly noun = "an object";
@@ -76,6 +78,7 @@ export class Fields extends Compound {
   }
 
   override contents(): Fields {
+    this.noteCopy();
     return this.isStored ? this : this.#mapped(contentsOf);
   }
 
@@ -87,9 +90,7 @@ export class Fields extends Compound {
   override read(key: Term): Value {
     if (key.literal !== undefined) {
       const name = String(key.literal);
-      // Code that receives several types of message may ask for a field that only another one has.
-      if (!this.has(name) && this.isStored && !this.has("type") && name !== "type")
-        hazard("limit", TRUE, `${name} is not a field of the record; it has ${this.names.join(", ")}`);
+      if (!this.has(name) && this.#isOfState) this.#noteAbsence(name);
       return this.get(name);
     }
     if (key.sort === "Bool") return super.read(key);
@@ -100,8 +101,21 @@ export class Fields extends Compound {
       or(...inherited.filter(mayBe).map((name) => equals(key, literal(name)))),
       INHERITED_REFUSAL,
     );
+    const isField = (name: Term): boolean => this.#cells.has(String(name.literal));
+    if (this.#isOfState && !valuesOf(key)?.every(isField)) execution.doubts.add("computed field");
     const choices = this.#named(key).map(({ when, cell }) => ({ when, value: cell.value }));
     return firstOf([...choices, { when: TRUE, value: undefined }]);
+  }
+
+  /** Whether a search reports the read of a field that it lacks. */
+  get #isOfState(): boolean {
+    return this.isStored || this.kind === HEAD_OF_CHANNEL;
+  }
+
+  #noteAbsence(name: string): void {
+    if (name === "type" || this.has("type") || !this.isStored)
+      execution.absences.push({ name, fields: this.names, place: execution.place });
+    else hazard("limit", TRUE, `${name} is not a field of the record; it has ${this.names.join(", ")}`);
   }
 
   /** The fields that a computed key may name. */

@@ -58,6 +58,7 @@ export class Holes extends Opaque implements Listed {
   }
 
   override contents(): List {
+    this.#list.noteCopy();
     return new List(withoutHoles(this.#byItems())).contents();
   }
 

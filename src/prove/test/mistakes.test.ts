@@ -1,0 +1,66 @@
+/** Mistakes that a search reports only at sizes above the default. */
+
+import { expect, test } from "vitest";
+import { instantiate } from "../../model/instance.ts";
+import { assumedOf } from "../check/mistakes.ts";
+import { AllSizes } from "../stages/all-sizes.ts";
+import { checked, settingOf } from "./fixtures/checked.ts";
+import { sourceOf } from "./fixtures/false-models.ts";
+import { modelFrom } from "./fixtures/random-program.ts";
+
+const before = "const links = channels(1, 1, { vote: { granted: flag() }, ping: {} }, 1);";
+const state =
+  "links, rows: array(2, record({ id })), logs: array(2, list(id, 1)), last: option(record({ id }))";
+const instanceWith = (parts: string, bounds = "") =>
+  instantiate(modelFrom(sourceOf({ before, bounds, state, parts })));
+const large = (body: string): string =>
+  `actions: { go: action({ head: received(links) }, (s, { head }) => { if (nodes > 2) { ${body} } }) }`;
+const LOST = "const own = { id: 0 }; s.last = own; own.id = 1;";
+const EFFORT = { share: 0.2, sizes: 3 };
+
+test.for([
+  [large("if (!head.message.grantd) return false;"), "grantd is not a field"],
+  [large("if (head.sender !== 0) return false;"), "sender is not a field"],
+  [large("if (s.logs[0] !== s.logs[1]) return false;"), "never the same object"],
+  [`actions: {}, init: action({}, (s) => { if (nodes > 2) { ${LOST} } })`, "took a copy"],
+  [large("oneOf('a', 'a');"), "different names"],
+  [
+    `actions: {}, properties: { "p/view": always(() => true), p: refines(adoSpecification(), () => ({ rounds: [], answers: [] })) }`,
+    "rename it",
+  ],
+] as const)("%s is refused", async ([parts, message]) => {
+  await expect(checked(instanceWith(parts), EFFORT)).rejects.toMatchObject({
+    name: "Unprovable",
+    message: expect.stringContaining(message),
+  });
+});
+
+test.for(["", "min: 3,"])("a bound with { %s default: 2 } is refused", async (min) => {
+  const instance = instanceWith("actions: {}", `nodes: { ${min} default: 2, max: 4, about: "" }`);
+  await expect(checked(instance, EFFORT)).rejects.toThrow("needs a min");
+});
+
+async function assumedWith(body: string): Promise<string[]> {
+  const instance = instanceWith(large(body));
+  const all = new AllSizes(instance.model, settingOf(instance));
+  await all.stateSteps();
+  return assumedOf(all);
+}
+
+test.for([
+  ["return s.rows[0] === s.last;", /===.*: go$/],
+  [LOST, /copy of it: go$/],
+  ["const own = []; s.logs[0] = own; own.push(0);", /copy of it: go$/],
+  ["return { ...s, last: null };", /next state.*: go$/],
+  ["s = ((old) => ({ ...old, last: null }))(s);", /next state.*: go$/],
+  ["return s.last?.[nodes > 5 ? 'di' : 'id'] === 0;", /computed name.*: go$/],
+] as const)("the verdict names %s", async ([body, text]) => {
+  expect(await assumedWith(body)).toEqual([expect.stringMatching(text)]);
+});
+
+test("correct code of these kinds needs no assumption", async () => {
+  const body = `if (head.message.granted || s.rows[0] === s.rows[1]) return false;
+    const own = { id: 0 }; own.id = 1; return (s.last = own);`;
+  expect(await assumedWith(body)).toEqual([]);
+  expect((await checked(instanceWith(large(body)), EFFORT)).uncompared).toEqual([]);
+});
