@@ -1,5 +1,6 @@
 /** Compiles C to WebAssembly with the machine's clang or the one from npm, and caches the result. */
 
+import { isUtf8 } from "node:buffer";
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -230,18 +231,33 @@ const NAMED_HEADER = /(?:^\s*#\s*include|__has_include\s*\()\s*(["<])([^">]+)[">
 function readWithIncludes(path: string, searched: readonly string[], found: Map<string, string>): void {
   if (found.has(path)) return;
   foreignFiles.add(path);
-  let text: string;
-  try {
-    text = readFileSync(path, "utf8");
-  } catch {
-    throw new CompileError(`${path} cannot be read`);
-  }
+  const text = readSource(path);
   found.set(path, text);
   for (const [, sign, name] of text.matchAll(NAMED_HEADER)) {
     const folders = sign === "<" ? searched : [dirname(path), ...searched];
     for (const included of folders.map((folder) => resolve(folder, name!)).filter(isFile))
       readWithIncludes(included, searched, found);
   }
+}
+
+const COMMENT_OR_LITERAL = /\/\/.*|\/\*[\s\S]*?\*\/|(["'])(?:\\[\s\S]|[^\\\n])*?\1/g;
+
+/** Each byte that is no UTF-8 becomes U+FFFD, which only a comment can bear. */
+function readSource(path: string): string {
+  let bytes: Buffer;
+  try {
+    bytes = readFileSync(path);
+  } catch {
+    throw new CompileError(`${path} cannot be read`);
+  }
+  const text = bytes.toString();
+  if (isUtf8(bytes)) return text;
+  const code = text.replaceAll(COMMENT_OR_LITERAL, (whole, quote) => (quote ? whole : ""));
+  const line = code.split("\n").find((one) => one.includes("\ufffd"));
+  if (line === undefined) return text;
+  throw new CompileError(
+    `${path} has a byte that is no UTF-8: write an escape such as \\351 in ${line.trim()}`,
+  );
 }
 
 function commonFolder(folders: readonly string[]): string {

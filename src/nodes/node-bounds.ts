@@ -167,3 +167,21 @@ export function queuesOf(options: NodeOptions, bounds: { readonly [name: string]
   }
   return [...new Set(queues)];
 }
+
+/**
+ * Calls an option that returns things by name, if it is given.
+ * @throws TypeError for a result that would count as empty, such as that of `() => { size: 2 }` or of an async function
+ */
+export function namedBy<Option extends "settings" | "properties">(
+  options: NodeOptions,
+  option: Option,
+  ...given: Parameters<Required<NodeOptions>[Option]>
+): ReturnType<Required<NodeOptions>[Option]> | undefined {
+  const make = options[option];
+  if (!make) return undefined;
+  const made = Reflect.apply(make, options, given);
+  if (Object.prototype.toString.call(made) === "[object Object]") return made;
+  throw new TypeError(
+    `${options.name}: ${option} must return a plain object at once, as in ${FUNCTIONS[option]}`,
+  );
+}

@@ -26,7 +26,15 @@ import { UnreadFields } from "./calls/unread-fields.ts";
 import { type Delivery, deliveryType, type Local, LocalType, MAX_VALUES } from "./calls/values.ts";
 import { ANY_FIELD, fieldsReadBy } from "./fields-read.ts";
 import { DUMP_IS_WHOLE, type Host } from "./hosts/host.ts";
-import { atBounds, boundsOf, checkOptions, queuesOf, restrictionsOf, scriptOf } from "./node-bounds.ts";
+import {
+  atBounds,
+  boundsOf,
+  checkOptions,
+  namedBy,
+  queuesOf,
+  restrictionsOf,
+  scriptOf,
+} from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
 import { recoveryAssumption } from "./recovery/plan.ts";
 import { RecoveryTest } from "./recovery/recovery-test.ts";
@@ -93,7 +101,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
   const { bounds, budgets, deviations } = run;
   const prepared = host.prepare?.();
   const [locals, inputs] = [new LocalType(), deliveryType()];
-  const settings = asJson(options.settings?.(bounds) ?? {}, "settings");
+  const settings = asJson(namedBy(options, "settings", bounds) ?? {}, "settings");
   // A harness that cannot even start a node is the user's mistake, and no step is to blame.
   const started = checkedRun(
     host,
@@ -101,7 +109,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     bounds.nodes!,
   );
   const words = vocabulary as Vocabulary<Draft>;
-  const own = options.properties?.(words as never, bounds) as Properties | undefined;
+  const own = namedBy(options, "properties", words as never, bounds) as Properties | undefined;
   const plan = planOf(options, bounds);
   const recovery = plan && new RecoveryTest(() => nodes.calls, plan);
   const builtIn = builtInProperties(options, { words, bounds, recovery });

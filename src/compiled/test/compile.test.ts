@@ -7,7 +7,7 @@ import { codeDigest } from "../compile.ts";
 function digestOf({ text = "", header = "int a;", ...others }): string {
   const folder = mkdtempSync(join(tmpdir(), "muchado-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  writeFileSync(join(folder, "a.c"), `#include "a.h"\n${text}`);
+  writeFileSync(join(folder, "a.c"), `#include "a.h"\n${text}`, "latin1");
   writeFileSync(join(folder, "a.h"), header);
   return codeDigest({ files: [join(folder, "a.c")], ...others });
 }
@@ -41,4 +41,9 @@ test.each([
   });
   expect(new Set(digests[0]).size).toBe(2);
   expect(digests[1]).toEqual(digests[0]);
+});
+
+test("bytes that are no UTF-8 are refused, except in comments", () => {
+  expect(() => digestOf({ text: 'char *a = "//é";' })).toThrow(/no UTF-8.*char \*a/);
+  expect(() => digestOf({ text: '/* "é" */ // é' })).not.toThrow();
 });

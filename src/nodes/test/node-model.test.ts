@@ -206,3 +206,10 @@ test.for<[object, RegExp]>([
 ])("the options %j are refused", ([options, message]) => {
   expect(() => relay(() => true, options)).toThrow(message);
 });
+
+test.for(["properties", "settings"])("%s must return a plain object", (option) => {
+  for (const made of [undefined, Promise.resolve({}), new Map()])
+    expect(() => instantiate(relay(() => true, { [option]: () => made }))).toThrow(
+      `${option} must return a plain object`,
+    );
+});

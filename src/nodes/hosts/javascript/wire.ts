@@ -58,6 +58,7 @@ export class Wire {
   }
 
   #noteLost(object: object, fields: readonly string[]): void {
+    if (types.isProxy(object)) this.lost.add("the fields that a Proxy does not list");
     for (const name of fields) this.lost.add(`${object.constructor?.name ?? "Object"}.${name}`);
   }
 

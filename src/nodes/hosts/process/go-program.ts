@@ -73,6 +73,8 @@ const ASSUMPTIONS_OF_GOROUTINES = [
   "timers expire only when the harness fires them, each after a long time and while it is awaited, no time passes otherwise, a restart sets the clock back, and of a time it only matters whether it is past, now or future",
   "the timers of one Fire expire one by one, the shortest delay first, as if all were set at once, or in any one order after IgnoreDelays; no other order matters, nor a delay that only a timer keeps, nor an input or a new timer between two of them",
 ];
+const ASSUMPTION_OF_JSON =
+  "it does no harm that values travel and are compared as JSON, in which 1 equals 1.0 and no two pointers lead to one object";
 const ASSUMPTION_OF_C = "the memory of C holds no state of a node";
 
 function built(options: GoProgramOptions): Built {
@@ -97,6 +99,7 @@ function built(options: GoProgramOptions): Built {
     files: [...new Set([...watched, ...libraries])],
     assumptions: [
       ...(goroutines ? ASSUMPTIONS_OF_GOROUTINES : ASSUMPTIONS),
+      ASSUMPTION_OF_JSON,
       ...(packages.some(usesC) ? [ASSUMPTION_OF_C] : []),
       ...assumptions,
     ],

@@ -66,6 +66,7 @@ test.for([
   ["encode", -0, "the sign of zero"],
   ["encode", new Array(2), "Array.(holes)"],
   ["encode", Object.create(null), "Object.(null prototype)"],
+  ["encode", new Proxy({}, {}), "the fields that a Proxy does not list"],
   ["display", 2n, "that a number is a bigint"],
   ["display", [undefined], "Array.(undefined items)"],
   ["display", Object.create({ key: 1 }), "Object.key"],
