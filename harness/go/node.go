@@ -86,6 +86,8 @@ type Host struct {
 	// ID is the number of this node, from 0 to Nodes-1.
 	ID, Nodes int
 
+	// original tells the host from a copy, whose effects nobody would read.
+	original         *Host
 	stored, settings map[string]json.RawMessage
 	// message is the type into which receivers decode.
 	message    reflect.Type
@@ -149,6 +151,9 @@ func (h *Host) Answer(id int, result any) {
 
 // records tells whether an effect that happens now belongs in the reply.
 func (h *Host) records(method string) bool {
+	if h.original != nil && h.original != h {
+		refuse("%s is called on a copy of the host: keep the *node.Host", method)
+	}
 	if h.hasReturned {
 		note("a goroutine calls %s after the node's method has returned: wait for it there", method)
 	}

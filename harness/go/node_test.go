@@ -59,3 +59,13 @@ func TestAMethodMembersThatWouldNotBeCalledIsRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestAnEffectOfACopiedHostIsRefused(t *testing.T) {
+	host := &Host{}
+	host.original = host
+	copied := *host
+	defer noted.Store(nil)
+	if refusalOf(func() { copied.Send(0, 1) }) != "Send is called on a copy of the host: keep the *node.Host" {
+		t.Error("the message vanishes")
+	}
+}

@@ -150,7 +150,7 @@ func (s *server[Message, Request]) yield() {
 
 func (s *server[Message, Request]) boot(in *input, isLast bool) {
 	s.host = &Host{ID: in.Node, Nodes: in.Nodes, stored: in.Stored, settings: in.Settings, isLast: isLast}
-	s.host.message = reflect.TypeFor[Message]()
+	s.host.original, s.host.message = s.host, reflect.TypeFor[Message]()
 	if patched != nil {
 		beginWorld(s.host)
 	}

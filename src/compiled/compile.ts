@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { foreignFiles } from "../model/foreign-code.ts";
+import { requireOptions } from "../schema/arguments.ts";
 import { readCached, writeCached } from "../toolchain/cache.ts";
 import { CompileError, type Replacement, replaceIn, sourceAt } from "../toolchain/sources.ts";
 import { type WidthFindings, widthFindings } from "./widths/width-warnings.ts";
@@ -165,7 +166,12 @@ export function sourceFiles(sources: Sources): string[] {
 }
 
 function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
-  const { files, defines = {}, options = [], replace = [] } = sources;
+  const {
+    files,
+    defines = {},
+    options = [],
+    replace = [],
+  } = requireOptions("code", sources, ["files", "defines", "options", "replace"]);
   const paths = files.map(sourceAt);
   const found = new Map<string, string>();
   const { folders, headers, others } = splitOptions(options);
@@ -178,7 +184,7 @@ function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
   const includes = [...used, ...headers].flatMap(({ flag, path }) => [flag, named(path)]);
   for (const one of replace) replaceIn(found, one);
   const texts = Object.fromEntries([...found].map(([path, text]) => [named(path), text]));
-  const macros = Object.entries(defines).map(([name, value]) => `-D${name}=${value}`);
+  const macros = Object.entries(defines).map(macroOption);
   const given = [...macros, ...others, ...includes];
   const command = [...given, "-o", OUT, ...paths.map(named), ...runtime.command];
   const treeCommands = paths.map((path) => [
@@ -189,6 +195,13 @@ function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
     named(path),
   ]);
   return { folder, texts: { ...texts, ...runtime.texts }, command, treeCommands };
+}
+
+/** In C, `#if` takes a word that it does not know for 0, be it `true` or `undefined`. */
+function macroOption([name, value]: [string, unknown]): string {
+  if (value === undefined || value === null || Number.isNaN(value))
+    throw new CompileError(`the macro ${name} is ${value}: give a number or a text`);
+  return `-D${name}=${value === true ? 1 : value}`;
 }
 
 /** An option that names a header, or a folder of headers. */

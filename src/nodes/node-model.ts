@@ -152,6 +152,8 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     ...(plan && "recovers" in builtIn ? [recoveryAssumption(plan)] : []),
     ...(world.requests.length > 0 ? [REQUESTS_IN_ORDER] : []),
     ...(isAboutProgress(properties) ? [ALL_GOES_ON] : []),
+    ...(read.has(ANY_FIELD) || read.has("nodes") ? [NODES_AS_SHOWN] : []),
+    ...(world.isEveryRequestSeen && world.requests.length > 0 ? [FIRST_RESULTS] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryStepCounted ? [COUNTS_UNREAD] : []),
   ];
@@ -187,6 +189,10 @@ const REQUESTS_IN_ORDER =
   "a node takes each request once, except by the fault resend, and before the next one is made: none is overtaken or lost";
 const ALL_GOES_ON =
   "for properties of progress and of the end, every message arrives, even across a crash, except by the fault lose; crashed nodes restart, jobs finish, and timers fire and requests come while their bounds last";
+const NODES_AS_SHOWN =
+  "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node may crash and restart in one step";
+const FIRST_RESULTS =
+  "the model's own properties need only the first two different results of a request, with sorted keys: an answer that comes twice is listed once";
 const NETWORK_UNREAD =
   "the model's own properties do not look into the network, which lacks ignored messages";
 const COUNTS_UNREAD =
@@ -194,7 +200,8 @@ const COUNTS_UNREAD =
 const OBSERVED_BETWEEN_CALLS =
   "observing a node does not change it, and no leadership, commit or other observed value comes and goes within one call";
 const LACKS_NOTHING = "the fields that observations lack, at times or always, would violate no property";
-const STORES_LAST = "each store is atomic, and durable at once";
+const STORES_LAST =
+  "each store is atomic, and durable at once, and a node need not tell a stored null from a missing key";
 const LATEST_SEND_FAILS =
   "a node hears only that its latest send to a peer has failed, among those that can fail, and never that an earlier one has";
 const OF_NETWORK = {
@@ -230,7 +237,7 @@ function accountOf(nodes: RunningNodes, world: World, given: Given): Account {
     ...assumptions.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
     ...(lost === "" ? [] : [`what JSON leaves out of effects and observations does not matter: ${lost}`]),
     ...(unobserved === "" ? [] : [`${LACKS_NOTHING}: ${unobserved}`]),
-    ...blindSpots(calls, { canCrash: world.canCrash, hasOwnProperties }),
+    ...blindSpots(calls, { ...world, hasOwnProperties }),
     ...(names === "" ? [] : [`log entries with the same term and value are equal, whatever their ${names}`]),
     ...(world.isSymmetric && asymmetry === undefined ? [SYMMETRIC] : []),
   ];

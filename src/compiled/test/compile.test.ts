@@ -47,3 +47,9 @@ test("bytes that are no UTF-8 are refused, except in comments", () => {
   expect(() => digestOf({ text: 'char *a = "//é";' })).toThrow(/no UTF-8.*char \*a/);
   expect(() => digestOf({ text: '/* "é" */ // é' })).not.toThrow();
 });
+
+test("no option or macro is dropped", () => {
+  expect(digestOf({ defines: { FAST: true } })).toBe(digestOf({ defines: { FAST: 1 } }));
+  expect(() => digestOf({ defines: { FAST: undefined } })).toThrow("the macro FAST is undefined");
+  expect(() => digestOf({ flags: ["-DFAST"] })).toThrow("flags is no option of code");
+});

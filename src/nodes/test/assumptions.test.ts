@@ -111,7 +111,9 @@ describe("the verdict names what observations lack", () => {
       [{}, { ...leader, term: 1, committed: 1, members: [0] }],
       "members.voters",
     ],
-    ["if a term vanishes", [{ term: 1 }, {}], "term"],
+    ["if they are empty", [{}, {}], "term, leads, log"],
+    ["if no leader is shown", [{}, { term: 1 }], "leads, log"],
+    ["if a term vanishes", [{ term: 1, leads: true }, {}], "term"],
     [
       "if an empty log is null",
       [

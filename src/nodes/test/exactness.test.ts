@@ -76,7 +76,7 @@ test("the verdict names what JSON has lost, a dump that comes late, and snapshot
   const { remarks } = await run(host, {
     without: ["refines-ado", "agreement", "committed-on-quorum", "log-match"],
   });
-  expect(remarks?.join("\n")).toMatch(/dump shows the whole.*\n(.*\n)*.*JSON.*vote\.term\n.*snapshot/);
+  expect(remarks?.join("\n")).toMatch(/dump shows the whole.*\n(.*\n)*.*JSON.*vote\.term\n(.*\n)*.*snapshot/);
 });
 
 test("the verdict says that a property has replaced a built-in one", async () => {
@@ -97,7 +97,9 @@ test.for<[Partial<NodeOptions>, RegExp]>([
   ],
   [{}, /repeats no message/],
   [{ network: "channels" }, /keep their order.*even in a crash/],
-  [{ faults: { crash: 1 } }, /each store is atomic/],
+  [{ faults: { crash: 1 } }, /each store is atomic.*a stored null/],
+  [{ properties: ({ always }) => ({ own: always((s) => !s.nodes.get(0).leads) }) }, /only term and value/],
+  [{ properties: ({ always }) => ({ own: always((s) => s.requests.length < 2) }) }, /twice is listed once/],
 ])("the verdict says what the world of %j never does", async ([options, assumption]) => {
   expect((await run(hostOf({}), options)).remarks?.join("\n")).toMatch(assumption);
 });
@@ -218,4 +220,18 @@ test("a commit that only a follower shows may rest on voters that its leader los
   });
   const { holds } = await run(host, { nodes: 4, request: 0, timers: { remove: 1 }, faults: { crash: 1 } });
   expect(holds).toBe(true);
+});
+
+test("the verdict says that no send fails, unless a bound tells how many do", async () => {
+  const host = hostOf({
+    step: (_, { kind }, effects) =>
+      kind === "request" && effects.push({ kind: "send", to: 0, message: 1, canFail: true }),
+  });
+  expect((await run(host)).remarks?.join()).toContain("no send or call");
+  expect((await run(host, { sendFailed: 0 })).remarks?.join()).not.toContain("no send or call");
+});
+
+test("the verdict names the log of a leader that takes requests and shows none", async () => {
+  const { remarks } = await run(hostOf({ observe: () => ({ term: 1, leads: true }) }));
+  expect(remarks?.at(-1)).toMatch(/observations lack.*: log$/);
 });

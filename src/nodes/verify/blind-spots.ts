@@ -8,13 +8,19 @@ const APPLIES_ITS_LOG =
   "a node applies just the committed entries of its log, and its snapshot holds what the others commit, even if it commits and compacts in one call: only a list as `applied` would show that";
 const ANSWERS_EARLY =
   "where a node commits, answers and only then stores, a crash before that store undoes nothing that it has answered: only `object` and a later request would show that";
+const NO_SEND_FAILS =
+  "no send or call is reported as failed, although a node has some that can fail: only the option `sendFailed` would try that";
 const READS_STAND_INS =
   "the model's own properties expect these values as the plain objects that traces show, on which `size`, `length`, `<` and `===` do not work";
 
 /** Their assumptions, each as a clause. */
 export function blindSpots(
   calls: Calls,
-  { canCrash, hasOwnProperties }: { readonly canCrash: boolean; readonly hasOwnProperties: boolean },
+  {
+    canCrash,
+    hasFailingSends,
+    hasOwnProperties,
+  }: { readonly [fact in "canCrash" | "hasFailingSends" | "hasOwnProperties"]: boolean },
 ): string[] {
   const { locals } = calls.nodes;
   const all = [...calls.all()];
@@ -25,6 +31,7 @@ export function blindSpots(
   return [
     ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),
     ...(canCrash && all.filter(answersBeforeStore).some(commits) ? [ANSWERS_EARLY] : []),
+    ...(!hasFailingSends && reached.some(awaitsFailure) ? [NO_SEND_FAILS] : []),
     ...(standIns === "" ? [] : [`${READS_STAND_INS}: ${standIns}`]),
   ];
 }
@@ -34,6 +41,9 @@ function progressOf(local: Local): number {
   const { applied = 0 } = local;
   return committedCount(local) + (typeof applied === "number" ? applied : applied.length);
 }
+
+const awaitsFailure = ({ _host: { open = [] } }: Local): boolean =>
+  open.some(({ kind }) => kind === "sendFailed");
 
 const hidesApplied = (local: Local): boolean => !Array.isArray(local.applied) && progressOf(local) > 0;
 

@@ -7,7 +7,7 @@ import { type Local, observationOf } from "../calls/values.ts";
 
 /** Their names, after a search.  @param properties the names of the model's built-in properties */
 export function unobservedFields(calls: Calls, properties: readonly string[]): string[] {
-  const { locals } = calls.nodes;
+  const { locals, inputs } = calls.nodes;
   const steps = [...calls.all()]
     .map(({ local, next }) => ({ before: locals.decode(local), after: locals.decode(next) }))
     .filter(({ after }) => after._host.identity !== undefined);
@@ -15,24 +15,28 @@ export function unobservedFields(calls: Calls, properties: readonly string[]): s
   const isNever = (name: keyof Local): boolean => all.every((one) => one[name] === undefined);
   // A field such as `role` or `decided` may be meant for a property.
   const own = [...new Set(all.flatMap(ownFieldsOf))];
+  const isMereElection =
+    own.length === 0 &&
+    all.some(({ leads }) => leads) &&
+    [...calls.all()].every(({ input }) => inputs.decode(input).kind !== "request");
   // Go shows a field that the harness has not filled in as 0, false or an empty list.
-  const mayBeMisnamed = (name: keyof Local): boolean =>
-    own.length > 0 && all.every((one) => isBlank(one[name]));
+  const mayBeMissing = (name: keyof Local): boolean =>
+    !isMereElection && all.every((one) => isBlank(one[name]));
   const losesTerm = steps.some(({ before, after }) => (before.term ?? 0) > 0 && after.term === undefined);
   const lacksLog =
-    (mayBeMisnamed("log") && !all.some(({ applied }) => Array.isArray(applied))) ||
+    (mayBeMissing("log") && !all.some(({ applied }) => Array.isArray(applied))) ||
     (!isNever("log") && all.some(commitsWithoutLog));
   const lacksCommits =
     all.some(({ log }) => log?.length) &&
-    (isNever("committed") || mayBeMisnamed("committed")) &&
+    (isNever("committed") || mayBeMissing("committed")) &&
     isNever("applied");
   const lacksMembers = own.some((name) => LIKE_MEMBERS.test(name)) && !all.some(membersOf);
   const lacksApplied = all.some(({ committed, applied }) => committed !== undefined && applied === undefined);
   const listsNothing =
     all.some(hasUnappliedValue) && !all.some(({ applied }) => Array.isArray(applied) && applied.length > 0);
   const gaps = [
-    { field: "term", property: "term-grows", isOpen: losesTerm || mayBeMisnamed("term") },
-    { field: "leads", property: "one-leader", isOpen: mayBeMisnamed("leads") },
+    { field: "term", property: "term-grows", isOpen: losesTerm || mayBeMissing("term") },
+    { field: "leads", property: "one-leader", isOpen: mayBeMissing("leads") },
     { field: "log", property: "agreement", isOpen: lacksLog },
     { field: "committed", property: "agreement", isOpen: lacksCommits },
     { field: "the applied values", property: "agreement", isOpen: listsNothing },

@@ -1,5 +1,8 @@
 /** The time and the timers of one node. */
 
+/** The timers whose callbacks are running. */
+const running = new Set<Timer>();
+
 /** What `setTimeout`, `setInterval` and `setImmediate` return. */
 export class Timer {
   readonly clock: Clock;
@@ -22,6 +25,11 @@ export class Timer {
     this.given = given;
     this.delay = delay;
     this.repeats = repeats;
+  }
+
+  /** Node has no public way to ask whether a timer is over, so libraries read this. */
+  get _destroyed(): boolean {
+    return ![...running, ...this.clock.timers, ...this.clock.immediates].includes(this);
   }
 
   ref(): this {
@@ -89,6 +97,7 @@ export class Clock {
 
   /** Takes a timer or its number, and ignores anything else. */
   cancel(given: unknown): void {
+    running.delete(given as Timer);
     const id = typeof given === "object" ? 0 : Number(given);
     for (const list of [this.timers, this.immediates]) {
       const at = list.findIndex((timer) => timer === given || (id > 0 && timer.id === id));
@@ -101,7 +110,12 @@ export class Clock {
     this.pass(timer.remaining);
     this.cancel(timer);
     if (timer.repeats) this.schedule(timer);
-    Reflect.apply(timer.run, timer, timer.given);
+    running.add(timer);
+    try {
+      Reflect.apply(timer.run, timer, timer.given);
+    } finally {
+      running.delete(timer);
+    }
   }
 
   /** The next timer that runs in this call. If there is none, the rest of `ahead` passes. */
