@@ -1,5 +1,6 @@
 /** Compiles C to WebAssembly with the machine's clang or the one from npm, and caches the result. */
 
+import { isUtf8 } from "node:buffer";
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -7,6 +8,7 @@ import { tmpdir } from "node:os";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { foreignFiles } from "../model/foreign-code.ts";
+import { requireOptions } from "../schema/arguments.ts";
 import { readCached, writeCached } from "../toolchain/cache.ts";
 import { CompileError, type Replacement, replaceIn, sourceAt } from "../toolchain/sources.ts";
 import { type WidthFindings, widthFindings } from "./widths/width-warnings.ts";
@@ -164,7 +166,12 @@ export function sourceFiles(sources: Sources): string[] {
 }
 
 function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
-  const { files, defines = {}, options = [], replace = [] } = sources;
+  const {
+    files,
+    defines = {},
+    options = [],
+    replace = [],
+  } = requireOptions("code", sources, ["files", "defines", "options", "replace"]);
   const paths = files.map(sourceAt);
   const found = new Map<string, string>();
   const { folders, headers, others } = splitOptions(options);
@@ -177,7 +184,7 @@ function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
   const includes = [...used, ...headers].flatMap(({ flag, path }) => [flag, named(path)]);
   for (const one of replace) replaceIn(found, one);
   const texts = Object.fromEntries([...found].map(([path, text]) => [named(path), text]));
-  const macros = Object.entries(defines).map(([name, value]) => `-D${name}=${value}`);
+  const macros = Object.entries(defines).map(macroOption);
   const given = [...macros, ...others, ...includes];
   const command = [...given, "-o", OUT, ...paths.map(named), ...runtime.command];
   const treeCommands = paths.map((path) => [
@@ -188,6 +195,13 @@ function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
     named(path),
   ]);
   return { folder, texts: { ...texts, ...runtime.texts }, command, treeCommands };
+}
+
+/** In C, `#if` takes a word that it does not know for 0, be it `true` or `undefined`. */
+function macroOption([name, value]: [string, unknown]): string {
+  if (value === undefined || value === null || Number.isNaN(value))
+    throw new CompileError(`the macro ${name} is ${value}: give a number or a text`);
+  return `-D${name}=${value === true ? 1 : value}`;
 }
 
 /** An option that names a header, or a folder of headers. */
@@ -230,18 +244,33 @@ const NAMED_HEADER = /(?:^\s*#\s*include|__has_include\s*\()\s*(["<])([^">]+)[">
 function readWithIncludes(path: string, searched: readonly string[], found: Map<string, string>): void {
   if (found.has(path)) return;
   foreignFiles.add(path);
-  let text: string;
-  try {
-    text = readFileSync(path, "utf8");
-  } catch {
-    throw new CompileError(`${path} cannot be read`);
-  }
+  const text = readSource(path);
   found.set(path, text);
   for (const [, sign, name] of text.matchAll(NAMED_HEADER)) {
     const folders = sign === "<" ? searched : [dirname(path), ...searched];
     for (const included of folders.map((folder) => resolve(folder, name!)).filter(isFile))
       readWithIncludes(included, searched, found);
   }
+}
+
+const COMMENT_OR_LITERAL = /\/\/.*|\/\*[\s\S]*?\*\/|(["'])(?:\\[\s\S]|[^\\\n])*?\1/g;
+
+/** Each byte that is no UTF-8 becomes U+FFFD, which only a comment can bear. */
+function readSource(path: string): string {
+  let bytes: Buffer;
+  try {
+    bytes = readFileSync(path);
+  } catch {
+    throw new CompileError(`${path} cannot be read`);
+  }
+  const text = bytes.toString();
+  if (isUtf8(bytes)) return text;
+  const code = text.replaceAll(COMMENT_OR_LITERAL, (whole, quote) => (quote ? whole : ""));
+  const line = code.split("\n").find((one) => one.includes("\ufffd"));
+  if (line === undefined) return text;
+  throw new CompileError(
+    `${path} has a byte that is no UTF-8: write an escape such as \\351 in ${line.trim()}`,
+  );
 }
 
 function commonFolder(folders: readonly string[]): string {
