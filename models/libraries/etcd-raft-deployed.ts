@@ -13,6 +13,7 @@ const PRECAUTIONS = {
   guardsLoneReads: true,
   holdsVoteRequests: true,
   pausesBeforeLeaving: true,
+  yieldsWhenLagging: true,
 };
 
 export type Precaution = keyof typeof PRECAUTIONS;

@@ -46,6 +46,11 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
     lacks: "tell-stale-leader",
     needs: { nodes: 3, outside: 1, addVoter: 1, transfer: 1, recovers: 1 },
   },
+  "lagging-leader": {
+    about: "a new leader waits for a removed voter, though its follower knows that the removal is committed",
+    lacks: "learn-commit",
+    needs: { nodes: 3, outside: 2, election: 2, replaceVoters: 1, recovers: 1 },
+  },
   "lost-snapshot": {
     about: "a follower never catches up if the application does not report a lost snapshot",
     lacks: "report-snapshots",

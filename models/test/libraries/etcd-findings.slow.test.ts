@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { folderAt } from "../../../src/nodes/hosts/process/toolchain.ts";
 import { lacksGo } from "../../../src/nodes/test/process/fixtures/go.ts";
+import { isLong } from "../../../src/test/fixtures/length.ts";
 import { folder } from "../../libraries/etcd-raft.ts";
 import { findings } from "../../libraries/etcd-raft-findings.ts";
 import { check, outcome } from "../fixtures/check.ts";
@@ -21,6 +22,7 @@ describe.skipIf(lacksGo)("the findings in etcd's raft", () => {
     ["removed-longest-log", /^recovers, 9 steps/],
     ["ignored-leader", /^recovers, 12 steps/],
     ["lost-snapshot", /^recovers, 9 steps/],
+    ...(isLong ? ([["lagging-leader", /^recovers, 17 steps/]] as const) : []),
   ] as const)("%s is violated, and its twin holds", ([name, violation]) => {
     expect(outcomeOf(name)).toMatch(violation);
     expect(outcomeOf(`${name}-avoided`)).toEqual(expect.any(Array));

@@ -80,6 +80,9 @@ func (s *server) Receive(_ int, message *pb.Message) {
 	if s.AnswersOldLeaders && !s.raft.HasReady() {
 		s.answerOldLeader(message)
 	}
+	if s.YieldsWhenLagging {
+		s.yieldIfLagging(message)
+	}
 	s.advance()
 }
 

@@ -15,6 +15,8 @@ type precautions struct {
 	WritesAtomically bool
 	// AnswersOldLeaders does what raft does only with PreVote or CheckQuorum.
 	AnswersOldLeaders bool
+	// YieldsWhenLagging replaces a leader that does not know that a change is committed.
+	YieldsWhenLagging bool
 	// For these, raft has no option.
 	GuardsLoneReads, HoldsVoteRequests, PausesBeforeLeaving bool
 }
@@ -83,5 +85,26 @@ func (s *server) answerOldLeader(message *pb.Message) {
 	_, isFromVoter := voters[message.GetFrom()]
 	if isHeartbeat(message) && message.GetTerm() < term && !(isVoter && isFromVoter) {
 		s.send(&pb.Message{Type: pb.MsgAppResp.Enum(), From: new(s.id()), To: message.From, Term: &term})
+	}
+}
+
+// addCommit puts the commit index into the answer to a heartbeat, where only yieldIfLagging reads it.
+func (s *server) addCommit(message *pb.Message) {
+	if s.YieldsWhenLagging && s.ShowsMembers && message.GetType() == pb.MsgHeartbeatResp {
+		message.Commit = new(s.raft.BasicStatus().GetCommit())
+	}
+}
+
+// yieldIfLagging lets a follower campaign that has the leader's whole log, and has committed a change
+// that the leader has not. TransferLeader would refuse one that the leader still takes for a learner.
+func (s *server) yieldIfLagging(answer *pb.Message) {
+	if answer.GetType() != pb.MsgHeartbeatResp || !s.leads() {
+		return
+	}
+	status := s.raft.Status()
+	open := s.log.after(status.GetCommit())
+	isMissed := func(entry *pb.Entry) bool { return entry.GetIndex() <= answer.GetCommit() && changeIn(entry) != nil }
+	if slices.ContainsFunc(open, isMissed) && status.Progress[answer.GetFrom()].Match == open[len(open)-1].GetIndex() {
+		s.send(&pb.Message{Type: pb.MsgTimeoutNow.Enum(), From: new(s.id()), To: answer.From, Term: new(status.GetTerm())})
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"io"
 	"log"
 	"math"
+	"slices"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -17,8 +18,8 @@ type cluster struct {
 	options raft.Config
 	first   *pb.Snapshot
 	nodes   []*node
-	// down is the ID of a node whose messages are all lost, or 0.
-	down uint64
+	// down has the IDs of the nodes whose messages are all lost.
+	down []uint64
 	// loses may be nil.
 	loses func(*pb.Message) bool
 }
@@ -78,7 +79,8 @@ func (c *cluster) settle() {
 }
 
 func (c *cluster) delivers(message *pb.Message) bool {
-	return message.GetFrom() != c.down && message.GetTo() != c.down && (c.loses == nil || !c.loses(message))
+	isCut := slices.Contains(c.down, message.GetFrom()) || slices.Contains(c.down, message.GetTo())
+	return !isCut && (c.loses == nil || !c.loses(message))
 }
 
 func (c *cluster) elect(id uint64) {

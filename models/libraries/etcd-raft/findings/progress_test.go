@@ -57,8 +57,31 @@ func TestIgnoredLeader(t *testing.T) {
 		}
 		c.node(1).TransferLeader(2)
 		c.settle()
-		c.down = 2
+		c.down = []uint64{2}
 		if recovers := takesWrite(c, 1); recovers != (options.PreVote || options.CheckQuorum) {
+			t.Errorf("PreVote is %v, CheckQuorum is %v, and the cluster recovers: %v", options.PreVote, options.CheckQuorum, recovers)
+		}
+	}
+}
+
+func TestLaggingLeader(t *testing.T) {
+	for _, options := range []raft.Config{{}, {PreVote: true}, {CheckQuorum: true}} {
+		c := newCluster(4, options)
+		c.elect(1)
+		// Node 2 gets the removal of node 4, which has index 2, and does not hear that it is committed.
+		c.down = []uint64{4}
+		c.loses = func(m *pb.Message) bool { return m.GetTo() == 2 && m.GetCommit() >= 2 }
+		c.node(1).proposeRemoval(4)
+		c.settle()
+		// Node 1 votes for node 2, and goes down. That leaves two of the three voters.
+		c.loses = func(m *pb.Message) bool { return m.GetTo() == 1 && m.GetType() != pb.MsgVote }
+		c.node(1).TransferLeader(2)
+		c.settle()
+		if !c.node(2).leads() || len(c.node(3).Status().Config.Voters.IDs()) != 3 {
+			t.Fatal("node 2 does not lead, or node 3 has not applied the removal")
+		}
+		c.down = append(c.down, 1)
+		if recovers := takesWrite(c, 3); recovers != options.CheckQuorum {
 			t.Errorf("PreVote is %v, CheckQuorum is %v, and the cluster recovers: %v", options.PreVote, options.CheckQuorum, recovers)
 		}
 	}

@@ -91,7 +91,7 @@ func TestTornChange(t *testing.T) {
 		}
 		torn.restart()
 
-		c.down, c.loses = 1, nil
+		c.down, c.loses = []uint64{1}, nil
 		c.settle()
 		c.elect(3)
 		c.propose(1, "x")

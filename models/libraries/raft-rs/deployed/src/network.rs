@@ -14,6 +14,7 @@ impl Server {
             return;
         }
         self.tell_stale_leader(&message);
+        self.learn_commit(&message);
         // Raft refuses answers from strangers, and proposals that it cannot serve.
         _ = self.raw.step(message);
         if kind == MsgAppendResponse && term == self.raw.raft.term {

@@ -29,6 +29,18 @@ impl Server {
         self.settings.takes("store-term-first") && is_new && self.leads() && self.disk.is_idle()
     }
 
+    /// A new leader that has missed the commit of a change needs a quorum of the former voters, which may be gone.
+    pub fn learn_commit(&mut self, message: &Message) {
+        let is_of_follower = message.msg_type == MsgHeartbeatResponse && message.term == self.raw.raft.term;
+        if self.settings.takes("learn-commit")
+            && self.settings.shows_members
+            && self.leads()
+            && is_of_follower
+        {
+            self.raw.raft.raft_log.commit_to(message.commit);
+        }
+    }
+
     /// Raft ignores a leader of an earlier term, and counts on a campaign to depose it. A node without a vote never campaigns.
     pub fn tell_stale_leader(&mut self, message: &Message) {
         let raft = &mut self.raw.raft;

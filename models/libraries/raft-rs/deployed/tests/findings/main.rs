@@ -65,6 +65,31 @@ fn ignored_leader() {
 }
 
 #[test]
+fn lagging_leader() {
+    let (mut old, mut lagging) = leader_and_follower();
+    let mut newcomer = Node::new(3, &[1, 2], &[]);
+    old.change(ConfChangeType::AddLearnerNode, 3);
+    settle(&mut old, &mut lagging);
+
+    // Only the newcomer hears that its promotion is committed.
+    old.change(ConfChangeType::AddNode, 3);
+    old.deliver_to(&mut lagging);
+    lagging.deliver_to(&mut old);
+    run_for_long(&mut old, &mut newcomer);
+    assert!(newcomer.raw.raft.promotable());
+
+    // The old leader gives its vote and is down for good, which leaves two of three voters.
+    lagging.time_out();
+    lagging.deliver_to(&mut old);
+    old.deliver_to(&mut lagging);
+    lagging.write("stuck");
+    run_for_long(&mut lagging, &mut newcomer);
+    let (log, other_log) = (&lagging.raw.raft.raft_log, &newcomer.raw.raft.raft_log);
+    assert!(lagging.leads() && log.last_index() == other_log.last_index());
+    assert!(log.committed < other_log.committed);
+}
+
+#[test]
 #[should_panic(expected = "on a `None` value")]
 fn commit_after_removal() {
     let (mut leader, mut follower) = leader_and_follower();
