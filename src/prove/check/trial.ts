@@ -53,7 +53,7 @@ const VARIATIONS = 24;
 
 /** The code goes through finitely many values. To leave such states out would hide a misreading. */
 const UNBOUNDED =
-  "the formulas for this code range over infinitely many values, so they cannot be compared with it: please report this";
+  "the formulas for this code list infinitely many values, so they cannot be compared with it: please report this";
 
 export class Trial {
   readonly instance: Instance;

@@ -7,7 +7,7 @@ import { entry } from "../../schema/plain/entry.ts";
 import { blankDatum, type Datum, isSameDatum, keyOf } from "../logic/data.ts";
 import { exact } from "../logic/sums.ts";
 import type { FunctionSymbol, Sort, Term, World } from "../logic/term.ts";
-import { tick, Unbounded } from "../logic/work.ts";
+import { TooMuchWork, tick } from "../logic/work.ts";
 import { type Evaluator, narrowest } from "./candidates.ts";
 import { binding, type Node, nodeOf } from "./node.ts";
 import { sizeOf, valueAt } from "./ranges.ts";
@@ -171,7 +171,7 @@ export class Interpretation implements World, Evaluator {
 
   /**
    * Gives values to open variables until a formula is `wanted` and `isEnough` answers true. Without that, any one solution is.
-   * @throws Unbounded if there are infinitely many values to try
+   * @throws TooMuchWork if there are infinitely many values to try
    */
   #search(open: readonly Node[], formula: Node, wanted: boolean, isEnough?: () => boolean): boolean {
     if (open.length === 0) return this.evaluate(formula) === wanted && (isEnough?.() ?? true);
@@ -183,7 +183,7 @@ export class Interpretation implements World, Evaluator {
         // A variable that the formula does not depend on here may have any value.
         variable.datum = blankDatum(variable.term.sort);
         if (this.#search(others, formula, wanted, isEnough)) return true;
-        throw new Unbounded();
+        throw new TooMuchWork();
       }
       for (let i = 0; i < count; i++) {
         tick();

@@ -3,6 +3,7 @@
 import { compareNumbers, type Datum } from "./data.ts";
 import type { Subject } from "./definitions.ts";
 import { FALSE, FunctionSymbol, freeIn, literal, type Sort, type Term, type World } from "./term.ts";
+import { TooMuchWork, Unbounded } from "./work.ts";
 
 /** One item for each value of the binders that satisfies the guard, in the lexicographic order of some terms. */
 export interface Family {
@@ -11,12 +12,29 @@ export interface Family {
   readonly order: readonly Term[];
 }
 
+/** No compared state has a list that reaches so far. */
+const FAR = 1_000_000_007;
+
+/** The values of the binders, in any order.  @throws TooMuchWork, which is Unbounded if they have no end */
+export function membersIn(world: World, binders: readonly Term[], guard: Term): Datum[][] {
+  const reaches = (binder: Term, value: number): boolean => {
+    const others = binders.filter((one) => one !== binder);
+    return world.with([binder], [value], () => world.solutions(others, guard, 1).length > 0);
+  };
+  const isEndless = (binder: Term): boolean =>
+    binder.sort === "Int" && (reaches(binder, FAR) || reaches(binder, -FAR));
+  try {
+    return world.solutions(binders, guard);
+  } catch (error) {
+    throw error instanceof TooMuchWork && binders.some(isEndless) ? new Unbounded() : error;
+  }
+}
+
 /** The values of the binders, in order. */
 export function itemsIn(world: World, { binders, guard, order }: Family): Datum[][] {
   const rankOf = (item: Datum[]): number[] =>
     world.with(binders, item, () => order.map((term) => world.value(term) as number));
-  return world
-    .solutions(binders, guard)
+  return membersIn(world, binders, guard)
     .map((item) => ({ item, rank: rankOf(item) }))
     .sort((a, b) => compareNumbers(a.rank, b.rank))
     .map(({ item }) => item);

@@ -5,7 +5,7 @@ export class TooMuchWork extends Error {
   override readonly name = "TooMuchWork";
 }
 
-/** No number of steps would do, since a variable has infinitely many values to try. */
+/** No number of steps would do, since a list has no end. */
 export class Unbounded extends TooMuchWork {}
 
 const STEPS_BETWEEN_POLLS = 4096;

@@ -15,7 +15,7 @@ import {
   or,
   precedes,
 } from "../logic/formulas.ts";
-import { type Family, itemsIn } from "../logic/loop.ts";
+import { type Family, itemsIn, membersIn } from "../logic/loop.ts";
 import { exists, forall, type Substitution, solve, substitution } from "../logic/quantifiers.ts";
 import { existsSubset, isIn, lengthOf, member, type Span, setOf, size } from "../logic/sizes.ts";
 import { hullOf, minus, shifted, times } from "../logic/sums.ts";
@@ -232,7 +232,7 @@ export function countOf(segment: Segment): Term {
 function withRepeats(distinct: Term, guard: Term, own: readonly Term[], rest: readonly Term[]): Term {
   const [count] = define({ name: "count", terms: [guard, distinct, ...rest], own }, (declare, parameters) => {
     const all = (world: World): Datum[][] =>
-      world.remember(made, parameters, () => world.solutions(own, guard));
+      world.remember(made, parameters, () => membersIn(world, own, guard));
     const made = declare("Int", (world) => all(world).length);
     const witness = (side: number, i: number): Term => {
       const { sort } = own[i]!;
