@@ -148,6 +148,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     OBSERVED_BETWEEN_CALLS,
     ...OF_NETWORK[world.network],
     ...(world.canCrash ? [STORES_LAST] : []),
+    ...(world.queues.length > 0 ? [JOBS_IN_ORDER] : []),
     ...(canSendsFail ? [LATEST_SEND_FAILS] : []),
     ...(plan && "recovers" in builtIn ? [recoveryAssumption(plan)] : []),
     ...(world.requests.length > 0 ? [REQUESTS_IN_ORDER] : []),
@@ -201,13 +202,15 @@ const OBSERVED_BETWEEN_CALLS =
   "observing a node does not change it, and no leadership, commit or other observed value comes and goes within one call";
 const LACKS_NOTHING = "the fields that observations lack, at times or always, would violate no property";
 const STORES_LAST =
-  "each store is atomic, and durable at once, and a node need not tell a stored null from a missing key";
+  "each store is atomic, and durable at once, and a node needs neither the order of its keys nor to tell a stored null from a missing key";
+const JOBS_IN_ORDER =
+  "the jobs and writes of one queue finish in the order in which they began, and none outlasts a crash";
 const LATEST_SEND_FAILS =
   "a node hears only that its latest send to a peer has failed, among those that can fail, and never that an earlier one has";
 const OF_NETWORK = {
   bags: ["the network repeats no message, except by the fault duplicate"],
   channels: [
-    "messages keep their order, and none is repeated or lost, even in a crash, except by the faults duplicate and lose",
+    "messages keep their order, and none is repeated or lost, even in a crash, except by the faults duplicate and lose; a copy comes right behind its original",
   ],
   messages: [],
 };

@@ -96,8 +96,9 @@ test.for<[Partial<NodeOptions>, RegExp]>([
     /^assumed: observing a node does not change it.*within one call\nassumed: a node takes each request/,
   ],
   [{}, /repeats no message/],
-  [{ network: "channels" }, /keep their order.*even in a crash/],
+  [{ network: "channels" }, /keep their order.*even in a crash.*right behind/],
   [{ faults: { crash: 1 } }, /each store is atomic.*a stored null/],
+  [{ queues: ["disk"] }, /one queue finish in the order/],
   [{ properties: ({ always }) => ({ own: always((s) => !s.nodes.get(0).leads) }) }, /only term and value/],
   [{ properties: ({ always }) => ({ own: always((s) => s.requests.length < 2) }) }, /twice is listed once/],
 ])("the verdict says what the world of %j never does", async ([options, assumption]) => {

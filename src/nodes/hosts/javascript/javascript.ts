@@ -1,6 +1,6 @@
 /** Runs nodes that are JavaScript objects, in a child process whose clocks, randomness and I/O belong to the host. */
 
-import { existsSync, mkdtempSync, realpathSync, writeSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, realpathSync, writeSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { requireOptions } from "../../../schema/arguments.ts";
@@ -8,7 +8,7 @@ import { temporaryFolder } from "../../../toolchain/temporary-folder.ts";
 import { DUMP_IS_WHOLE, type Host, HostError, type Input, type Outcome } from "../host.ts";
 import { type Built, ProgramHost } from "../process/program-host.ts";
 import { oncePerRun, runTool } from "../process/toolchain.ts";
-import { type Building, type Describing, HIDDEN, type Setup } from "./setup.ts";
+import { type Building, bundleOf, type Describing, HIDDEN, type Setup } from "./setup.ts";
 
 /** The options of `javascript`. */
 export interface JavaScriptOptions {
@@ -28,6 +28,11 @@ const SPARE_SECONDS = 5;
 
 /** Nodes open no connections, and parsing these certificates would take longer than Node's own start. */
 const ENVIRONMENT = { NODE_EXTRA_CA_CERTS: undefined };
+
+/** What a bundle has of CommonJS, `require` and `import()`. */
+const LOADS_BY_CALLS = /__commonJS\(|__require\(|[^$]createRequire\d*\(|\bimport\(/;
+const BEARS_BUNDLING =
+  "the files outside node_modules do the same in a bundle: they run in strict mode, and a file that is loaded by a computed path gets its own copies of those that it loads";
 
 const UNSHARED = "nodes change no module-level or global object";
 const NONE_UNSEEN =
@@ -133,6 +138,7 @@ function build(setup: Setup): BuiltHarness {
       "other timers run only when the harness fires them, none matters that a module sets as it loads, and native code calls nothing back later",
       "the code does the same in plain Node, where Buffers are pooled and not zeroed, timers keep their async context, `refresh` revives no cleared timer, `clearTimeout` and `clearImmediate` cancel only their own kind, and no bundler renames a class",
       "storage that a node awaits answers before its next input, unless the harness makes it wait for `env.storeLater` or a timer",
+      ...(LOADS_BY_CALLS.test(readFileSync(bundleOf(setup), "utf8")) ? [BEARS_BUNDLING] : []),
     ],
     hasTold: new Int32Array(new SharedArrayBuffer(4)),
   };

@@ -244,6 +244,7 @@ packages: () => cached() + typeof util.parseArgs,`,
       expect.stringMatching(/^other timers/),
       expect.stringMatching(/in plain Node/),
       expect.stringMatching(/^storage that a node awaits/),
+      expect.stringContaining("strict mode"),
     ]);
   });
 });
