@@ -25,6 +25,10 @@ export interface Sources {
   readonly options?: readonly string[];
 }
 
+/** Returns them.  @throws TypeError for an unknown key */
+export const requireSources = (sources: Sources): Sources =>
+  requireOptions("code", sources, ["files", "defines", "replace", "options"]);
+
 /** The input of the compiler. File names are relative to `folder`. */
 export interface Compilation {
   readonly folder: string;
@@ -166,12 +170,7 @@ export function sourceFiles(sources: Sources): string[] {
 }
 
 function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
-  const {
-    files,
-    defines = {},
-    options = [],
-    replace = [],
-  } = requireOptions("code", sources, ["files", "defines", "options", "replace"]);
+  const { files, defines = {}, options = [], replace = [] } = requireSources(sources);
   const paths = files.map(sourceAt);
   const found = new Map<string, string>();
   const { folders, headers, others } = splitOptions(options);

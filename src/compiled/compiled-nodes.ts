@@ -4,7 +4,7 @@ import { requireOptions } from "../schema/arguments.ts";
 import { requireArity } from "../schema/drafts/callbacks.ts";
 import type { Bags, Fields, Messages, MessageTypes } from "../schema/schema.ts";
 import type { NodeType } from "../schema/types/values.ts";
-import type { Sources } from "./compile.ts";
+import { requireSources, type Sources } from "./compile.ts";
 import type { Host } from "./host.ts";
 
 /** The code, the state and the network of a system of compiled nodes. */
@@ -35,6 +35,6 @@ export interface CompiledNodes<F extends Fields, M extends MessageTypes> {
 export function checkCompiledNodes(compiled: CompiledNodes<Fields, MessageTypes>): void {
   const known = ["code", "nodes", "struct", "state", "fixed", "network", "senders", "persist", "host"];
   const { code, fixed = {} } = requireOptions("compiledSystem", compiled, known);
-  if (!(code instanceof Uint8Array)) requireOptions("code", code, ["files", "defines", "replace", "options"]);
+  if (!(code instanceof Uint8Array)) requireSources(code);
   for (const [field, of] of Object.entries(fixed)) requireArity(of, 1, `fixed.${field}`, "the node", field);
 }

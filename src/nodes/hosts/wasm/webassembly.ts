@@ -42,7 +42,7 @@ const ASSUMPTION_OF_MEMORY =
 
 /** Rust's `HashMap` has one fixed order here, without asking the host for random numbers. */
 const ASSUMPTION_OF_TARGET =
-  "the code does the same as you ship it: without assertions, with 64-bit pointers and longs, at other addresses, with the macros, headers, `char` and environment variables of your system, and with its hash maps in any order";
+  "the code does the same as you ship it: without assertions, with 64-bit pointers and longs, at other addresses, with the compiler, C library, macros, `char` and environment variables of your system, and with its hash maps in any order";
 
 /**
  * The host for a harness that is compiled to WebAssembly.

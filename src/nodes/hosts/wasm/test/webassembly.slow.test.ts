@@ -197,7 +197,7 @@ describe("preparing", () => {
       expect.stringMatching(/fingerprint/),
       expect.stringMatching(/threads start/),
       expect.stringMatching(/memory/),
-      expect.stringMatching(/as you ship it/),
+      expect.stringMatching(/as you ship it.*of your system/),
     ]);
   });
 
