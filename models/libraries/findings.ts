@@ -12,7 +12,7 @@ export interface Finding<Precaution> {
   /** Properties that another finding violates first. */
   readonly without?: NodeOptions["without"];
   /** Options that shorten the searches of both targets. */
-  readonly narrowed?: Pick<NodeOptions, "network" | "requests">;
+  readonly narrowed?: Pick<NodeOptions, "network" | "requests" | "script">;
 }
 
 /** @param harness the library's options, with all precautions or without one */

@@ -1,6 +1,6 @@
 /** Defects of hashicorp/raft v1.7.3, as docs/findings.md describes them. */
 
-import type { NodeOptions } from "../../src/nodes/nodes.ts";
+import { type NodeOptions, nodeModel } from "../../src/nodes/nodes.ts";
 import { type Finding, targetsOf } from "./findings.ts";
 import { options, recoveryWith } from "./hashicorp-raft.ts";
 
@@ -9,6 +9,8 @@ const PRECAUTIONS = {
   joinsVoteWrites: true,
   readsThroughLog: true,
   hearsAnyCandidate: true,
+  skipsOldSnapshots: true,
+  leavesOddVoters: true,
   snapshotsAtLeader: true,
 };
 
@@ -36,6 +38,16 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
     lacks: "snapshotsAtLeader",
     needs: { nodes: 3, request: 1, snapshot: 1, recovers: 1 },
   },
+  "older-snapshot": {
+    about: "a follower installs a snapshot that is older than its own, and loses a committed entry",
+    lacks: "skipsOldSnapshots",
+    needs: { nodes: 2, outside: 1, addLearner: 1, request: 1, snapshot: 2, sendFailed: 1, commit: 1 },
+  },
+  "removed-longest-log": {
+    about: "a node that has appended its own removal does not campaign, and refuses a vote that is needed",
+    lacks: "leavesOddVoters",
+    needs: { nodes: 3, removeVoter: 1, removeLeader: 1, checkQuorum: 1, recovers: 1, prepared: 1 },
+  },
 };
 
 function optionsWithout(lacking?: Precaution): NodeOptions {
@@ -47,4 +59,14 @@ function optionsWithout(lacking?: Precaution): NodeOptions {
   };
 }
 
-export const findings = targetsOf(FINDINGS, optionsWithout);
+// The precaution against `refused-newcomer` does not work with pre-votes.
+const { preVote: _, ...bounds } = options.bounds!;
+
+const withPrecautions = nodeModel({
+  ...optionsWithout(),
+  name: "hashicorp-raft/all-avoided",
+  about: "hashicorp-raft without pre-votes, and with all precautions in docs/findings.md",
+  bounds,
+});
+
+export const findings = [...targetsOf(FINDINGS, optionsWithout), withPrecautions];

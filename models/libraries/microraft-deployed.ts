@@ -11,13 +11,14 @@ const PRECAUTIONS = {
   addsOnlyNewNodes: true,
   awaitsTransfer: true,
   countsOnlyVoters: true,
+  needsVotersToLead: true,
 };
 
 export type Precaution = keyof typeof PRECAUTIONS;
 
 // MicroRaft changes one member at a time, and always has a pre-vote.
 const { replaceVoters: _, ...operations } = featureTimers;
-const timers = { snapshot: "off", ...operations } as const;
+const timers = { snapshot: "off", slowHeartbeat: "off", ...operations } as const;
 
 const { outside, reads, recovers } = featureBounds;
 const bounds = {
@@ -46,7 +47,7 @@ export function deployedOptions(lacking?: Precaution): NodeOptions & { readonly 
       };
     },
     recovery: ({ recovers }) =>
-      recovers === 1 ? { elects: "election", keepsAlive: "heartbeat" } : undefined,
+      recovers === 1 ? { elects: "election", keepsAlive: "slowHeartbeat" } : undefined,
     // A campaign that needs no timer may have set the nodes apart before the first one fires.
     symmetric: ({ outside, startVote }) => outside === 0 && startVote === 0,
   };

@@ -30,6 +30,18 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
     lacks: "countsOnlyVoters",
     needs: { nodes: 2, removeLeader: 1, startVote: 1, crash: 1 },
   },
+  "learner-keeps-leader": {
+    about:
+      "a deposed leader that hears only a learner never steps down, and refuses a pre-vote that is needed",
+    lacks: "needsVotersToLead",
+    needs: { nodes: 4, outside: 1, election: 2, addLearner: 1, removeVoter: 1, recovers: 1, prepared: 1 },
+    narrowed: {
+      script: [
+        ["election", 0],
+        ["addLearner", 0],
+      ],
+    },
+  },
 };
 
 export const findings = targetsOf(FINDINGS, deployedOptions);

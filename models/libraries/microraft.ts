@@ -7,7 +7,7 @@ export const harness = {
   main: "Server",
   assumptions: [
     "changes of the log reach the disk when MicroRaft flushes them, and all at once",
-    "a follower's timeout passes before each of its inputs, and a leader's only with the timer checkQuorum",
+    "a follower's timeout passes before each of its inputs, and a leader's only with the timers checkQuorum and slowHeartbeat",
   ],
 };
 

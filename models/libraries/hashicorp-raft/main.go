@@ -32,7 +32,7 @@ type features struct {
 
 // precautions avoid the defects in docs/findings.md.
 type precautions struct {
-	JoinsVoteWrites, ReadsThroughLog, HearsAnyCandidate bool
+	JoinsVoteWrites, ReadsThroughLog, HearsAnyCandidate, SkipsOldSnapshots, LeavesOddVoters bool
 }
 
 func main() {

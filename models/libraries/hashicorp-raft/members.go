@@ -26,13 +26,19 @@ func (s *server) changeMembers(change string) {
 			s.ask(func() { s.raft.AddVoter(id, raft.ServerAddress(id), 0, 0) })
 		case change == "removeVoter" && votes:
 			s.ask(func() { s.raft.RemoveServer(id, 0, 0) })
-		case change == "removeLeader" && votes:
+		case change == "removeLeader" && votes && s.mayLeave(members):
 			s.ask(func() { s.raft.RemoveServer(idOf(s.host.ID), 0, 0) })
 		default:
 			continue
 		}
 		return
 	}
+}
+
+// mayLeave tells whether the leader may remove itself. Of an odd number of voters, each majority of the
+// others can elect without it.
+func (s *server) mayLeave(members *node.Members) bool {
+	return !s.precautions.LeavesOddVoters || len(members.Voters)%2 == 1
 }
 
 // ask makes a call that blocks until the leader can take another change, unless one waits already. A last

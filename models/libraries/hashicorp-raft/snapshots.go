@@ -67,6 +67,11 @@ func (m *machine) Restore(from io.ReadCloser) error {
 	return err
 }
 
+// hasApplied tells whether the library would install a snapshot that brings nothing new.
+func (s *server) hasApplied(request *raft.InstallSnapshotRequest) bool {
+	return request != nil && request.Term >= s.raft.CurrentTerm() && request.LastLogIndex <= s.raft.AppliedIndex()
+}
+
 func (t *transport) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress, request *raft.InstallSnapshotRequest, response *raft.InstallSnapshotResponse, from io.Reader) error {
 	applied, err := io.ReadAll(from)
 	if err != nil {

@@ -35,6 +35,9 @@ func (s *server) Respond(_ int, request message) (reply message) {
 	if s.precautions.HearsAnyCandidate {
 		omitCandidateID(request)
 	}
+	if s.precautions.SkipsOldSnapshots && s.hasApplied(request.Install) {
+		return message{Installed: &raft.InstallSnapshotResponse{Term: request.Install.Term, Success: true}}
+	}
 	replies := make(chan raft.RPCResponse, 1)
 	s.network.requests <- raft.RPC{Command: commandIn(request), Reader: bytes.NewBufferString(request.Snapshot), RespChan: replies}
 	got := <-replies

@@ -20,7 +20,7 @@ class Server implements Node<RaftMessage, String[]>, Transport, RaftNodeExecutor
   }
 
   static final String[] OMISSIONS = {
-    // Random numbers only lengthen timeouts. A leader's times are always fresh, and those of others stale: see idle.
+    // Random numbers only lengthen timeouts. A leader's times are fresh here, and those of others stale: see idle.
     "java.util.Random", "muchado.ManualClock", "io.microraft.impl.RaftNodeImpl.lastLeaderHeartbeatTimestamp",
     "io.microraft.impl.state.FollowerState.responseTimestamp",
     // These only go into reports.

@@ -5,10 +5,10 @@ import { Jdk } from "../../../src/nodes/hosts/java/jdk.ts";
 import { MavenProject } from "../../../src/nodes/hosts/java/maven.ts";
 import { lacksMaven } from "../../../src/nodes/hosts/java/test/fixtures/java.ts";
 import { folderAt, runTool } from "../../../src/nodes/hosts/process/toolchain.ts";
-import { type Host, type Input, javaProgram, type Outcome } from "../../../src/nodes/nodes.ts";
+import { type Host, type Input, javaProgram, nodeModel, type Outcome } from "../../../src/nodes/nodes.ts";
 import { isLong } from "../../../src/test/fixtures/length.ts";
 import { harness, options } from "../../libraries/microraft.ts";
-import microraft from "../../libraries/microraft-deployed.ts";
+import microraft, { deployedOptions } from "../../libraries/microraft-deployed.ts";
 import { findings } from "../../libraries/microraft-findings.ts";
 import { mutants } from "../../libraries/microraft-mutants.ts";
 import { check, outcome } from "../fixtures/check.ts";
@@ -74,6 +74,7 @@ describe.skipIf(lacksMaven || !isLong)("MicroRaft, at length,", () => {
     ["stuck-pre-vote", /^recovers, 11 steps/],
     ["added-again", /^no-trap, \d+ steps: .*on termination/],
     ["removed-counts-itself", /^one-leader, \d+ steps/],
+    ["learner-keeps-leader", /^recovers, 36 steps/],
     ["send-to-nobody", /^no-trap, 14 steps: .*"to" is null/],
   ] as const)("has the defect %s", ([name, violation]) => {
     expect(outcomeOf(name)).toMatch(violation);
@@ -85,6 +86,14 @@ describe.skipIf(lacksMaven || !isLong)("MicroRaft, at length,", () => {
       expect(outcomeOf(`${name}-avoided`)).toEqual(expect.any(Array));
     },
   );
+
+  test("lets a deposed leader without a learner step down by its own timeout", () => {
+    const options = deployedOptions("needsVotersToLead");
+    const at = { bounds: { request: 0, removeVoter: 1, recovers: 1, prepared: 1 } };
+    const timeless = nodeModel({ ...options, recovery: { elects: "election", keepsAlive: "heartbeat" } });
+    expect(outcome(check(timeless, at))).toMatch(/^recovers/);
+    expect(check(nodeModel(options), at).verdict).toBe("holds");
+  });
 
   test("shows each defect without Muchado", () => {
     const root = folderAt(harness.folder);

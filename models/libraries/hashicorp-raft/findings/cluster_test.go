@@ -2,6 +2,8 @@
 package findings
 
 import (
+	"bytes"
+	"encoding/json"
 	"errors"
 	"io"
 	"slices"
@@ -128,10 +130,14 @@ func (s *server) send(kind string, to *server) (reply func()) {
 	if sent == nil {
 		s.t.Fatalf("%s has sent no %s to %s", s.id, kind, to.id)
 	}
+	return s.deliver(sent, to)
+}
+
+func (s *server) deliver(sent *call, to *server) (reply func()) {
 	var response raft.RPCResponse
 	to.do(func() {
 		responses := make(chan raft.RPCResponse, 1)
-		to.transport.requests <- raft.RPC{Command: sent.request, RespChan: responses}
+		to.transport.requests <- raft.RPC{Command: sent.request, Reader: bytes.NewReader(sent.snapshot), RespChan: responses}
 		response = <-responses
 	})
 	return func() { s.do(func() { s.transport.finish(sent, response) }) }
@@ -140,6 +146,20 @@ func (s *server) send(kind string, to *server) (reply func()) {
 func (s *server) exchange(kind string, to *server) {
 	s.t.Helper()
 	s.send(kind, to)()
+}
+
+// giveUp lets the server's latest call of a kind time out. Its request may still arrive.
+func (s *server) giveUp(kind string, to *server) *call {
+	sent := s.transport.latest(kind, to.id)
+	s.do(func() { s.transport.finish(sent, raft.RPCResponse{Error: errors.New("no reply")}) })
+	return sent
+}
+
+func (s *server) takeSnapshot() {
+	s.t.Helper()
+	if taken := s.begin(func() raft.Future { return s.raft.Snapshot() }); *taken != nil {
+		s.t.Fatal(*taken)
+	}
 }
 
 // campaign lets the server time out, and win its pre-vote with the help of another.
@@ -211,7 +231,15 @@ func (d *disk) SetUint64(key []byte, value uint64) error {
 	return d.InmemStore.SetUint64(key, value)
 }
 
-// machine lists what it has applied. No test restores it from a snapshot.
+// DeleteRange leaves an empty log alone, whose last index InmemStore would let wrap around.
+func (d *disk) DeleteRange(first, last uint64) error {
+	if first == 0 {
+		return nil
+	}
+	return d.InmemStore.DeleteRange(first, last)
+}
+
+// machine lists what it has applied.
 type machine struct {
 	applied []string
 }
@@ -222,6 +250,6 @@ func (m *machine) Apply(entry *raft.Log) any {
 }
 
 func (m *machine) Snapshot() (raft.FSMSnapshot, error) { return m, nil }
-func (m *machine) Persist(raft.SnapshotSink) error     { return nil }
+func (m *machine) Persist(to raft.SnapshotSink) error  { return json.NewEncoder(to).Encode(m.applied) }
 func (m *machine) Release()                            {}
-func (m *machine) Restore(io.ReadCloser) error         { return errors.ErrUnsupported }
+func (m *machine) Restore(from io.ReadCloser) error    { return json.NewDecoder(from).Decode(&m.applied) }

@@ -1,8 +1,8 @@
 package findings
 
 import (
-	"errors"
 	"testing"
+	"time"
 
 	"github.com/hashicorp/raft"
 )
@@ -88,11 +88,8 @@ func TestCompactedFollowerRefusesAppends(t *testing.T) {
 	a.write("x", c)
 	a.exchange("append", b)
 	a.send("append", b)
-	if taken := b.begin(func() raft.Future { return b.raft.Snapshot() }); *taken != nil {
-		t.Fatal(*taken)
-	}
-	unanswered := a.transport.latest("append", b.id)
-	a.do(func() { a.transport.finish(unanswered, raft.RPCResponse{Error: errors.New("the reply is lost")}) })
+	b.takeSnapshot()
+	a.giveUp("append", b)
 
 	a.write("y", c)
 	// The leader goes back to its first entry, and then repeats that append after ever longer pauses.
@@ -121,6 +118,53 @@ func TestVoterRefusesANewcomerThatItNeeds(t *testing.T) {
 		c.campaign(b)
 	}
 	if b.transport.latest("pre-vote", c.id) != nil || c.transport.latest("vote", b.id) != nil {
+		t.Error("an election has got further")
+	}
+}
+
+func TestOlderSnapshotLosesAnAcknowledgedWrite(t *testing.T) {
+	servers := cluster{voters: 3, keepsNoTrailingLogs: true}.start(t)
+	a, b, c := servers[0], servers[1], servers[2]
+	a.lead(c)
+	a.write("x", c)
+	a.takeSnapshot()
+	a.exchange("append", b)
+	late := a.giveUp("snapshot", b)
+	a.await("snapshot", b)
+	a.exchange("snapshot", b)
+
+	// Only a and b get y.
+	a.write("y", b)
+	a.await("append", b)
+	a.replicate(b)
+	b.expectApplied("x", "y")
+	b.takeSnapshot()
+	a.deliver(late, b)
+	b.expectApplied("x")
+
+	// The library's store in memory keeps only the snapshot that was written last.
+	b.stop()
+	b.start()
+	c.lead(b)
+	c.write("z", b)
+	a.expectApplied("x", "y")
+	c.expectApplied("x", "z")
+}
+
+func TestRemovedLeaderHasTheLongestLog(t *testing.T) {
+	servers := cluster{voters: 2}.start(t)
+	a, b := servers[0], servers[1]
+	a.lead(b)
+	a.begin(func() raft.Future { return a.raft.RemoveServer(a.id, 0, 0) })
+	a.stop()
+	a.start()
+
+	// Both are up, and no further message is lost.
+	for range 20 {
+		a.do(func() { time.Sleep(time.Minute) })
+		b.campaign(a)
+	}
+	if a.raft.State() != raft.Follower || b.transport.latest("vote", a.id) != nil {
 		t.Error("an election has got further")
 	}
 }

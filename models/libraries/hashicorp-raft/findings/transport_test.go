@@ -1,6 +1,7 @@
 package findings
 
 import (
+	"io"
 	"slices"
 	"sync"
 
@@ -21,6 +22,7 @@ type call struct {
 	kind     string
 	to       raft.ServerID
 	request  any
+	snapshot []byte
 	response chan raft.RPCResponse
 }
 
@@ -48,8 +50,8 @@ func (t *transport) finish(finished *call, response raft.RPCResponse) {
 	finished.response <- response
 }
 
-func await[Response any](t *transport, kind string, to raft.ServerID, request any, into *Response) error {
-	made := &call{kind, to, request, make(chan raft.RPCResponse, 1)}
+func await[Response any](t *transport, made *call, into *Response) error {
+	made.response = make(chan raft.RPCResponse, 1)
 	t.mutex.Lock()
 	t.open = append(t.open, made)
 	t.mutex.Unlock()
@@ -68,17 +70,25 @@ func (t *transport) Consumer() <-chan raft.RPC { return t.requests }
 
 func (t *transport) AppendEntries(to raft.ServerID, _ raft.ServerAddress, request *raft.AppendEntriesRequest, response *raft.AppendEntriesResponse) error {
 	if request.PrevLogEntry == 0 && len(request.Entries) == 0 {
-		return await(t, "heartbeat", to, request, response)
+		return await(t, &call{kind: "heartbeat", to: to, request: request}, response)
 	}
-	return await(t, "append", to, request, response)
+	return await(t, &call{kind: "append", to: to, request: request}, response)
 }
 
 func (t *transport) RequestVote(to raft.ServerID, _ raft.ServerAddress, request *raft.RequestVoteRequest, response *raft.RequestVoteResponse) error {
-	return await(t, "vote", to, request, response)
+	return await(t, &call{kind: "vote", to: to, request: request}, response)
 }
 
 func (t *transport) RequestPreVote(to raft.ServerID, _ raft.ServerAddress, request *raft.RequestPreVoteRequest, response *raft.RequestPreVoteResponse) error {
-	return await(t, "pre-vote", to, request, response)
+	return await(t, &call{kind: "pre-vote", to: to, request: request}, response)
+}
+
+func (t *transport) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress, request *raft.InstallSnapshotRequest, response *raft.InstallSnapshotResponse, from io.Reader) error {
+	snapshot, err := io.ReadAll(from)
+	if err != nil {
+		return err
+	}
+	return await(t, &call{kind: "snapshot", to: to, request: request, snapshot: snapshot}, response)
 }
 
 func (t *transport) AppendEntriesPipeline(raft.ServerID, raft.ServerAddress) (raft.AppendPipeline, error) {

@@ -1,8 +1,10 @@
 import io.microraft.RaftEndpoint;
+import io.microraft.impl.state.FollowerState;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.message.RaftMessage;
 import java.util.List;
 import java.util.logging.Level;
+import java.util.stream.IntStream;
 import muchado.*;
 
 /** The small harness with the features of a deployment, each of which a bound switches on. */
@@ -12,6 +14,8 @@ class DeployedServer extends Server {
 
   private final Features features;
   private final Operator operator = new Operator(this);
+  /** A leader's followers that have not answered since time last passed. The dump has this in place of their times. */
+  private int[] silent = {};
 
   public static void main(String[] arguments) {
     Failures.failOnLogged(Level.SEVERE);
@@ -28,6 +32,7 @@ class DeployedServer extends Server {
   public void receive(int from, RaftMessage message) {
     precautions().beforeReceiving(this, message);
     super.receive(from, message);
+    noteSilent();
   }
 
   @Override
@@ -50,14 +55,36 @@ class DeployedServer extends Server {
   public void timer(String name) {
     switch (name) {
       case "election" -> super.timer(name);
-      case "heartbeat" -> {
-        super.timer(name);
-        if (leads()) scheduler.fire("TransferLeadershipTask.scheduleRetry");
-      }
+      case "heartbeat" -> beat();
+      case "slowHeartbeat" -> beatAndWait();
       case "snapshot" -> raft.takeSnapshot();
       case "checkQuorum" -> missQuorum();
       default -> operator.act(name);
     }
+    noteSilent();
+  }
+
+  private void beat() {
+    super.timer("heartbeat");
+    precautions().afterHeartbeat(this);
+    if (leads()) scheduler.fire("TransferLeadershipTask.scheduleRetry");
+  }
+
+  /** At its next heartbeat, MicroRaft decides by the answers since this one whether the leader steps down. */
+  private void beatAndWait() {
+    beat();
+    scheduler.drain();
+    if (leads()) idle();
+  }
+
+  private void noteSilent() {
+    scheduler.drain();
+    silent = IntStream.range(0, host.nodes()).filter(this::isSilent).toArray();
+  }
+
+  boolean isSilent(int node) {
+    FollowerState follower = leads() ? state().leaderState().getFollowerStates().get(new Endpoint(node)) : null;
+    return follower != null && follower.responseTimestamp() < host.clock().millis();
   }
 
   /** A leader that has heard nobody for a timeout steps down, unless it is a quorum by itself. */

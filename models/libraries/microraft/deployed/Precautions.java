@@ -14,7 +14,7 @@ import java.util.Set;
 /** How the harness avoids the defects in docs/findings.md. A target that shows one goes without its precaution. */
 record Precautions(
     boolean learnsTermFromPreVote, boolean dropsSendsToNobody, boolean addsOnlyNewNodes, boolean awaitsTransfer,
-    boolean countsOnlyVoters) {
+    boolean countsOnlyVoters, boolean needsVotersToLead) {
   void beforeReceiving(Server server, RaftMessage message) {
     if (learnsTermFromPreVote) learnTerm(server, message);
     if (countsOnlyVoters && message instanceof VoteResponse) discountOwnVote(server.state());
@@ -36,6 +36,14 @@ record Precautions(
     } catch (ReflectiveOperationException cause) {
       throw new IllegalStateException(cause);
     }
+  }
+
+  /** MicroRaft counts the answers of learners, too, when it checks that a leader has a quorum. */
+  void afterHeartbeat(DeployedServer server) {
+    if (!needsVotersToLead || !server.leads()) return;
+    RaftState state = server.state();
+    long heard = state.remoteVotingMembers().stream().filter(voter -> !server.isSilent((int) voter.getId())).count();
+    if (1 + heard < state.logReplicationQuorumSize()) ((RaftNodeImpl) server.raft).toFollower(state.term());
   }
 
   /** A node reports an installed snapshot to its leader even if it knows none. */

@@ -30,11 +30,11 @@ class Cluster implements AutoCloseable {
   /** Whether a message reaches the node with a number. */
   volatile BiPredicate<RaftMessage, Integer> arrives = (message, to) -> false;
 
-  Cluster(int size) {
-    List<RaftEndpoint> members = IntStream.range(0, size).<RaftEndpoint>mapToObj(Endpoint::new).toList();
+  Cluster(int voters, int learners) {
+    List<RaftEndpoint> members = IntStream.range(0, voters + learners).<RaftEndpoint>mapToObj(Endpoint::new).toList();
     nodes = members.stream().map(member -> RaftNode.newBuilder().setGroupId("test").setConfig(CONFIG)
-        .setLocalEndpoint(member).setInitialGroupMembers(members).setTransport(new Network())
-        .setStateMachine(new Nothing()).build()).toList();
+        .setLocalEndpoint(member).setInitialGroupMembers(members, members.subList(0, voters))
+        .setTransport(new Network()).setStateMachine(new Nothing()).build()).toList();
     nodes.forEach(node -> node.start().join());
   }
 

@@ -2,25 +2,27 @@ import io.microraft.*;
 import io.microraft.exception.CannotReplicateException;
 import io.microraft.model.message.*;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.logging.LogManager;
 
 /** The defects in docs/findings.md, shown on MicroRaft alone. Each test passes as long as its defect is there. */
 public class Findings {
   public static void main(String[] arguments) throws InterruptedException {
     LogManager.getLogManager().reset();
-    confirm("stuck-pre-vote", 3, Findings::stuckPreVote);
-    confirm("transfer-to-removed", 3, Findings::transferToRemoved);
-    confirm("added-again", 3, Findings::addedAgain);
-    confirm("send-to-nobody", 3, Findings::sendToNobody);
-    confirm("removed-counts-itself", 4, Findings::removedCountsItself);
+    confirm("stuck-pre-vote", new Cluster(3, 0), Findings::stuckPreVote);
+    confirm("transfer-to-removed", new Cluster(3, 0), Findings::transferToRemoved);
+    confirm("added-again", new Cluster(3, 0), Findings::addedAgain);
+    confirm("send-to-nobody", new Cluster(3, 0), Findings::sendToNobody);
+    confirm("removed-counts-itself", new Cluster(4, 0), Findings::removedCountsItself);
+    confirm("learner-keeps-leader", new Cluster(3, 1), Findings::learnerKeepsLeader);
   }
 
   interface Test {
     void run(Cluster cluster) throws InterruptedException;
   }
 
-  static void confirm(String name, int nodes, Test test) throws InterruptedException {
-    try (Cluster cluster = new Cluster(nodes)) {
+  static void confirm(String name, Cluster cluster, Test test) throws InterruptedException {
+    try (cluster) {
       test.run(cluster);
     }
     System.out.println("confirmed: " + name);
@@ -106,6 +108,27 @@ public class Findings {
     cluster.arrives = (message, to) -> Cluster.senderOf(message) / 2 == to / 2
         && (!isOfElection(message) || isOfCampaign(0, message, to) || isOfCampaign(2, message, to));
     cluster.await("nodes 0 and 2 lead one term", () -> cluster.leads(0) && cluster.leads(2) && cluster.termOf(0) == cluster.termOf(2));
+  }
+
+  static void learnerKeepsLeader(Cluster cluster) throws InterruptedException {
+    // The leader reaches only the learner, node 3, as it removes node 1. The other voters elect node 2.
+    RaftNode leader = electFirst(cluster);
+    cluster.await("all have committed", () -> cluster.all(id -> cluster.logOf(id).getCommitIndex() > 0));
+    IntPredicate isWithLeader = id -> id == 0 || id == 3;
+    cluster.arrives = (message, to) -> isWithLeader.test(Cluster.senderOf(message)) == isWithLeader.test(to)
+        && (!isOfElection(message) || isOfCampaign(2, message, to));
+    leader.changeMembership(cluster.node(1).getLocalEndpoint(), MembershipChangeMode.REMOVE_MEMBER, 0);
+    cluster.await("node 1 has an entry of node 2", () -> cluster.logOf(1).getLastLogOrSnapshotTerm() > cluster.termOf(0));
+
+    // Node 2 is down. A leader that hears no voter is to step down after five heartbeats.
+    cluster.node(2).terminate().join();
+    cluster.arrives = (message, to) -> true;
+    cluster.sent.clear();
+    cluster.await("the learner has answered 20 heartbeats", () -> cluster.countOf(message -> Cluster.senderOf(message) == 3) >= 20);
+    if (!cluster.leads(0) || cluster.leads(1) || refusalsBy(0, cluster) == 0) throw new AssertionError("the cluster has moved on");
+
+    cluster.node(3).terminate().join();
+    cluster.await("node 1 leads once the learner is gone", () -> cluster.leads(1));
   }
 
   /** From then on, only the campaigns of other nodes are lost. */
