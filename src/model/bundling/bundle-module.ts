@@ -32,6 +32,8 @@ export async function bundleModule(
     entryPoints: [resolve(path)],
     outfile,
     bundle: true,
+    // Node runs a file even if its package says `sideEffects: false`.
+    ignoreAnnotations: true,
     platform: "node",
     format: "esm",
     target: "node20",
@@ -108,9 +110,14 @@ const ownPlaces: Plugin = {
       const text = await readFile(path, "utf8");
       if (!/import\.meta\.|__dirname|__filename/.test(text)) return undefined;
       const [file, folder] = [JSON.stringify(path), JSON.stringify(dirname(path))];
-      const transformed = build.esbuild.transform(text, {
-        loader: /\.[cm]?ts$/i.test(path) ? "ts" : "js",
-        sourcefile: path,
+      // Unlike `transform`, this reads the file's tsconfig.json.
+      const transformed = build.esbuild.build({
+        entryPoints: [path],
+        outfile: `${path}.out`,
+        platform: "node",
+        loader: { ...build.initialOptions.loader },
+        write: false,
+        logLevel: "silent",
         sourcemap: "inline",
         define: {
           "import.meta.url": JSON.stringify(pathToFileURL(path).href),
@@ -121,7 +128,7 @@ const ownPlaces: Plugin = {
         },
       });
       return transformed.then(
-        ({ code }) => ({ contents: code }),
+        ({ outputFiles }) => ({ contents: outputFiles[0]!.text }),
         ({ errors }: BuildFailure) => ({ errors }),
       );
     });

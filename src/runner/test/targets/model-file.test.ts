@@ -1,10 +1,12 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { folder } from "../../../cli/test/fixtures/command.ts";
 import { instantiate } from "../../../model/instance.ts";
 import { loadModel } from "../../../model/load.ts";
 import { openModule } from "../../targets/model-file.ts";
+import { codeOf } from "../../targets/module-code.ts";
 
 /** A model file and what it imports, in a folder of their own. */
 function place(files: { readonly [name: string]: string }): string {
@@ -48,6 +50,32 @@ export default { ...${lamp}, name: manifest.name, about };`,
   });
   const [found] = await openModule(path);
   expect([found!.model.name, found!.model.about]).toEqual(["beside", "required, read"]);
+});
+
+test("an import runs, and is part of the digest, although its package claims to have no side effects", async () => {
+  const path = place({
+    "package.json": '{ "type": "module", "sideEffects": false }',
+    "options.js": 'export const options = { name: "plain" };',
+    "plugin.js": 'import { options } from "./options.js"; options.name = "plugged";',
+    "model.ts": `${words}
+import { options } from "./options.js";
+import "./plugin.js";
+export default { ...${lamp}, ...options };`,
+  });
+  expect((await openModule(path))[0]!.model.name).toBe("plugged");
+  const { files } = await codeOf(pathToFileURL(path).href);
+  expect([...files.keys()]).toContainEqual(expect.stringMatching(/plugin\.js$/));
+});
+
+test("a file that asks for its own place keeps its tsconfig.json", async () => {
+  const path = place({
+    "tsconfig.json": '{ "compilerOptions": { "useDefineForClassFields": false } }',
+    "model.ts": `${words}
+class Base { name = "inherited"; }
+class Derived extends Base { name!: string; }
+export default { ...${lamp}, name: String(new Derived().name), about: import.meta.url };`,
+  });
+  expect((await openModule(path))[0]!.model.name).toBe("inherited");
 });
 
 test("all models of a file are found, each once, the default one first", async () => {
