@@ -1,5 +1,6 @@
 /** Validates the options of `nodeModel`, which may not have been type-checked, and derives the model's bounds from them. */
 
+import { types } from "node:util";
 import type { Bound } from "../model/model.ts";
 import { noField, show } from "../schema/drafts/errors.ts";
 import { BUILT_IN_PROPERTIES, type Budget, type ByBounds, type NodeOptions } from "./node-options.ts";
@@ -168,6 +169,9 @@ export function queuesOf(options: NodeOptions, bounds: { readonly [name: string]
   return [...new Set(queues)];
 }
 
+/** The source of a function whose body is a block that is not empty, and has no `return`. */
+const RETURNS_NOTHING = /^(?!.*\breturn\b)[^=]*(?:=>|\))\s*\{\s*[^\s}]/s;
+
 /**
  * Calls an option that returns things by name, if it is given.
  * @throws TypeError for a result that would count as empty, such as that of `() => { size: 2 }` or of an async function
@@ -180,7 +184,8 @@ export function namedBy<Option extends "settings" | "properties">(
   const make = options[option];
   if (!make) return undefined;
   const made = Reflect.apply(make, options, given);
-  if (Object.prototype.toString.call(made) === "[object Object]") return made;
+  const isForgotten = made === undefined && RETURNS_NOTHING.test(String(make));
+  if (!(isForgotten || types.isPromise(made) || types.isMap(made))) return made;
   throw new TypeError(
     `${options.name}: ${option} must return a plain object at once, as in ${FUNCTIONS[option]}`,
   );

@@ -208,8 +208,11 @@ test.for<[object, RegExp]>([
 });
 
 test.for(["properties", "settings"])("%s must return a plain object", (option) => {
-  for (const made of [undefined, Promise.resolve({}), new Map()])
-    expect(() => instantiate(relay(() => true, { [option]: () => made }))).toThrow(
-      `${option} must return a plain object`,
-    );
+  const builtWith = (make: unknown) => () => instantiate(relay(() => true, { [option]: make }));
+  const forgetful = (given: object) => {
+    Object.keys(given);
+  };
+  for (const make of [forgetful, async () => ({}), () => new Map()])
+    expect(builtWith(make)).toThrow(`${option} must return a plain object`);
+  expect(builtWith((given: object) => ("rare" in given ? { size: 2 } : undefined))).not.toThrow();
 });
