@@ -110,7 +110,7 @@ export class Prover {
         this.#unread,
         "these properties change nothing outside the state, as sorting a shared array would",
       ),
-      ...(this.#all ? assumedOf(this.#all) : []),
+      ...(this.#all ? assumedOf(this.#all, this.#task.instance) : []),
       IS_EXACT,
     ];
   }

@@ -3,43 +3,67 @@
  * all code that may make one, and that code is refused or named in the verdict.
  */
 
-import type { Instance } from "../../model/instance.ts";
+import { type Instance, typesOf } from "../../model/instance.ts";
 import { isAskedByLibraries } from "../../schema/drafts/unknown-names.ts";
 import { typesIn } from "../../schema/parts.ts";
-import { distinct } from "../../schema/plain/same.ts";
 import { RecordValueType } from "../../schema/types/record-values.ts";
-import { type Doubt, type Remains, Unprovable } from "../values/execution.ts";
+import { type Absence, type Doubt, type Remains, Unprovable } from "../values/execution.ts";
 import type { Translation } from "./translation.ts";
 
-const ASSUMED: readonly (readonly [Doubt, string])[] = [
-  ["identity", "these do not expect === or includes to compare the contents of a part of the state"],
-  ["lost change", "these change no object after the state has taken its last copy of it"],
-  ["next state", "these return no next state, and assign none to a variable"],
-  ["computed field", "these read no field by a computed name that the record lacks"],
-];
-
 /** What a proof assumes of such code, with the actions and claims that have it. */
-export function assumedOf({ obligations, steps }: Translation): string[] {
-  const code = [
+export function assumedOf({ obligations, steps }: Translation, instance: Instance): string[] {
+  const all = [
     ...[...steps.values()]
       .flat()
       .map(({ claim, action = "init", formula }) => ({ name: claim || action, formula })),
     ...obligations.before.map(([{ name }, formula]) => ({ name, formula })),
   ];
-  return ASSUMED.flatMap(([doubt, text]) => {
-    const names = code.filter(({ formula }) => formula.doubts.has(doubt)).map(({ name }) => name);
-    return names.length === 0 ? [] : [`${text}: ${distinct(names).join(", ")}`];
-  });
+  const about = (isMeant: (code: Remains) => boolean, text: string): string[] => {
+    const names = new Set(all.filter(({ formula }) => isMeant(formula)).map(({ name }) => name));
+    return names.size === 0 ? [] : [`${text}: ${[...names].join(", ")}`];
+  };
+  const has = (doubt: Doubt) => (code: Remains) => code.doubts.has(doubt);
+  const mayBeMisspelt = spellingTest(instance);
+  return [
+    ...about(
+      has("identity"),
+      "these do not expect === or includes to compare the contents of a part of the state",
+    ),
+    ...about(has("lost change"), "these change no object after the state has taken its last copy of it"),
+    ...about(has("next state"), "these return no next state, and assign none to a variable"),
+    ...about(
+      ({ absences }) => absences.some(mayBeMisspelt),
+      "these read no field that a value of the state lacks",
+    ),
+  ];
 }
 
-/** Code that receives several types of message may ask for a field that only another one has.  @throws Unprovable for any other */
-export function requireKnownFields({ root }: Instance, code: readonly Pick<Remains, "absences">[]): void {
-  const ofMessages = typesIn(root).flatMap((type) =>
-    type instanceof RecordValueType && type.tag !== undefined ? type.fields.map(([name]) => name) : [],
-  );
-  for (const { name, fields, place } of code.flatMap(({ absences }) => absences)) {
-    const isOptional = isAskedByLibraries(name) || (fields.includes("type") && ofMessages.includes(name));
-    if (!isOptional)
+/** @throws Unprovable if some code surely misspells a field */
+export function requireKnownFields(instance: Instance, code: readonly Remains[]): void {
+  const all = code.flatMap(({ absences }) => absences).filter(spellingTest(instance));
+  for (const { name, isStored, fields, place } of all)
+    if (name !== undefined && (isStored || keyOf(fields) === HEAD_OF_CHANNEL))
       throw new Unprovable(place, `${name} is not a field of this value; it has ${fields.join(", ")}`);
-  }
 }
+
+const keyOf = (fields: readonly string[]): string => fields.toSorted().join();
+const HEAD_OF_CHANNEL = keyOf(["from", "to", "message"]);
+
+/** An object may come from the state if it has the fields of one of its types, as `s.lease ?? { age: 0 }` does. */
+function spellingTest(instance: Instance): (absence: Absence) => boolean {
+  const records = typesOf(instance)
+    .flatMap(typesIn)
+    .filter((type) => type instanceof RecordValueType);
+  const forms = new Set([HEAD_OF_CHANNEL, ...records.map((type) => keyOf(fieldsOf(type)))]);
+  // Code that receives several types of message may ask for a field that only another one has.
+  const ofMessages = records.filter(({ tag }) => tag !== undefined).flatMap(fieldsOf);
+  return ({ name = "", fields }) =>
+    forms.has(keyOf(fields)) &&
+    !isAskedByLibraries(name) &&
+    !(fields.includes("type") && ofMessages.includes(name));
+}
+
+const fieldsOf = ({ tag, fields }: RecordValueType<object>): string[] => [
+  ...(tag === undefined ? [] : ["type"]),
+  ...fields.map(([name]) => name),
+];

@@ -237,7 +237,7 @@ function reference(
 }
 
 function assignVariable(cell: Cell, value: Value): void {
-  if (isWholeState(cell.value) && value !== cell.value) execution.doubts.add("next state");
+  if (isWholeState(cell.value)) execution.doubts.add("next state");
   cell.assign(value);
 }
 

@@ -284,19 +284,19 @@ class ChosenValues extends Fields {
   }
 }
 
-/** Whether a value is or lists an object of the model's own that the state has not taken. */
-const hasUnusedRecord = (value: Value): boolean =>
+/** Whether a value is or lists an object of the model's own. */
+const hasOwnRecord = (value: Value): boolean =>
   casesOf(value).some(({ value: one }) =>
     one instanceof List
-      ? !one.isCopied && one.segments.some(({ item }) => hasUnusedRecord(item))
-      : one instanceof Fields && !one.isStored && !one.isCopied,
+      ? one.segments.some(({ item }) => hasOwnRecord(item))
+      : one instanceof Fields && !one.isStored,
   );
 
 /** A search fails on a body that changes the state and then returns `false`, or that returns its work as a function. */
 function requireContract(answer: Value, before: Store, after: Store): void {
   const isFunction = holdsOf(answer, (one) => literal(one instanceof Callable));
   hazard("limit", isFunction, "the body returns a function, which nobody calls");
-  if (hasUnusedRecord(answer)) execution.doubts.add("next state");
+  if (hasOwnRecord(answer)) execution.doubts.add("next state");
   const isDisabled = is(answer, FALSE);
   for (const [leaf, { when, place }] of after.written) {
     if (and(when, isDisabled) === FALSE) continue;

@@ -44,23 +44,24 @@ async function assumedWith(body: string): Promise<string[]> {
   const instance = instanceWith(large(body));
   const all = new AllSizes(instance.model, settingOf(instance));
   await all.stateSteps();
-  return assumedOf(all);
+  return assumedOf(all, instance);
 }
 
 test.for([
   ["return s.rows[0] === s.last;", /===.*: go$/],
   [LOST, /copy of it: go$/],
   ["const own = []; s.logs[0] = own; own.push(0);", /copy of it: go$/],
-  ["return { ...s, last: null };", /next state.*: go$/],
+  ["const next = { ...s, last: null }; return !equal(next, s) && next;", /next state.*: go$/],
   ["s = ((old) => ({ ...old, last: null }))(s);", /next state.*: go$/],
-  ["return s.last?.[nodes > 5 ? 'di' : 'id'] === 0;", /computed name.*: go$/],
+  ["return s.last?.[nodes > 5 ? 'di' : 'id'] === 0;", /lacks: go$/],
+  ["return (s.last ?? { id: 0 }).di === 0;", /lacks: go$/],
 ] as const)("the verdict names %s", async ([body, text]) => {
   expect(await assumedWith(body)).toEqual([expect.stringMatching(text)]);
 });
 
 test("correct code of these kinds needs no assumption", async () => {
   const body = `if (head.message.granted || s.rows[0] === s.rows[1]) return false;
-    const own = { id: 0 }; own.id = 1; return (s.last = own);`;
+    const own = { id: 0 }; own.id = 1; s.last = own;`;
   expect(await assumedWith(body)).toEqual([]);
   expect((await checked(instanceWith(large(body)), EFFORT)).uncompared).toEqual([]);
 });

@@ -58,12 +58,7 @@ export abstract class Compound extends Thing {
 
   /** Notes that its contents were taken, as the state does to store it. */
   noteCopy(): void {
-    for (const alias of this.#aliases ?? [this]) alias.#isCopied = true;
-  }
-
-  /** Whether the state may have a copy of it. */
-  get isCopied(): boolean {
-    return (this.#aliases ?? [this]).some((alias) => alias.#isCopied);
+    this.#isCopied = true;
   }
 
   /** It is a hazard to change a value from the state.  @throws Unprovable if a copy would miss the change */
@@ -73,7 +68,7 @@ export abstract class Compound extends Thing {
       return false;
     }
     if (this.#isFrozen || this.#isStale) this.#refuseChange();
-    if (this.isCopied) execution.doubts.add("lost change");
+    if ((this.#aliases ?? [this]).some((alias) => alias.#isCopied)) execution.doubts.add("lost change");
     for (const alias of this.#aliases ?? []) {
       if (alias !== this && alias.#isReadInLoop && Journal.current !== undefined) this.#refuseChange();
       alias.#isStale = alias !== this;

@@ -127,11 +127,14 @@ export interface Birth {
 }
 
 /** A mistake that a search would report, and that the formulas do not exclude; see `check/mistakes.ts`. */
-export type Doubt = "identity" | "lost change" | "next state" | "computed field";
+export type Doubt = "identity" | "lost change" | "next state";
 
-/** A read of a field that a value of the state lacks. */
-interface Absence {
-  readonly name: string;
+/** A read of a field that an object lacks. */
+export interface Absence {
+  /** `undefined` if it is computed, and so may be there. */
+  readonly name: string | undefined;
+  /** Whether the object surely comes from the state. */
+  readonly isStored: boolean;
   readonly fields: readonly string[];
   readonly place: CodeLocation;
 }

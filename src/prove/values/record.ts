@@ -16,8 +16,6 @@ const INHERITED_REFUSAL = "a proof cannot follow what an object inherits, such a
 
 const NO_TABLE = "a proof cannot add a field to an object here: declare all its fields at once, or use a Map";
 
-const HEAD_OF_CHANNEL = JSON.stringify(["from", "to", "message"]);
-
 export class Fields extends Compound {
   readonly noun = "an object";
   #own: Map<string, Cell>;
@@ -90,7 +88,7 @@ export class Fields extends Compound {
   override read(key: Term): Value {
     if (key.literal !== undefined) {
       const name = String(key.literal);
-      if (!this.has(name) && this.#isOfState) this.#noteAbsence(name);
+      if (!this.has(name)) this.#noteAbsence(name);
       return this.get(name);
     }
     if (key.sort === "Bool") return super.read(key);
@@ -102,20 +100,16 @@ export class Fields extends Compound {
       INHERITED_REFUSAL,
     );
     const isField = (name: Term): boolean => this.#cells.has(String(name.literal));
-    if (this.#isOfState && !valuesOf(key)?.every(isField)) execution.doubts.add("computed field");
+    if (!valuesOf(key)?.every(isField)) this.#noteAbsence();
     const choices = this.#named(key).map(({ when, cell }) => ({ when, value: cell.value }));
     return firstOf([...choices, { when: TRUE, value: undefined }]);
   }
 
-  /** Whether a search reports the read of a field that it lacks. */
-  get #isOfState(): boolean {
-    return this.isStored || this.kind === HEAD_OF_CHANNEL;
-  }
-
-  #noteAbsence(name: string): void {
-    if (name === "type" || this.has("type") || !this.isStored)
-      execution.absences.push({ name, fields: this.names, place: execution.place });
-    else hazard("limit", TRUE, `${name} is not a field of the record; it has ${this.names.join(", ")}`);
+  #noteAbsence(name?: string): void {
+    const { isStored, names: fields } = this;
+    if (isStored && name !== undefined && ![name, ...fields].includes("type"))
+      hazard("limit", TRUE, `${name} is not a field of the record; it has ${fields.join(", ")}`);
+    else execution.absences.push({ name, isStored, fields, place: execution.place });
   }
 
   /** The fields that a computed key may name. */
