@@ -52,6 +52,8 @@ export interface Scalar {
   encode(value: unknown): readonly Datum[] | undefined;
   /** Its values, if it has a better way than to bind all terms. */
   items?(): Segment[];
+  /** Whether it has no value, if its constructor has no hazard for that. */
+  isEmpty?(): Term;
   /** Whether a crash changes a part of its values. */
   readonly isVolatile?: boolean;
 }
@@ -111,6 +113,7 @@ export function namesScalar(given: List): Scalar {
     ...SIMPLE,
     shape,
     count: () => names.length,
+    isEmpty: () => atMost(names.length, ZERO),
     columns: [{ values }],
     initial: () => shape.flatten(names.at(ZERO)),
     allows: ([term]) => includes(names, term),
@@ -213,6 +216,7 @@ export function recordScalar(
       ),
     columns: all.flatMap(({ columns }) => columns),
     initial: () => all.flatMap((field) => field.initial()),
+    isEmpty: () => or(...all.flatMap((field) => field.isEmpty?.() ?? [])),
     allows: (terms) => and(...each(terms, (field, own) => field.allows(own))),
     isFull: (terms) => or(...each(terms, (field, own) => field.isFull(own))),
     isUnlimited: all.some(({ isUnlimited }) => isUnlimited),

@@ -4,12 +4,14 @@
  */
 
 import { field } from "../code/members.ts";
+import { or } from "../logic/formulas.ts";
+import { FALSE, type Term } from "../logic/term.ts";
 import { entriesIn } from "../state/constructors.ts";
 import type { StatePart } from "../state/layout.ts";
 import type { Leaf, Store } from "../state/store.ts";
 import { asType, type Form, recordType, Type } from "../state/types.ts";
 import { call, native } from "../values/callable.ts";
-import { apart, execution, refuse, sealed, Unprovable } from "../values/execution.ts";
+import { apart, execution, hazard, refuse, sealed, Unprovable } from "../values/execution.ts";
 import { Fields } from "../values/record.ts";
 import type { Value } from "../values/value.ts";
 
@@ -38,6 +40,8 @@ export function addHistory(system: Value, history: Value): Value {
   const [own, added] = [asType(field(system, "state")), recordType(entriesIn(field(parts, "fields")))];
   if (hasVolatile(added))
     refuse("history cannot be volatile, since forget would change it: reset it under after");
+  // The model has runs at such a size, and a proof would find no state there.
+  hazard("throws", isEmpty(added), "a field of the history has a type without a value");
   const init =
     field(system, "init") ?? Fields.of({ parameters: Fields.of({}), body: native(() => undefined) });
   return Fields.of({
@@ -49,6 +53,12 @@ export function addHistory(system: Value, history: Value): Value {
     invariant: joined("invariant"),
     restsOn: joined("restsOn"),
   });
+}
+
+function isEmpty({ form }: Type): Term {
+  if (form.kind === "record") return or(...[...form.fields.values()].map(isEmpty));
+  if (form.kind === "array") return isEmpty(form.element);
+  return (form.kind === "value" && form.scalar.isEmpty?.()) || FALSE;
 }
 
 function hasVolatile({ form }: Type): boolean {

@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../model/instance.ts";
 import { assumedOf } from "../check/mistakes.ts";
+import { worldAt } from "../check/same-system.ts";
 import { AllSizes } from "../stages/all-sizes.ts";
 import { checked, settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
@@ -64,4 +65,18 @@ test("correct code of these kinds needs no assumption", async () => {
     const own = { id: 0 }; own.id = 1; s.last = own;`;
   expect(await assumedWith(body)).toEqual([]);
   expect((await checked(instanceWith(large(body)), EFFORT)).uncompared).toEqual([]);
+});
+
+test.for([
+  'oneOf(...["a", "b", "c", "d", "e", "f"].slice(nodes))',
+  "array(2, oneOf(...(nodes < 6 ? ['a'] : [])))",
+])("history of the type %s leaves out the sizes at which it has no value", (type) => {
+  const base = sourceOf({ state: "id", parts: "actions: {}" });
+  const instance = instantiate(
+    modelFrom(`withHistory(${base}, ({ nodes }) => ({ fields: { past: ${type} }, after: {} }))`),
+  );
+  const all = new AllSizes(instance.model, settingOf(instance));
+  const isLeftOut = (nodes: number): boolean =>
+    all.system.refusals.some(({ when }) => worldAt(all, { nodes }).holds(when));
+  expect([5, 6].map(isLeftOut)).toEqual([false, true]);
 });
