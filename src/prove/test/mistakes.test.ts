@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../model/instance.ts";
 import { assumedOf } from "../check/mistakes.ts";
+import { worldAt } from "../check/same-system.ts";
 import { AllSizes } from "../stages/all-sizes.ts";
 import { checked, settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
@@ -44,23 +45,38 @@ async function assumedWith(body: string): Promise<string[]> {
   const instance = instanceWith(large(body));
   const all = new AllSizes(instance.model, settingOf(instance));
   await all.stateSteps();
-  return assumedOf(all);
+  return assumedOf(all, instance);
 }
 
 test.for([
   ["return s.rows[0] === s.last;", /===.*: go$/],
   [LOST, /copy of it: go$/],
   ["const own = []; s.logs[0] = own; own.push(0);", /copy of it: go$/],
-  ["return { ...s, last: null };", /next state.*: go$/],
+  ["const next = { ...s, last: null }; return !equal(next, s) && next;", /next state.*: go$/],
   ["s = ((old) => ({ ...old, last: null }))(s);", /next state.*: go$/],
-  ["return s.last?.[nodes > 5 ? 'di' : 'id'] === 0;", /computed name.*: go$/],
+  ["return s.last?.[nodes > 5 ? 'di' : 'id'] === 0;", /lacks: go$/],
+  ["return (s.last ?? { id: 0 }).di === 0;", /lacks: go$/],
 ] as const)("the verdict names %s", async ([body, text]) => {
   expect(await assumedWith(body)).toEqual([expect.stringMatching(text)]);
 });
 
 test("correct code of these kinds needs no assumption", async () => {
   const body = `if (head.message.granted || s.rows[0] === s.rows[1]) return false;
-    const own = { id: 0 }; own.id = 1; return (s.last = own);`;
+    const own = { id: 0 }; own.id = 1; s.last = own;`;
   expect(await assumedWith(body)).toEqual([]);
   expect((await checked(instanceWith(large(body)), EFFORT)).uncompared).toEqual([]);
+});
+
+test.for([
+  'oneOf(...["a", "b", "c", "d", "e", "f"].slice(nodes))',
+  "array(2, oneOf(...(nodes < 6 ? ['a'] : [])))",
+])("history of the type %s leaves out the sizes at which it has no value", (type) => {
+  const base = sourceOf({ state: "id", parts: "actions: {}" });
+  const instance = instantiate(
+    modelFrom(`withHistory(${base}, ({ nodes }) => ({ fields: { past: ${type} }, after: {} }))`),
+  );
+  const all = new AllSizes(instance.model, settingOf(instance));
+  const isLeftOut = (nodes: number): boolean =>
+    all.system.refusals.some(({ when }) => worldAt(all, { nodes }).holds(when));
+  expect([5, 6].map(isLeftOut)).toEqual([false, true]);
 });
