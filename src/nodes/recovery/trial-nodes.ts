@@ -3,12 +3,17 @@
  * whose calls are all tested after the search and saved in checkpoints.
  */
 
+import { showOwner } from "../../ado/ado-r.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import type { Calls } from "../calls/calls.ts";
 import { explain, shownAfter } from "../calls/mismatch.ts";
 import type { Shown } from "../calls/outcome.ts";
-import type { Delivery, Local } from "../calls/values.ts";
+import { type Delivery, type Local, printDelivery } from "../calls/values.ts";
+import { HostError } from "../hosts/host.ts";
+
+/** Each comparison runs a whole history. Nodes that never fall silent get thousands of inputs, and repeat a few calls. */
+const MAX_COMPARED = 500;
 
 /** A local state. Equal ones are one object. */
 export interface TrialNode {
@@ -76,27 +81,41 @@ export class TrialNodes {
   }
 
   /**
-   * Gives inputs to the real node, without a jump between histories that have the same dump.
+   * Gives inputs to the real node, without a jump between histories that have the same dump. Beyond {@link MAX_COMPARED}
+   * inputs, only the last repeat of each call is compared.
    * @throws HostError if it does something else than what is remembered
    */
   confirm(start: TrialNode, inputs: readonly Delivery[]): void {
     let [node, history] = [start, start.history];
-    for (const input of inputs) {
-      if (history !== node.history) this.#requireSame(node, listOf(history), input);
-      node = this.call(node, input).next;
+    const lastRepeats = new Map<TrialCall, [TrialNode, Link]>();
+    for (const [i, input] of inputs.entries()) {
+      const call = this.call(node, input);
+      if (history !== node.history) {
+        const last = { input, before: history };
+        if (i < MAX_COMPARED) this.#requireSame(node, last);
+        else lastRepeats.set(call, [node, last]);
+      }
+      node = call.next;
       const isFirstWay = node.history?.input === input && node.history.before === history;
       history = isFirstWay ? node.history : { input, before: history };
     }
+    for (const repeat of lastRepeats.values()) this.#requireSame(...repeat);
   }
 
-  #requireSame(node: TrialNode, history: readonly Delivery[], input: Delivery): void {
+  #requireSame(node: TrialNode, { input, before }: Link): void {
+    const history = listOf(before);
     const histories = [listOf(node.history), history] as const;
     const outcomes = [
       this.#run(node, histories[0], input).outcome,
       this.#run(node, history, input).outcome,
     ] as const;
-    if (!isSame(...outcomes))
+    if (isSame(...outcomes)) return;
+    if (history.length <= MAX_COMPARED)
       throw explain(this.#calls.nodes, { local: node.local, histories, input, outcomes });
+    // To shorten such a history would take minutes.
+    throw new HostError(
+      `the dump leaves out state that matters, or a node does not do the same twice: ${showOwner(node.local._host.node)} has the same dump after ${histories[0].length} and ${history.length} inputs, but then does different things with ${printDelivery(input)}`,
+    );
   }
 
   #run({ local }: TrialNode, history: readonly Delivery[], input: Delivery): Shown {

@@ -109,6 +109,27 @@ test("a counter that the dump leaves out is blamed, and not the node", async () 
   expect(await checkSingle({ step, dump: ({ log }) => log.join() })).toContain("the dump leaves out state");
 });
 
+test.for([
+  [Infinity, "no new request is committed"],
+  [2000, "the dump leaves out state"],
+] as const)("nodes that echo %d messages, by a hidden count, get the report: %s", async ([most, report]) => {
+  let steps = 0;
+  const host = plainHost({
+    start: ({ node }) => ({ id: node, heard: 0 }),
+    step(s, { kind }, effects) {
+      steps++;
+      if (kind === "timer" || (kind === "message" && s.heard++ < most))
+        effects.push({ kind: "send", to: 1 - s.id, message: "again" });
+    },
+    observe: ({ id }) => ({ term: 1, leads: id === 0, committed: 0 }),
+    dump: ({ id }) => String(id),
+  });
+  const options = { name: "echo", about: "two nodes", host, nodes: 2, timers: { tick: 0 } };
+  const result = await check(nodeModel({ ...options, recovery: { elects: [], keepsAlive: "tick" } }));
+  expect(JSON.stringify(result)).toContain(report);
+  expect(steps).toBeLessThan(2_000_000);
+});
+
 test("a value that was applied before a snapshot does not pass for the request", async () => {
   const host = plainHost<Single>({
     start: () => ({ ticks: 0, log: [] }),
