@@ -10,6 +10,7 @@ const PRECAUTIONS = {
   readsThroughLog: true,
   hearsAnyCandidate: true,
   skipsOldSnapshots: true,
+  matchesOwnSnapshot: true,
   leavesOddVoters: true,
   snapshotsAtLeader: true,
 };
@@ -37,6 +38,12 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
     about: "a follower that has compacted entries whose acknowledgement is lost refuses all appends",
     lacks: "snapshotsAtLeader",
     needs: { nodes: 3, request: 1, snapshot: 1, recovers: 1 },
+  },
+  "endless-snapshots": {
+    about:
+      "a follower with an entry after its snapshot refuses the append of that entry, and gets the snapshot for ever",
+    lacks: "matchesOwnSnapshot",
+    needs: { nodes: 2, request: 2, snapshot: 1, recovers: 1 },
   },
   "older-snapshot": {
     about: "a follower installs a snapshot that is older than its own, and loses a committed entry",

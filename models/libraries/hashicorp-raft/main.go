@@ -32,7 +32,8 @@ type features struct {
 
 // precautions avoid the defects in docs/findings.md.
 type precautions struct {
-	JoinsVoteWrites, ReadsThroughLog, HearsAnyCandidate, SkipsOldSnapshots, LeavesOddVoters bool
+	JoinsVoteWrites, ReadsThroughLog, HearsAnyCandidate    bool
+	SkipsOldSnapshots, MatchesOwnSnapshot, LeavesOddVoters bool
 }
 
 func main() {

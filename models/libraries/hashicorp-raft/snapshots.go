@@ -72,6 +72,13 @@ func (s *server) hasApplied(request *raft.InstallSnapshotRequest) bool {
 	return request != nil && request.Term >= s.raft.CurrentTerm() && request.LastLogIndex <= s.raft.AppliedIndex()
 }
 
+// matchSnapshot keeps the library from looking in its log for the entry with which its snapshot ends.
+func (s *server) matchSnapshot(request *raft.AppendEntriesRequest) {
+	if last := s.disk.snapshot.Meta; request != nil && request.PrevLogEntry == last.Index && request.PrevLogTerm == last.Term {
+		request.PrevLogEntry = 0
+	}
+}
+
 func (t *transport) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress, request *raft.InstallSnapshotRequest, response *raft.InstallSnapshotResponse, from io.Reader) error {
 	applied, err := io.ReadAll(from)
 	if err != nil {

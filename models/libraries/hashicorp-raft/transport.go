@@ -35,6 +35,9 @@ func (s *server) Respond(_ int, request message) (reply message) {
 	if s.precautions.HearsAnyCandidate {
 		omitCandidateID(request)
 	}
+	if s.precautions.MatchesOwnSnapshot {
+		s.matchSnapshot(request.Append)
+	}
 	if s.precautions.SkipsOldSnapshots && s.hasApplied(request.Install) {
 		return message{Installed: &raft.InstallSnapshotResponse{Term: request.Install.Term, Success: true}}
 	}

@@ -45,15 +45,19 @@ describe.skipIf(lacksGo || !isLong)("hashicorp/raft, at length,", () => {
     ["read-late-heartbeat", /^linearizable, 19 steps/],
     ["refused-newcomer", /^recovers, 9 steps/],
     ["compacted-follower", /^recovers, 12 steps/],
+    ["endless-snapshots", /^recovers, 11 steps/],
     ["older-snapshot", /^agreement, 13 steps/],
     ["removed-longest-log", /^recovers, 13 steps/],
   ] as const)("is violated by %s", ([name, violation]) => {
     expect(outcome(check(findingOf(name)))).toMatch(violation);
   });
 
-  test.for(["older-snapshot", "removed-longest-log"])("holds with the precaution against %s", (name) => {
-    expect(check(findingOf(`${name}-avoided`)).verdict).toBe("holds");
-  });
+  test.for(["endless-snapshots", "older-snapshot", "removed-longest-log"])(
+    "holds with the precaution against %s",
+    (name) => {
+      expect(check(findingOf(`${name}-avoided`)).verdict).toBe("holds");
+    },
+  );
 
   test.for([
     { election: 2, request: 0, preVote: 1 },

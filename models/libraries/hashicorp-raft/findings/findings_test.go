@@ -122,6 +122,27 @@ func TestVoterRefusesANewcomerThatItNeeds(t *testing.T) {
 	}
 }
 
+func TestFollowerGetsSnapshotsWithoutEnd(t *testing.T) {
+	servers := cluster{voters: 2, keepsNoTrailingLogs: true}.start(t)
+	a, b := servers[0], servers[1]
+	a.lead(b)
+	a.write("x", b)
+	written := a.begin(func() raft.Future { return a.raft.Apply([]byte("y"), 0) })
+	a.send("append", b)
+	a.giveUp("append", b)
+	a.takeSnapshot()
+	b.takeSnapshot()
+
+	a.await("append", b)
+	for range 100 {
+		a.exchange("append", b)
+		a.exchange("snapshot", b)
+	}
+	if *written != errPending {
+		t.Errorf("the write gives: %v", *written)
+	}
+}
+
 func TestOlderSnapshotLosesAnAcknowledgedWrite(t *testing.T) {
 	servers := cluster{voters: 3, keepsNoTrailingLogs: true}.start(t)
 	a, b, c := servers[0], servers[1], servers[2]
