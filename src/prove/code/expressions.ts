@@ -12,7 +12,6 @@ import type {
   Pattern,
 } from "acorn";
 import { literal, ONE } from "../logic/term.ts";
-import { isWholeState } from "../state/draft.ts";
 import { callWith } from "../values/callable.ts";
 import { probeOperands } from "../values/concrete.ts";
 import { type CodeLocation, execution, forked, refuse } from "../values/execution.ts";
@@ -237,7 +236,7 @@ function reference(
 }
 
 function assignVariable(cell: Cell, value: Value): void {
-  if (isWholeState(cell.value)) execution.doubts.add("next state");
+  if (cell.value instanceof Thing && cell.value.isWholeState) execution.doubts.add("next state");
   cell.assign(value);
 }
 

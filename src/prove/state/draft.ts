@@ -104,6 +104,3 @@ export abstract class Draft extends Thing {
     hazard("throws", literal(!hasVolatile), "forget() takes a record of the state with volatile fields");
   }
 }
-
-export const isWholeState = (value: Value): boolean =>
-  value instanceof Draft && value.position.part.path === "";

@@ -56,6 +56,10 @@ function replace(position: Position, value: Value): void {
 }
 
 class RecordDraft extends Draft {
+  override get isWholeState(): boolean {
+    return this.position.part.path === "";
+  }
+
   override get isRow(): boolean {
     return this.position.part.path.endsWith("]");
   }

@@ -20,6 +20,10 @@ export abstract class Thing {
   /** If it is a number, a string or {@link Opaque}: whether it is one certain value, which nothing else stands for. */
   readonly isExact: boolean = false;
 
+  get isWholeState(): boolean {
+    return false;
+  }
+
   /** Whether it is a record in an array of the state. */
   get isRow(): boolean {
     return false;
