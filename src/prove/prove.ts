@@ -13,6 +13,7 @@ import type { Instance } from "../model/instance.ts";
 import {
   blankProof,
   type InductionCounterexample,
+  listing,
   type OpenObligation,
   type Proof,
 } from "../verdict/proof.ts";
@@ -102,13 +103,11 @@ export class Prover {
   /** What a proof with these options does not show, to follow "assuming that". */
   get assumptions(): string[] {
     const parts = this.#task.scope.assumeInRange ? (this.#all?.overflowing ?? []) : [];
-    const about = (names: readonly string[], text: string): string[] =>
-      names.length === 0 ? [] : [`${text}: ${names.join(", ")}`];
     return [
-      ...about(parts, "no step gives a field a value outside its type"),
-      ...about(
-        this.#unread,
+      ...listing("no step gives a field a value outside its type", parts),
+      ...listing(
         "these properties change nothing outside the state, as sorting a shared array would",
+        this.#unread,
       ),
       ...(this.#all ? assumedOf(this.#all, this.#task.instance) : []),
       IS_EXACT,

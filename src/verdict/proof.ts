@@ -115,3 +115,7 @@ export function shortfallOf({ verdict, counterexample, refusal, open }: Proof): 
   if (counterexample !== null) return `${verdict}: ${counterexample.obligation}: ${counterexample.why}`;
   return `${verdict}: ${refusal ?? (open.map(({ name }) => name).join("; ") || "the proof was cut short")}`;
 }
+
+/** A line of a verdict that ends with some names; no line without any. */
+export const listing = (words: string, names: readonly string[]): string[] =>
+  names.length === 0 ? [] : [`${words}: ${names.join(", ")}`];

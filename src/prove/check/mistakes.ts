@@ -7,6 +7,7 @@ import { type Instance, typesOf } from "../../model/instance.ts";
 import { isAskedByLibraries } from "../../schema/drafts/unknown-names.ts";
 import { typesIn } from "../../schema/parts.ts";
 import { RecordValueType } from "../../schema/types/record-values.ts";
+import { listing } from "../../verdict/proof.ts";
 import { type Absence, type Doubt, type Remains, Unprovable } from "../values/execution.ts";
 import type { Translation } from "./translation.ts";
 
@@ -20,7 +21,7 @@ export function assumedOf({ obligations, steps }: Translation, instance: Instanc
   ];
   const about = (isMeant: (code: Remains) => boolean, text: string): string[] => {
     const names = new Set(all.filter(({ formula }) => isMeant(formula)).map(({ name }) => name));
-    return names.size === 0 ? [] : [`${text}: ${[...names].join(", ")}`];
+    return listing(text, [...names]);
   };
   const has = (doubt: Doubt) => (code: Remains) => code.doubts.has(doubt);
   const mayBeMisspelt = spellingTest(instance);

@@ -2,7 +2,12 @@
 
 import { assignmentsText } from "../../model/assignments.ts";
 import { NO_REASON } from "../../model/violation.ts";
-import type { InductionCounterexample, Proof, TranslationTest } from "../../verdict/proof.ts";
+import {
+  type InductionCounterexample,
+  listing,
+  type Proof,
+  type TranslationTest,
+} from "../../verdict/proof.ts";
 import { endAt, type Run } from "../../verdict/run.ts";
 import { NO_COUNTEREXAMPLE } from "../../verdict/vacuity.ts";
 import { count, duration, plural } from "../text/figures.ts";
@@ -35,8 +40,6 @@ export function proofLines({ theorem, limit, vacuous }: Run, proof: Proof, optio
   const { verdict, free, properties, conjuncts, uncovered, unlimited, counterexample, open, refusal } = proof;
   const wrapped = (lines: readonly string[]): string[] =>
     lines.flatMap((line) => wrap(printable(line), (options.width ?? Infinity) - 2, 2));
-  const listing = (words: string, names: readonly string[]): string[] =>
-    names.length === 0 ? [] : [`${words}: ${names.join(", ")}`];
   if (counterexample !== null)
     return [...counterexampleLines(counterexample, options, wrapped), ...adviceLines(proof, wrapped)];
   if (refusal !== null) return wrapped(printableLines(refusal));

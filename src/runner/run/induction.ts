@@ -69,7 +69,6 @@ export async function induce(
   );
   try {
     const proof = { ...(await prover.prove()), solver: solver.name };
-    const assumptions = [...prover.assumptions, ...(reference === undefined ? [KEEPS_NOTHING] : [])];
     const run: Run = {
       ...concluded(search, proof),
       limit: proof.verdict === "unknown" ? limitOf() : null,
@@ -77,7 +76,9 @@ export async function induce(
         .filter(({ name, mayBeAbsent }) => prover.neverEnabled.includes(name) && !mayBeAbsent)
         .map(({ name, budget }) => missing[budget === undefined ? "action" : "fault"](name)),
       ...(queries.hasLackedMemory && proof.verdict !== "proved" && { warnings: withLack(search.warnings) }),
-      ...(proof.verdict === "proved" && assumptions.length > 0 && { assumptions }),
+      ...(proof.verdict === "proved" && {
+        assumptions: [...prover.assumptions, ...(reference === undefined ? [KEEPS_NOTHING] : [])],
+      }),
       workers: settings.workers,
       seconds: context.seconds,
     };
