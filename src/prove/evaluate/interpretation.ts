@@ -19,6 +19,9 @@ export interface Table {
   readonly support?: readonly Datum[][] | undefined;
 }
 
+/** A symbol may be defined by recursion. This many nested terms fill about half of the call stack. */
+const MAX_DEPTH = 600;
+
 let epochs = 0;
 
 /** The values that were computed since some symbols last changed. */
@@ -37,6 +40,8 @@ export class Interpretation implements World, Evaluator {
   #ofChoice = new Epoch();
   /** How often a value was used that depends on a choice. */
   #uses = 0;
+  /** How many nested terms are being computed. */
+  #depth = 0;
 
   assign(symbol: FunctionSymbol, table: Table): void {
     this.#tables.set(symbol, table);
@@ -95,7 +100,12 @@ export class Interpretation implements World, Evaluator {
     }
     tick();
     const uses = this.#uses;
-    node.datum = this.#compute(node);
+    this.#depth++;
+    try {
+      node.datum = this.#compute(node);
+    } finally {
+      this.#depth--;
+    }
     node.epoch = (uses === this.#uses ? this.#ofState : this.#ofChoice).number;
     for (let i = 0; i < free.length; i++) context[i] = free[i]!.datum;
     return node.datum;
@@ -150,6 +160,7 @@ export class Interpretation implements World, Evaluator {
     }
     if (!isDefined) return meaning(this, ...given);
     return this.#once(symbol, keyOf(given), () => {
+      if (this.#depth > MAX_DEPTH) throw new TooMuchWork();
       const datum = meaning(this, ...given);
       entry(this.seen, range, () => []).push(datum);
       return datum;

@@ -15,14 +15,10 @@ import {
   type Term,
   variable,
 } from "../logic/term.ts";
-import { TooMuchWork } from "../logic/work.ts";
 import type { Table, Write } from "../values/journal.ts";
 import { earlierIn } from "../values/portions.ts";
 import { type Segment, variablesOf } from "../values/segment.ts";
 import { lastWriteOf } from "./effects.ts";
-
-/** A symbol is computed by recursion, of at most this depth. */
-const MAX_DEPTH = 100;
 
 export class Trace {
   readonly table: Table;
@@ -36,20 +32,13 @@ export class Trace {
   /** @param parameters the variables of the loops around this one, as far as it depends on them */
   constructor(table: Table, segment: Segment, parameters: readonly Term[]) {
     const variables = [...parameters, ...table.keys, ...variablesOf(segment)];
-    let depth = 0;
     this.table = table;
     this.#segment = { ...segment, item: undefined };
     this.#initial = table.terms();
     this.#variables = variables;
     this.terms = this.#initial.map(({ sort }, i) => {
-      const meaning: Meaning = (world, ...given) => {
-        try {
-          if (++depth > MAX_DEPTH) throw new TooMuchWork();
-          return world.with(variables, given, () => world.value(this.#definition[i]!));
-        } finally {
-          depth--;
-        }
-      };
+      const meaning: Meaning = (world, ...given) =>
+        world.with(variables, given, () => world.value(this.#definition[i]!));
       const symbol = new FunctionSymbol(
         "trace",
         variables.map((one) => one.sort),

@@ -15,13 +15,15 @@ import { outcomeOf } from "./fixtures/fuzz.ts";
 import { randomPrograms } from "./fixtures/random-program.ts";
 import { withQueries } from "./fixtures/solver.ts";
 
-/** A loop of this program exits with an array whose items are chosen under a quantifier. */
-const ONCE_MISREAD = [11_277];
+const ONCE_FAILED = [
+  11_277, // A loop exits with an array whose items are chosen under a quantifier.
+  54_655, // Each iteration of a long loop reads the size of the set that the one before has changed.
+];
 
 /** `MUCHADO_TEST_PROGRAMS=100-200` tries the programs with those seeds. */
 function programSeeds(): number[] {
   const [first, end] = process.env.MUCHADO_TEST_PROGRAMS?.split("-").map(Number) ?? [];
-  if (first === undefined) return [...ONCE_MISREAD, ...seedsOf({ few: 50, all: 2000 })];
+  if (first === undefined) return [...ONCE_FAILED, ...seedsOf({ few: 50, all: 2000 })];
   return Array.from({ length: (end ?? first + 1) - first }, (_, i) => first + i);
 }
 
