@@ -134,7 +134,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
   const nodes: RunningNodes = new RunningNodes(
     { host, count: bounds.nodes!, settings, queues: world.queues, locals, inputs, unread },
     world,
-    own && ((seen) => satisfiedBy(own, seen)),
+    own && ((before, after) => satisfiedBy(own, before, after)),
   );
   const { fields, actions } = nodes;
   // A fault that neither the harness nor the run names would only lengthen every report.
@@ -267,12 +267,15 @@ function accountOf(nodes: RunningNodes, world: World, given: Given): Account {
   };
 }
 
-/** The tests of these properties that some local states pass. The state is made up, so a test may well throw. */
-function satisfiedBy(properties: Properties, seen: readonly Local[]): string[] {
-  const state = { nodes: { get: (node: number) => seen[node], values: () => seen }, requests: [] };
+/** The tests of these properties that a step between some local states passes. It is made up, so a test may well throw. */
+function satisfiedBy(properties: Properties, before: readonly Local[], after: readonly Local[]): string[] {
+  const [was, now] = [before, after].map((seen) => ({
+    nodes: { get: (node: number) => seen[node], values: () => seen },
+    requests: [],
+  }));
   const passes = (test: unknown, property: Property<Draft>): boolean => {
     try {
-      return typeof test === "function" && test(state, property.kind === "always" ? 0 : state) === true;
+      return typeof test === "function" && test(was, property.kind === "always" ? 0 : now) === true;
     } catch {
       return false;
     }

@@ -249,6 +249,13 @@ describe("`symmetric: true`", () => {
     expect((await ring(() => false, { properties })).verdict).toBe("violated");
   });
 
+  test("does not hide the violation of a property of steps that names a node", async () => {
+    const properties: NodeOptions["properties"] = ({ step }) => ({
+      second: step((was, now) => was.nodes.get(1).term !== 9 || now.nodes.get(1).term !== 12),
+    });
+    expect((await ring(() => false, { properties })).verdict).toBe("violated");
+  });
+
   test("does not hide that a tie by the nodes' numbers orders two requests", async () => {
     const host = plainHost({
       start: ({ node }) => ({ node, taken: [] as Json[], applied: [] as Json[] }),

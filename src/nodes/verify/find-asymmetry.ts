@@ -24,8 +24,10 @@ const MAX_PAIRS = 200_000;
 const MAX_IMAGES = 64;
 
 export interface SymmetryRules extends Pick<LikenessOptions, "canCrash" | "ordersSends" | "requests"> {
-  /** The names of the model's own properties that a state satisfies, if it has such properties. They can read any field. */
-  readonly satisfiedBy: ((nodes: readonly Local[]) => readonly string[]) | undefined;
+  /** The names of the model's own properties that a step satisfies, if it has such properties. They can read any field. */
+  readonly satisfiedBy:
+    | ((before: readonly Local[], after: readonly Local[]) => readonly string[])
+    | undefined;
 }
 
 /**
@@ -49,7 +51,7 @@ export function* findAsymmetry(
   return undefined;
 }
 
-/** How many made-up states the properties are asked about. */
+/** How many made-up steps the properties are asked about. */
 const PROPERTY_TESTS = 2000;
 
 class Rotation {
@@ -106,13 +108,20 @@ class Rotation {
     const { satisfiedBy } = this.#rules;
     if (satisfiedBy === undefined) return undefined;
     const { locals, count } = this.#calls.nodes;
-    const pairs = [...this.#locals].map(([local, [image]]) => [locals.decode(local), locals.decode(image!)]);
-    const byNode = Array.from({ length: count }, (_, at) => pairs.filter(([one]) => one!._host.node === at));
+    const original = (local: number): Local => locals.decode(local);
+    const image = (local: number): Local => locals.decode([...this.#locals.get(local)!][0]!);
+    const byNode = Array.from({ length: count }, (_, at) =>
+      [...this.#locals.keys()].filter((local) => original(local)._host.node === at),
+    );
+    const inOrder = (nodes: Local[]): Local[] => nodes.sort((a, b) => a._host.node - b._host.node);
     const below = randomBelow();
     for (let left = PROPERTY_TESTS; left > 0; left--) {
-      const chosen = byNode.map((some) => some[below(some.length)]!);
-      const [one, other] = [0, 1].map((side) =>
-        satisfiedBy(chosen.map((pair) => pair[side]!).sort((a, b) => a._host.node - b._host.node)),
+      const before = byNode.map((some) => some[below(some.length)]!);
+      const node = below(count);
+      const steps = this.#departures.get(before[node]!)?.filter(({ next }) => this.#locals.has(next));
+      const after = steps?.length ? before.with(node, steps[below(steps.length)]!.next) : before;
+      const [one, other] = [original, image].map((side) =>
+        satisfiedBy(inOrder(before.map(side)), inOrder(after.map(side))),
       );
       const [name] = [...without(one!, other!), ...without(other!, one!)];
       if (name !== undefined) return `the property ${name} does not treat all nodes alike`;
