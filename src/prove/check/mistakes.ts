@@ -32,6 +32,7 @@ export function assumedOf({ obligations, steps }: Translation, instance: Instanc
     ),
     ...about(has("lost change"), "these change no object after the state has taken its last copy of it"),
     ...about(has("next state"), "these return no next state, and assign none to a variable"),
+    ...about(has("declaration"), "these declare no type, action or property that `system` could not declare"),
     ...about(
       ({ absences }) => absences.some(mayBeMisspelt),
       "these read no field that a value of the state lacks",

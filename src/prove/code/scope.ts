@@ -1,8 +1,10 @@
 /** The variables that a piece of code can see. */
 
 import type { Function as FunctionNode, Node, Pattern } from "acorn";
+import { not } from "../logic/formulas.ts";
+import type { Term } from "../logic/term.ts";
 import { tick } from "../logic/work.ts";
-import { birth, type CodeLocation, execution, refuse } from "../values/execution.ts";
+import { birth, type CodeLocation, execution, hazard, refuse } from "../values/execution.ts";
 import { Cell } from "../values/journal.ts";
 import type { Value } from "../values/value.ts";
 
@@ -21,6 +23,8 @@ export class Scope {
   /** A name without a cell is declared further down. */
   readonly #cells = new Map<string, Cell | undefined>();
   readonly #constants = new Set<string>();
+  /** The paths of the declarations that a jump may have skipped. */
+  readonly #skippable = new Map<string, Term>();
 
   constructor(outer: Scope | EnclosingFunction) {
     this.#parent = outer instanceof Scope ? outer : undefined;
@@ -44,8 +48,15 @@ export class Scope {
     return new Cell(value, birth(), guard);
   }
 
+  /** Notes that a declaration has run only on one path. That matters to a function that outlives this block. */
+  restrict(pattern: Pattern, path: Term): void {
+    for (const name of namesIn(pattern)) this.#skippable.set(name, path);
+  }
+
   find(name: string): Cell {
     if (!this.#cells.has(name)) return this.#parent?.find(name) ?? this.surroundings.find(name);
+    const path = this.#skippable.get(name);
+    if (path !== undefined) hazard("limit", not(path), `a jump has skipped the declaration of ${name}`);
     return (
       this.#cells.get(name) ?? refuse(`a proof cannot use ${name} here: declare it before, in this block`)
     );

@@ -39,6 +39,9 @@ interface Jumps {
 
 const noJumps = (): Jumps => ({ returns: [], breaks: [], continues: [] });
 
+const countOf = ({ returns, breaks, continues }: Jumps): number =>
+  returns.length + breaks.length + continues.length;
+
 const hoisted = new WeakMap<AnyNode, Pattern[]>();
 
 /** What hides an outer variable in a whole function, even if it never runs: `var`, and outside strict mode `function`. */
@@ -74,7 +77,14 @@ function runAll(statements: readonly Statement[], scope: Scope, jumps: Jumps): v
   reserve(statements, scope);
   for (const one of statements)
     if (one.type === "FunctionDeclaration") scope.declare(one.id.name, scope.surroundings.close(one, scope));
-  for (const one of statements) run(one, scope, jumps);
+  const earlier = countOf(jumps);
+  const skippable = new Map<Pattern, Term>();
+  for (const one of statements) {
+    if (one.type === "VariableDeclaration" && countOf(jumps) > earlier)
+      for (const { id } of one.declarations) skippable.set(id, execution.path);
+    run(one, scope, jumps);
+  }
+  for (const [pattern, path] of skippable) scope.restrict(pattern, path);
 }
 
 function jump(paths: Term[]): void {

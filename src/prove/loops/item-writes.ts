@@ -11,7 +11,7 @@ import { HOLE, List } from "../values/list.ts";
 import { lastIn } from "../values/portions.ts";
 import { family, type Segment, single } from "../values/segment.ts";
 import { allItems } from "../values/shapes.ts";
-import { holdsOf, merge, replaced, termsOf, type Value, without } from "../values/value.ts";
+import { holdsOf, merge, replaced, type Value, without } from "../values/value.ts";
 
 const LEAVES_HOLE =
   "a proof cannot assign before the start of an array, or leave a hole in it: fill it first";
@@ -23,32 +23,34 @@ export function assignItem(list: List, position: Term, value: Value): void {
   if (list.journal === undefined) {
     hazard("limit", below(length, position), LEAVES_HOLE);
     list.patch((segments, when) => [
-      ...assigned(segments, and(when, equals(POSITION, position)), value),
+      ...assigned(segments, { at: and(when, equals(POSITION, position)), value }),
       ...(mayGrow ? [single(value, and(when, equals(position, length)))] : []),
     ]);
-  } else writeAll(list, { at: equals(POSITION, position), value, mayGrow });
+  } else writeAll(list, { at: equals(POSITION, position), value }, mayGrow);
 }
 
 interface Writing {
-  /** Which {@link POSITION} gets the value, which may depend on it. */
+  /** Which {@link POSITION} gets the value. */
   readonly at: Term;
   readonly value: Value;
-  readonly mayGrow: boolean;
+  /** Whether it sums up a loop. The value may then depend on the position, and each position may have its own object. */
+  readonly isSummary?: boolean;
 }
 
-const forPosition = (position: Term, at: Term, value: Value, otherwise: Value): Value => {
+const forPosition = (position: Term, { at, value, isSummary }: Writing, otherwise: Value): Value => {
   const here = substitution([POSITION], [position]);
-  const isOwn = termsOf(value).some((term) => term.mentions([POSITION]));
-  return merge(here(at), isOwn ? replaced(value, here) : value, otherwise);
+  return merge(here(at), isSummary ? replaced(value, here) : value, otherwise);
 };
 
-const assigned = (segments: readonly Segment[], at: Term, value: Value): readonly Segment[] =>
-  new List(segments).positioned((item, position) => forPosition(position, at, value, item)).segments;
+const assigned = (segments: readonly Segment[], writing: Writing): readonly Segment[] =>
+  new List(segments).positioned((item, position) => forPosition(position, writing, item)).segments;
 
-function writeAll(list: List, { at, value, mayGrow }: Writing): void {
+function writeAll(list: List, writing: Writing, mayGrow: boolean): void {
+  const { at, value } = writing;
+  const only = (when: Term): Writing => ({ ...writing, at: and(when, at) });
   const undo = list.patch((segments, when) => [
-    ...assigned(segments, and(when, at), value),
-    ...(mayGrow ? [beyond(new List(segments).length, and(when, at), value)] : []),
+    ...assigned(segments, only(when)),
+    ...(mayGrow ? [beyond(new List(segments).length, only(when))] : []),
   ]);
   const write: Write = {
     target: list,
@@ -58,7 +60,7 @@ function writeAll(list: List, { at, value, mayGrow }: Writing): void {
     values: [value],
     place: list,
     undo,
-    redo: (elsewhere, [other]) => writeAll(list, { at: elsewhere, value: other, mayGrow }),
+    redo: (elsewhere, [other]) => writeAll(list, { at: elsewhere, value: other, isSummary: true }, mayGrow),
   };
   list.journal?.writes.push(write);
   if (!mayGrow) return;
@@ -76,9 +78,9 @@ function writeAll(list: List, { at, value, mayGrow }: Writing): void {
 }
 
 /** The items that a write adds after the first `length`. */
-function beyond(length: Term, at: Term, value: Value): Segment {
-  const { when, high } = endOf(at);
-  return { ...family({ low: length, high }, (position) => forPosition(position, at, value, HOLE)), when };
+function beyond(length: Term, writing: Writing): Segment {
+  const { when, high } = endOf(writing.at);
+  return { ...family({ low: length, high }, (position) => forPosition(position, writing, HOLE)), when };
 }
 
 /** Whether any {@link POSITION} passes a test, and the one after the last that does. */

@@ -21,7 +21,7 @@ import { field } from "../code/members.ts";
 import { not } from "../logic/formulas.ts";
 import { minus, quotient, shifted } from "../logic/sums.ts";
 import { literal, Term, ZERO } from "../logic/term.ts";
-import { functions } from "../values/built-in.ts";
+import { declarations, type Entries } from "../values/built-in.ts";
 import { hazard, noteExtent, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { INFINITY, isAtMost, minimum, numberValue } from "../values/numbers.ts";
@@ -110,8 +110,7 @@ const oneOf = (names: List): Type => valueType(namesScalar(names));
 const mailboxes = (types: Value, options: (tag: string) => Parameters<typeof mailbox>[2]): Type =>
   recordType(entriesIn(types).map(([tag, fields]) => [tag, mailbox(tag, fields, options(tag))]));
 
-/** The real functions throw for a further argument that would matter, and then there is no model to say anything about. */
-export const CONSTRUCTORS = functions("the types", {
+const TYPES: Entries = {
   range: ["number number ...ignored", (low, high) => rangeType(integer(low), integer(high))],
   node: ["number ...ignored", (count) => rangeType(ZERO, shifted(integer(count), -1), true)],
   oneOf: ["...text", oneOf],
@@ -148,7 +147,9 @@ export const CONSTRUCTORS = functions("the types", {
   ],
   bags: ["messages number", (types, capacity) => mailboxes(types, () => ({ isBag: true, capacity }))],
   channels: ["type type messages number", channels],
-});
+};
+
+export const CONSTRUCTORS = declarations("the types", TYPES, ["range", "node", "flag", "majority"]);
 
 /** The symbolic form of a real type; `undefined` for any other object.  @param inner converts the types within it */
 export function declaredType(real: object, inner: (real: unknown) => Value): Value {

@@ -10,7 +10,7 @@ import { entriesIn } from "../state/constructors.ts";
 import type { StatePart } from "../state/layout.ts";
 import type { Leaf, Store } from "../state/store.ts";
 import { asType, type Form, recordType, Type } from "../state/types.ts";
-import { call, native } from "../values/callable.ts";
+import { Callable, call, native } from "../values/callable.ts";
 import { apart, execution, hazard, refuse, sealed, Unprovable } from "../values/execution.ts";
 import { Fields } from "../values/record.ts";
 import type { Value } from "../values/value.ts";
@@ -27,12 +27,37 @@ class WithHistory extends Type {
   }
 }
 
-/** `systemWithHistory`. An action keeps its body, and gets its update as `after`. */
+/** A body and then its update of the history. They get different parts of the state, so only a step can run them. */
+class Followed extends Callable {
+  readonly arity = 2;
+  readonly body: Value;
+  readonly update: Value;
+
+  constructor(body: Value, update: Value) {
+    super();
+    this.body = body;
+    this.update = update;
+  }
+
+  call(): never {
+    return refuse("a proof cannot call a body that updates history: apply withHistory last");
+  }
+}
+
+/** The model's own body of an action, and its update of the history, if it has one. */
+export function codeOfAction(action: Value): { readonly body: Value; readonly update?: Value } {
+  const body = field(action, "body");
+  return body instanceof Followed ? body : { body };
+}
+
+/** `systemWithHistory` */
 export function addHistory(system: Value, history: Value): Value {
   const parts = sealed(() => call(history));
   const updates = new Map(entriesIn(field(parts, "after")));
   const updating = (name: string, action: Value): Value =>
-    updates.has(name) ? new Fields([...entriesIn(action), ["after", updates.get(name)]]) : action;
+    updates.has(name)
+      ? new Fields([...entriesIn(action), ["body", new Followed(field(action, "body"), updates.get(name))]])
+      : action;
   const allUpdating = (part: string): Value =>
     new Fields(entriesIn(field(system, part)).map(([name, action]) => [name, updating(name, action)]));
   const joined = (part: string): Value =>

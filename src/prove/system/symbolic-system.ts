@@ -42,7 +42,7 @@ import {
   type Value,
 } from "../values/value.ts";
 import { type Choice, choose } from "./domains.ts";
-import { historyIn, updateApart, withoutHistory } from "./history.ts";
+import { codeOfAction, historyIn, updateApart, withoutHistory } from "./history.ts";
 import { openProgram } from "./vocabulary.ts";
 
 export interface Size {
@@ -218,13 +218,12 @@ export class SymbolicSystem {
         // A function cannot be copied, so nobody may change what it closes over.
         seal();
       }
-      const body = field(action, "body");
+      const { body, update } = codeOfAction(action);
       // A search uses one object for all choices.
-      const given = new ChosenValues(values, (other) => this.#isParameterOf(body, other)).frozen();
+      const given = chosenValues(values, (other) => this.#isParameterOf(body, other)).frozen();
       after.isWritable = true;
       const answer = where(TRUE, () => call(body, this.draftOfModel(after), given), NEVER);
       requireContract(answer, before, after);
-      const update = field(action, "after");
       if (update !== undefined)
         updateApart(this.#rootOfModel, after, () =>
           where(not(is(answer, FALSE)), () => call(update, this.draftWithHistory(after), given), NEVER),
@@ -244,7 +243,7 @@ export class SymbolicSystem {
       .map((other) => this.find(other, "actions", "faults"))
       .some(
         (other) =>
-          keyOf(field(other, "body")) === keyOf(body) &&
+          keyOf(codeOfAction(other).body) === keyOf(body) &&
           entriesIn(field(other, "parameters")).some(([own]) => own === name),
       );
   }
@@ -268,20 +267,13 @@ const isRefusal = ({ kind, when, surely }: Hazard): boolean =>
   );
 
 /** What a body gets as its second argument. */
-class ChosenValues extends Fields {
-  readonly #isOptional: (name: string) => boolean;
-
-  constructor(values: readonly [string, Value][], isOptional: (name: string) => boolean) {
-    super(values);
-    this.#isOptional = isOptional;
-  }
-
-  override read(key: Term): Value {
-    const name = String(key.literal);
-    if (key.literal !== undefined && !this.has(name) && !this.#isOptional(name))
-      refuse(`${name} is not a parameter of this action; it has ${this.names.join(", ") || "none"}`);
-    return super.read(key);
-  }
+function chosenValues(values: readonly [string, Value][], isOptional: (name: string) => boolean): Fields {
+  const names = values.map(([name]) => name).join(", ") || "none";
+  return new Fields(values, false, (name) => {
+    const message = `${name ?? "this computed name"} is not a parameter of this action; it has ${names}`;
+    if (name === undefined) hazard("limit", TRUE, message);
+    else if (!isOptional(name)) refuse(message);
+  });
 }
 
 /** Whether a value is or lists an object of the model's own. */

@@ -17,7 +17,7 @@ import { FALSE, literal, ONE } from "../logic/term.ts";
 import { CONSTRUCTORS, declaredType, entriesIn, optionIn } from "../state/constructors.ts";
 import { Draft } from "../state/draft.ts";
 import { asType, recordType } from "../state/types.ts";
-import { functions } from "../values/built-in.ts";
+import { declarations, functions } from "../values/built-in.ts";
 import { call, native } from "../values/callable.ts";
 import { equal, sameData } from "../values/equality.ts";
 import { refuse } from "../values/execution.ts";
@@ -52,7 +52,7 @@ const always = (parts: Value, test: Value, options?: Value): Fields =>
   property("always", { parts, isStable: optionIn(options, "isStable", FALSE), test });
 
 /** They make what the real ones do, as far as a proof reads it. */
-const WORDS = functions("system", {
+const WORDS = declarations("system", {
   action: [
     "parameters callback options?",
     (parameters, body, options) =>
@@ -92,7 +92,7 @@ function receivedFrom(network: Value, type?: Value): Value {
   );
 }
 
-const EXPORTS = functions("muchado", {
+const DECLARING = declarations("muchado", {
   system: [
     "types callback",
     (fields, parts) => {
@@ -103,6 +103,10 @@ const EXPORTS = functions("muchado", {
   ],
   received: ["type text?", receivedFrom],
   elementOf: ["type", (set) => drawnFrom(asType(set))],
+  adoSpecification: ["options?", (options) => new AdoSpecification(options)],
+});
+
+const EXPORTS = functions("muchado", {
   forget: [
     "part number? items?",
     (part, ...more) => {
@@ -114,7 +118,6 @@ const EXPORTS = functions("muchado", {
   ],
   equal: ["value value", equal],
   isBoundless: ["", () => FALSE],
-  adoSpecification: ["options?", (options) => new AdoSpecification(options)],
 });
 
 const REAL: { readonly [name: string]: unknown } = {
@@ -140,7 +143,7 @@ export function openProgram(): { readonly program: Program; readonly branches: B
   const program = new Program(known);
   const branches = new Branches(program);
   const byReal = new Map<unknown, Value>([
-    ...[...CONSTRUCTORS, ...EXPORTS].map(([name, value]) => [REAL[name], value] as const),
+    ...[...CONSTRUCTORS, ...DECLARING, ...EXPORTS].map(([name, value]) => [REAL[name], value] as const),
     [systemWithHistory, native(addHistory)],
     [isSameData, native(sameData)],
     [branch, native((rounds, at) => branches.at(rounds, at))],

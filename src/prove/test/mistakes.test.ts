@@ -50,6 +50,8 @@ async function assumedWith(body: string): Promise<string[]> {
 
 test.for([
   ["return s.rows[0] === s.last;", /===.*: go$/],
+  ["oneOf(s.last ? 'a' : 'b', 'a');", /could not declare: go$/],
+  ["range(0, 4, 2);", /could not declare: go$/],
   [LOST, /copy of it: go$/],
   ["const own = []; s.logs[0] = own; own.push(0);", /copy of it: go$/],
   ["const next = { ...s, last: null }; return !equal(next, s) && next;", /next state.*: go$/],
@@ -62,7 +64,7 @@ test.for([
 
 test("correct code of these kinds needs no assumption", async () => {
   const body = `if (head.message.granted || s.rows[0] === s.rows[1]) return false;
-    const own = { id: 0 }; own.id = 1; s.last = own;`;
+    const own = { id: 0 }; own.id = 1; s.last = own; majority(range(0, nodes));`;
   expect(await assumedWith(body)).toEqual([]);
   expect((await checked(instanceWith(large(body)), EFFORT)).uncompared).toEqual([]);
 });

@@ -5,7 +5,7 @@
 
 import { TRUE } from "../logic/term.ts";
 import { Callable } from "./callable.ts";
-import { hazard, refuse } from "./execution.ts";
+import { execution, hazard, refuse } from "./execution.ts";
 import { List } from "./list.ts";
 import { distribute, NEVER, type Single, Thing, Union, type Value } from "./value.ts";
 
@@ -87,12 +87,28 @@ export type Table = ReadonlyMap<string, BuiltIn>;
 
 const tableOf = (all: readonly BuiltIn[]): Table => new Map(all.map((one) => [one.name, one]));
 
-export const functions = (owner: string, entries: Entries): Table =>
+export const functions = (owner: string, entries: Entries, Kind = BuiltIn): Table =>
   tableOf(
     Object.entries(entries).map(
-      ([name, [signature, code]]) => new BuiltIn({ owner, name, signature }, (_, given) => code(...given)),
+      ([name, [signature, code]]) => new Kind({ owner, name, signature }, (_, given) => code(...given)),
     ),
   );
+
+/**
+ * Functions that declare parts of a model. The real ones reject more arguments than these do. Within `system`, there is then no model
+ * to say anything about. Elsewhere, a proof has to assume that they do not.
+ * @param exact those that reject the same, except for further arguments
+ */
+export function declarations(owner: string, entries: Entries, exact: readonly string[] = []): Table {
+  class Declaration extends BuiltIn {
+    override call(self: Value, given: List): Value {
+      if (!exact.includes(this.name) || given.segments.length > this.arity)
+        execution.doubts.add("declaration");
+      return super.call(self, given);
+    }
+  }
+  return functions(owner, entries, Declaration);
+}
 
 /** @param receive gives what the methods take as their first argument, or `undefined` for a value that does not have them */
 export function methods<Self>(

@@ -16,12 +16,17 @@ const INHERITED_REFUSAL = "a proof cannot follow what an object inherits, such a
 
 const NO_TABLE = "a proof cannot add a field to an object here: declare all its fields at once, or use a Map";
 
+/** Runs where code reads a field that an object lacks.  @param name `undefined` if it is computed */
+type OnAbsence = (name?: string) => void;
+
 export class Fields extends Compound {
   readonly noun = "an object";
   #own: Map<string, Cell>;
+  readonly #onAbsence: OnAbsence | undefined;
 
-  constructor(entries: Iterable<readonly [string, Value]>, isStored = false) {
+  constructor(entries: Iterable<readonly [string, Value]>, isStored = false, onAbsence?: OnAbsence) {
     super(isStored);
+    this.#onAbsence = onAbsence;
     this.#own = inOrder([...entries].map(([name, value]) => [name, this.#cellFor(value)]));
   }
 
@@ -68,7 +73,8 @@ export class Fields extends Compound {
     const entries = this.entries().map(
       ([name, value]) => [name, merge(condition, value, other.get(name))] as const,
     );
-    return new Fields(entries, this.isStored && other.isStored).chosenFrom(this, other);
+    const onAbsence = this.#onAbsence ?? other.#onAbsence;
+    return new Fields(entries, this.isStored && other.isStored, onAbsence).chosenFrom(this, other);
   }
 
   override replaced(replace: Substitution): Fields {
@@ -82,7 +88,7 @@ export class Fields extends Compound {
 
   #mapped(change: (value: Value) => Value): Fields {
     const entries = this.entries().map(([name, value]) => [name, change(value)] as const);
-    return new Fields(entries, this.isStored);
+    return new Fields(entries, this.isStored, this.#onAbsence);
   }
 
   override read(key: Term): Value {
@@ -100,13 +106,15 @@ export class Fields extends Compound {
       INHERITED_REFUSAL,
     );
     const isField = (name: Term): boolean => this.#cells.has(String(name.literal));
-    if (!valuesOf(key)?.every(isField)) this.#noteAbsence();
     const choices = this.#named(key).map(({ when, cell }) => ({ when, value: cell.value }));
+    if (!valuesOf(key)?.every(isField))
+      where(not(or(...choices.map(({ when }) => when))), () => this.#noteAbsence(), undefined);
     return firstOf([...choices, { when: TRUE, value: undefined }]);
   }
 
   #noteAbsence(name?: string): void {
     const { isStored, names: fields } = this;
+    this.#onAbsence?.(name);
     if (isStored && name !== undefined && ![name, ...fields].includes("type"))
       hazard("limit", TRUE, `${name} is not a field of the record; it has ${fields.join(", ")}`);
     else execution.absences.push({ name, isStored, fields, place: execution.place });
