@@ -42,8 +42,8 @@ const ASSUMPTION_OF_JSON =
 const ASSUMPTION_OF_PANICS =
   "a panic that the code catches, as Tokio does for its tasks, or that ends another thread, is no defect by itself";
 
-const ASSUMPTION_OF_SCRIPTS =
-  "a build script names with `rerun-if-changed` each file that it reads outside its package's folder, or none of those has changed since it ran";
+const ASSUMPTION_OF_BUILD =
+  "no input of the build has changed that Cargo is not told of: a file that a macro, the linker or a build script reads, an environment variable, or a tool";
 
 function build({ bin, features = [], assumptions = [], ...options }: RustProgramOptions): Built {
   const folder = folderAt(options.folder);
@@ -57,7 +57,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
   ];
   const stamp = join(cargo.target, "muchado-stamp.json");
   for (const id of missedByCargo(stamp)) cargo.clean(id);
-  const { artifacts, libraries, linking, scripted } = cargo.build([
+  const { artifacts, libraries, linkable, linking, scripted } = cargo.build([
     ...choice,
     ...(existsSync(lock) ? ["--locked"] : []),
   ]);
@@ -73,7 +73,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
     !files.includes(file) && !file.startsWith(cargo.target + sep);
   writeStamp(stamp, {
     packages: [...new Set([...locals.map((one) => one.package_id), ...linking])],
-    files: stamped(sources),
+    files: stamped([...sources, ...linkable]),
     unwatched: Object.fromEntries([
       ...withScript.map((one) => [one.package_id, stamped(filesOf(one).filter(isUnwatched))]),
       ...artifacts.filter(isVendored).map((one) => [one.package_id, stamped(filesOf(one))]),
@@ -92,7 +92,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
       ASSUMPTION_OF_RELEASE,
       ASSUMPTION_OF_JSON,
       ASSUMPTION_OF_PANICS,
-      ...(withScript.length > 0 ? [ASSUMPTION_OF_SCRIPTS] : []),
+      ASSUMPTION_OF_BUILD,
       ...assumptions,
     ],
   };
@@ -111,9 +111,13 @@ type Stamped = readonly [path: string, digest: string];
 /** A package's folder may also hold data or checkpoints. */
 const MAX_READ_BYTES = 2 ** 26;
 
+/** That of a folder covers the names of its files. */
 function digestOfFile(file: string): string {
-  const { size, ctimeMs } = statSync(file);
-  return size > MAX_READ_BYTES ? `${size} ${ctimeMs}` : digestOf(dirname(file), [file], null);
+  const status = statSync(file);
+  if (status.isDirectory()) return digestOf(file, [], filesAt(file));
+  return status.size > MAX_READ_BYTES || isLibrary(file)
+    ? `${status.size} ${status.ctimeMs}`
+    : digestOf(dirname(file), [file], null);
 }
 
 const stamped = (files: readonly string[]): Stamped[] => files.map((file) => [file, digestOfFile(file)]);
@@ -138,7 +142,11 @@ function missedByCargo(path: string): readonly string[] {
   ];
 }
 
-const filesOf = (artifact: Artifact): string[] => filesAt(dirname(artifact.manifest_path));
+/** A package's folder and its files. */
+const filesOf = ({ manifest_path: manifest }: Artifact): string[] => [
+  dirname(manifest),
+  ...filesAt(dirname(manifest)),
+];
 
 const isVendored = (artifact: Artifact): boolean =>
   existsSync(join(dirname(artifact.manifest_path), ".cargo-checksum.json"));

@@ -174,11 +174,14 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(reportIn(folder)).toBe("Some(2)");
     });
 
-    test.skipIf(process.platform === "win32")("follows a library of C", () => {
-      const links = ["rerun-if-changed=build.rs", "rustc-link-search=native=c", "rustc-link-lib=static=term"];
+    test.skipIf(process.platform === "win32").for([
+      ["a build script", ["rustc-link-lib=static=term"], ""],
+      ["the source", [], '#[link(name = "term", kind = "static")]'],
+    ] as const)("follows a library of C that %s names", ([, lines, attribute]) => {
+      const links = ["rerun-if-changed=build.rs", "rustc-link-search=native=c", ...lines];
       const folder = packageOf({
         "build.rs": `fn main() { ${links.map((line) => `println!("cargo:${line}");`).join("")} }`,
-        "src/main.rs": `extern "C" { fn term() -> i32; } ${reporting("unsafe { term() }")}`,
+        "src/main.rs": `${attribute} extern "C" { fn term() -> i32; } ${reporting("unsafe { term() }")}`,
         "c/term.c": "int term(void) { return TERM; }",
       });
       const reports = [1, 2].map((term) => {
@@ -216,7 +219,7 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
     test("follows a file from which a build script generates code", () => {
       const folder = packageOf({
         "build.rs": `fn main() { println!("cargo:rerun-if-env-changed=PROTOC");
-          std::fs::copy("term.proto", std::env::var("OUT_DIR").unwrap() + "/term.rs").unwrap(); }`,
+          for file in ["term.proto", "new.proto"] { std::fs::copy(file, std::env::var("OUT_DIR").unwrap() + "/term.rs").ok(); } }`,
         "src/main.rs": reporting('include!(concat!(env!("OUT_DIR"), "/term.rs"))'),
         "term.proto": "1",
       });
@@ -224,6 +227,8 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(reportIn(folder)).toBe("Some(1)");
       writeFileSync(join(folder, "term.proto"), "2");
       expect(reportIn(folder)).toBe("Some(2)");
+      writeFileSync(join(folder, "new.proto"), "3");
+      expect(reportIn(folder)).toBe("Some(3)");
     });
 
     test("runs what it has built, also after a later build", () => {

@@ -5,7 +5,7 @@ import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { toolCache } from "../../../toolchain/cache.ts";
 import { HostError } from "../host.ts";
-import { librariesIn } from "./executables.ts";
+import { allLibrariesIn, librariesIn } from "./executables.ts";
 import { digestOf, isDeniedAccess, runTool } from "./toolchain.ts";
 
 /** What Cargo reports of a crate that it has built. */
@@ -29,6 +29,8 @@ export interface CargoBuild {
   readonly artifacts: readonly Artifact[];
   /** The libraries of C that build scripts name. */
   readonly libraries: readonly string[];
+  /** All libraries in the folders outside the build that they name. A `#[link]` in the source may take any. */
+  readonly linkable: readonly string[];
   /** The ids of the packages that take such libraries from outside the build. */
   readonly linking: readonly string[];
   /** The ids of all that have build scripts. */
@@ -113,14 +115,17 @@ export class Cargo {
     );
     const links = reports.filter((one) => one.reason === "build-script-executed");
     const withoutKind = (text: string): string => text.replace(/^[\w:+,-]+=/, "");
-    const folders = links.flatMap((one) => one.linked_paths.map(withoutKind));
+    const folders = links
+      .flatMap((one) => one.linked_paths)
+      .map((path) => resolve(this.#folder, withoutKind(path)));
     const isOutside = (path: string): boolean => !path.includes(this.target);
     return {
       linking: links.filter((one) => one.linked_paths.some(isOutside)).map((one) => one.package_id),
+      linkable: folders.filter(isOutside).flatMap(allLibrariesIn),
       scripted: links.map((one) => one.package_id),
       artifacts: reports.filter((one) => one.reason === "compiler-artifact"),
       libraries: librariesIn(
-        folders.map((folder) => resolve(this.#folder, folder)),
+        folders,
         links.flatMap((one) => one.linked_libs.map(withoutKind)),
       ),
     };

@@ -1,7 +1,7 @@
 /** Keeps executables under the digests of their bytes, so that no later build can change what a run executes. */
 
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildOnce, keptFolder } from "./toolchain.ts";
 
@@ -31,6 +31,11 @@ export function librariesIn(folders: readonly string[], names: readonly string[]
   const files = names.flatMap((name) => [name, ...LIBRARY_FILES.map((file) => file.replace("*", name))]);
   const paths = folders.flatMap((folder) => files.map((file) => join(folder, file)));
   return paths.filter((path) => isLibrary(path) && existsSync(path));
+}
+
+export function allLibrariesIn(folder: string): string[] {
+  const names = statSync(folder, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(folder) : [];
+  return librariesIn([folder], names.filter(isLibrary));
 }
 
 export const isLibrary = (path: string): boolean => /\.(a|o|obj|so|dylib|lib)$/.test(path);
