@@ -16,7 +16,8 @@ const VALUES: Imports = {
     if (!Number.isFinite(number))
       throw new HostError(`the harness makes the number ${number}, which JSON lacks`);
     if (Math.abs(number) > Number.MAX_SAFE_INTEGER) lost.add(ROUNDED);
-    return values.add(number);
+    if (Object.is(number, -0)) lost.add("the sign of -0");
+    return values.add(number + 0);
   },
   boolean: ({ values }, isTrue) => values.add(isTrue !== 0),
   parse: ({ values, lost }, text) => values.add(parse(values.text(text), lost)),

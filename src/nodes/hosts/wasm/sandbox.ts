@@ -94,6 +94,12 @@ export class Sandbox {
     return typeof this.#current.exports[name] === "function";
   }
 
+  /** Whether it has a function of that name, or its names were stripped. */
+  mayDefine(name: string): boolean {
+    const names = [...this.#outline.functionNames.values()];
+    return names.length === 0 || names.includes(name);
+  }
+
   imports(name: string): boolean {
     return Object.values(this.#imports).some((functions) => name in functions);
   }

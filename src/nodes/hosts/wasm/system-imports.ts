@@ -14,7 +14,7 @@ function noStrings(call: Call, count: number, size: number): number {
 
 const SYSTEM: Imports = {
   fd_write(call, file, parts, count, written) {
-    if (file > STDERR) return BAD_FILE;
+    if (file < 0 || file > STDERR) return BAD_FILE;
     let size = 0;
     for (let i = 0; i < count; i++) size += call.bytesAt(parts + 8 * i, 8).readUInt32LE(4);
     call.bytesAt(written, 4).writeUInt32LE(size >>> 0);

@@ -114,6 +114,7 @@ export class TypedMemory {
   /** @param isArray whether a block that has room for several of a struct holds as many. It may hold one, and other data */
   #leavesIn(memory: DataView, stale: readonly number[], isArray: (struct: string) => boolean): Part[] {
     const sizes = this.#blocksIn(memory);
+    const ends = new Set([...sizes].map(([block, size]) => block + size));
     const visited = new Map<number, Set<string>>();
     const [parts, leaves] = [[...this.#roots], [] as Part[]];
     for (const part of parts) {
@@ -131,7 +132,7 @@ export class TypedMemory {
       if (isOmitted || !isPointer(type) || isStale(part, stale)) continue;
 
       const [to, item] = [memory.getUint32(address, true), defined(this.#debug!, type.target())];
-      const room = sizes.get(to) ?? item.size;
+      const room = sizes.get(to) ?? (ends.has(to) ? 0 : item.size);
       if (to === 0 || item.size === 0 || room < item.size) continue;
       const length = item.kind !== "struct" || isArray(item.name) ? Math.floor(room / item.size) : 1;
       const target: CType = length > 1 ? { kind: "array", item, length, size: length * item.size } : item;

@@ -22,6 +22,7 @@ export interface WasmState extends ExternalState {
   readonly digest: string;
 }
 
+const CONSTRUCTORS = "__wasm_call_ctors";
 const FINGERPRINT = "muchado_on_fingerprint";
 /** The handlers that are not named after their inputs. */
 const HANDLERS: { readonly [kind: string]: string } = { job: "work", sendFailed: "send_failed" };
@@ -29,7 +30,11 @@ const HANDLERS: { readonly [kind: string]: string } = { job: "work", sendFailed:
 const ROUNDS_PER_HOST_CALL = 100;
 
 const NO_STALE_COPIES =
-  "a pointer that leads to omitted fields is not copied once they are freed, and they are given back with `free`, not to a pool";
+  "a pointer that leads to omitted fields is not past the end of their array, nor copied once they are freed, and they are given back with `free`, not to a pool";
+const NO_CONSTRUCTORS =
+  "it does not matter whether constructors of static variables run once, never, or before each handler (link with --export=__wasm_call_ctors to run them once)";
+const ONE_CLOCK =
+  "a node's clock moves only when the harness advances it, and it does not matter that all clocks of all nodes, monotonic or not, begin with the same reading";
 const CLOCK_STARTS_OVER =
   "a restart sets a node's clock back to its first reading, and the node compares no earlier time with it, unless muchado_on_start advances it as far again";
 
@@ -69,9 +74,10 @@ export class WasmNode {
       sandbox.exports(FINGERPRINT) && "the harness's fingerprint shows the whole state of a node",
       this.#omit.length > 0 && `the omitted fields hold no state of a node: ${this.#omit.join(", ")}`,
       this.#omit.length > 0 && NO_STALE_COPIES,
-      sandbox.imports("clock_time_get") && "a node's clock moves only when the harness advances it",
+      sandbox.imports("clock_time_get") && ONE_CLOCK,
       sandbox.imports("clock_time_get") && sandbox.imports("advance_clock") && CLOCK_STARTS_OVER,
-      sandbox.imports("random_get") && "other random numbers than the host's lead to no other behaviour",
+      "other random numbers than those of the host or of a fixed seed lead to no other behaviour",
+      this.#mayMissConstructors && NO_CONSTRUCTORS,
     ].filter((assumption) => assumption !== false);
   }
 
@@ -133,7 +139,15 @@ export class WasmNode {
   /** `_initialize` runs the constructors. Without it, a module that exports them leaves that to its host. */
   #initialize(): void {
     this.#sandbox.call(EXPORTED.start);
-    this.#sandbox.call(this.#sandbox.exports("_initialize") ? "_initialize" : "__wasm_call_ctors");
+    this.#sandbox.call(this.#sandbox.exports("_initialize") ? "_initialize" : CONSTRUCTORS);
+  }
+
+  /** If the module does not export its constructors, the linker runs them in each export. */
+  get #mayMissConstructors(): boolean {
+    const sandbox = this.#sandbox;
+    return (
+      !sandbox.exports("_initialize") && !sandbox.exports(CONSTRUCTORS) && sandbox.mayDefine(CONSTRUCTORS)
+    );
   }
 
   #unstarted(node: number): Omit<WasmState, "digest"> {

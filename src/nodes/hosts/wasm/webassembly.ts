@@ -35,7 +35,7 @@ const ASSUMPTION_OF_RUST =
 
 /** The standard libraries return an error without asking the host, and the code may ignore that. */
 const ASSUMPTION_OF_SYSTEM =
-  "the code does the same where files open, threads start, memory grows beyond 256 MB and a held lock blocks; here none of them does";
+  "the code does the same where files open, threads start, memory grows beyond 256 MB and a held lock or a wait blocks; here none of them does";
 
 const ASSUMPTION_OF_MEMORY =
   "the code uses no memory that is unset, freed, beyond its block or at NULL, writes to no constant, gives `memcpy` no ranges that overlap, keeps no `muchado_value` beyond its handler, and defines each `extern` variable";

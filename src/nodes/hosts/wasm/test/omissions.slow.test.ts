@@ -52,6 +52,13 @@ test("a pointer to a freed struct omits nothing of what takes its place, until i
   expect(dumpAfter("renew", "see")).toBe(dumpAfter());
 });
 
+test("a pointer past the end of a block omits nothing of the next one", () => {
+  const host = webassembly({ code, omit: ["queue.seen"] });
+  const dumpAfter = (...timers: string[]): string =>
+    Object(host.run(after("mark end", "put behind", ...timers))).dump;
+  expect(dumpAfter("count behind")).not.toBe(dumpAfter());
+});
+
 test("a node keeps what its dump omits", () => {
   const host = webassembly({ code, omit: ["wakes"] });
   expect(host.run(after("wakes", "wakes", "tell"))).toMatchObject({ effects: [{ result: 2 }] });

@@ -195,6 +195,7 @@ describe("preparing", () => {
     ]);
     expect(cpp.prepare!().assumptions).toEqual([
       expect.stringMatching(/fingerprint/),
+      expect.stringMatching(/random/),
       expect.stringMatching(/threads start/),
       expect.stringMatching(/memory/),
       expect.stringMatching(/as you ship it.*of your system/),
