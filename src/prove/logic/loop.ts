@@ -12,17 +12,20 @@ export interface Family {
   readonly order: readonly Term[];
 }
 
-/** No compared state has a list that reaches so far. */
-const FAR = 1_000_000_007;
+/** By sort, values that no list of a compared state has. */
+const FAR: { readonly [sort: Sort]: readonly Datum[] } = {
+  Int: [1_000_000_007, -1_000_000_007],
+  Name: ["\0far"],
+};
 
 /** The values of the binders, in any order.  @throws TooMuchWork, which is Unbounded if they have no end */
 export function membersIn(world: World, binders: readonly Term[], guard: Term): Datum[][] {
-  const reaches = (binder: Term, value: number): boolean => {
+  const reaches = (binder: Term, value: Datum): boolean => {
     const others = binders.filter((one) => one !== binder);
     return world.with([binder], [value], () => world.solutions(others, guard, 1).length > 0);
   };
   const isEndless = (binder: Term): boolean =>
-    binder.sort === "Int" && (reaches(binder, FAR) || reaches(binder, -FAR));
+    (FAR[binder.sort] ?? []).some((value) => reaches(binder, value));
   try {
     return world.solutions(binders, guard);
   } catch (error) {

@@ -10,6 +10,7 @@ import { entry } from "../../schema/plain/entry.ts";
 import { type Datum, FiniteSet, type Literal } from "./data.ts";
 import { define } from "./definitions.ts";
 import { and, atMost, below, conjunctsOf, equals, greatest, implies, not, or } from "./formulas.ts";
+import { membersIn } from "./loop.ts";
 import { exists, forall, opened } from "./quantifiers.ts";
 import { linear, minus, plus } from "./sums.ts";
 import { FunctionSymbol, literal, ONE, subterms, type Term, variable, type World, ZERO } from "./term.ts";
@@ -180,7 +181,7 @@ export function setOf(element: Term, test: Term, span: Span | undefined): Term {
     { name: "set", terms: [condition, ...ends], own: [element] },
     (declare, parameters) => {
       const own = declare("Set", (world) => {
-        return new FiniteSet(world.solutions([element], condition).flat() as Literal[]);
+        return new FiniteSet(membersIn(world, [element], condition).flat() as Literal[]);
       });
       const has = member(element, own.of());
       const variables = [...parameters, element];

@@ -5,6 +5,8 @@ import { instantiate } from "../../model/instance.ts";
 import { assumedOf } from "../check/mistakes.ts";
 import { worldAt } from "../check/same-system.ts";
 import { AllSizes } from "../stages/all-sizes.ts";
+import { SymbolicSystem } from "../system/symbolic-system.ts";
+import { Unprovable } from "../values/execution.ts";
 import { checked, settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -82,3 +84,42 @@ test.for([
     all.system.refusals.some(({ when }) => worldAt(all, { nodes }).holds(when));
   expect([5, 6].map(isLeftOut)).toEqual([false, true]);
 });
+
+test.for([
+  ["a computed name of a parameter", "return p[s.a > 5 ? 'other' : 'to'] > 0;", /not a parameter/],
+  ["a name in a copy of the parameters", "return id.values().map(() => p)[0].other > 0;", /not a parameter/],
+  [
+    "a declaration that a return skips",
+    "const make = () => { const get = () => most; if (s.a > 5) return get; const most = 3; return get; }; make()();",
+    /skipped the declaration of most/,
+  ],
+  [
+    "which objects a loop has stored",
+    "const slots = [null, null]; for (const i of id.values()) if (i < 2) slots[i] = {}; return slots[0] === slots[1];",
+    /the same one/,
+  ],
+] as const)("a proof does not overlook %s", ([, body, message]) => {
+  const parts = `actions: { go: action({ to: id }, (s, p) => { ${body} }) }`;
+  expect(objectionsTo(sourceOf({ state: "a: id", parts }))).toMatch(message);
+});
+
+test("a wrapper cannot drop the update of the history from a body", () => {
+  const base = sourceOf({ state: "a: id", parts: "actions: { go: action({}, () => {}) }" });
+  const wrap = `(inner) => ({ ...inner, system(bounds) {
+    const own = inner.system(bounds);
+    return { ...own, actions: { go: { parameters: {}, body: (s) => own.actions.go.body(s, {}) } } };
+  } })`;
+  const history = "() => ({ fields: { hasGone: flag() }, after: { go: (s) => void (s.hasGone = true) } })";
+  expect(objectionsTo(`(${wrap})(withHistory(${base}, ${history}))`)).toMatch("apply withHistory last");
+});
+
+/** The refusal of the action `go`, or else its hazards. */
+function objectionsTo(source: string): string {
+  try {
+    const { hazards } = new SymbolicSystem(modelFrom(source), { fixed: {} }).step("go");
+    return hazards.map(({ message }) => message).join("\n");
+  } catch (error) {
+    if (error instanceof Unprovable) return error.message;
+    throw error;
+  }
+}
