@@ -12,7 +12,7 @@ import { type Absence, type Doubt, type Remains, Unprovable } from "../values/ex
 import type { Translation } from "./translation.ts";
 
 /** What a proof assumes of such code, with the actions and claims that have it. */
-export function assumedOf({ obligations, steps }: Translation, instance: Instance): string[] {
+export function assumedOf({ obligations, steps, system }: Translation, instance: Instance): string[] {
   const all = [
     ...[...steps.values()]
       .flat()
@@ -25,7 +25,11 @@ export function assumedOf({ obligations, steps }: Translation, instance: Instanc
   };
   const has = (doubt: Doubt) => (code: Remains) => code.doubts.has(doubt);
   const mayBeMisspelt = spellingTest(instance);
+  const hasOwnPrint = [system.setup, ...all.map(({ formula }) => formula)].some(has("own print"));
   return [
+    ...(hasOwnPrint
+      ? about(has("print"), "the `print` of a type only returns a text where these call it")
+      : []),
     ...about(
       has("identity"),
       "these do not expect === or includes to compare the contents of a part of the state",

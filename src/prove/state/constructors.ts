@@ -22,7 +22,7 @@ import { not } from "../logic/formulas.ts";
 import { minus, quotient, shifted } from "../logic/sums.ts";
 import { literal, Term, ZERO } from "../logic/term.ts";
 import { declarations, type Entries } from "../values/built-in.ts";
-import { hazard, noteExtent, refuse } from "../values/execution.ts";
+import { execution, hazard, noteExtent, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { INFINITY, isAtMost, minimum, numberValue } from "../values/numbers.ts";
 import { Fields } from "../values/record.ts";
@@ -154,6 +154,7 @@ export const CONSTRUCTORS = declarations("the types", TYPES, ["range", "node", "
 /** The symbolic form of a real type; `undefined` for any other object.  @param inner converts the types within it */
 export function declaredType(real: object, inner: (real: unknown) => Value): Value {
   const type = typeOfClass(real, inner);
+  if (type && Object.hasOwn(real, "print")) execution.doubts.add("own print");
   const isReplaced = (name: string): boolean =>
     name !== "print" && name in Object.getPrototypeOf(real) && typeof Reflect.get(real, name) === "function";
   const replaced = type && Object.keys(real).find(isReplaced);

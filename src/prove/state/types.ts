@@ -3,7 +3,7 @@ import type { Span } from "../logic/sizes.ts";
 import { minus, shifted } from "../logic/sums.ts";
 import type { Term } from "../logic/term.ts";
 import { instanceOf, lookUp, methods } from "../values/built-in.ts";
-import { hazard, noteExtent, refuse } from "../values/execution.ts";
+import { execution, hazard, noteExtent, refuse } from "../values/execution.ts";
 import { Unique } from "../values/journal.ts";
 import { Fields } from "../values/record.ts";
 import { SOME_TEXT } from "../values/texts.ts";
@@ -99,6 +99,7 @@ const METHODS = methods("a type", instanceOf(Type), {
     "value ...ignored",
     ({ scalar }, value) => {
       hazard("limit", not(scalar.shape.fits(contentsOf(value))), "this type cannot print that value");
+      execution.doubts.add("print");
       return SOME_TEXT;
     },
   ],

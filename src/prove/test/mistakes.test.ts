@@ -1,7 +1,7 @@
 /** Mistakes that a search reports only at sizes above the default. */
 
 import { expect, test } from "vitest";
-import { instantiate } from "../../model/instance.ts";
+import { type Instance, instantiate } from "../../model/instance.ts";
 import { assumedOf } from "../check/mistakes.ts";
 import { worldAt } from "../check/same-system.ts";
 import { AllSizes } from "../stages/all-sizes.ts";
@@ -43,8 +43,9 @@ test.for(["", "min: 3,"])("a bound with { %s default: 2 } is refused", async (mi
   await expect(checked(instance, EFFORT)).rejects.toThrow("needs a min");
 });
 
-async function assumedWith(body: string): Promise<string[]> {
-  const instance = instanceWith(large(body));
+const assumedWith = (body: string): Promise<string[]> => assumedFor(instanceWith(large(body)));
+
+async function assumedFor(instance: Instance): Promise<string[]> {
   const all = new AllSizes(instance.model, settingOf(instance));
   await all.stateSteps();
   return assumedOf(all, instance);
@@ -64,9 +65,15 @@ test.for([
   expect(await assumedWith(body)).toEqual([expect.stringMatching(text)]);
 });
 
+test("the verdict names a call of a print that the model has replaced", async () => {
+  const source = sourceOf({ before, state, parts: large("option(digit).print(1);") });
+  const model = modelFrom(`((digit) => ${source})(Object.assign(range(0, 9), { print: String }))`);
+  expect(await assumedFor(instantiate(model))).toContainEqual(expect.stringMatching(/`print`.*: go$/));
+});
+
 test("correct code of these kinds needs no assumption", async () => {
   const body = `if (head.message.granted || s.rows[0] === s.rows[1]) return false;
-    const own = { id: 0 }; own.id = 1; s.last = own; majority(range(0, nodes));`;
+    const own = { id: 0 }; own.id = 1; s.last = own; majority(range(0, nodes)); id.print(0);`;
   expect(await assumedWith(body)).toEqual([]);
   expect((await checked(instanceWith(large(body)), EFFORT)).uncompared).toEqual([]);
 });

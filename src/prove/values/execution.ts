@@ -127,7 +127,7 @@ export interface Birth {
 }
 
 /** A mistake that a search would report, and that the formulas do not exclude; see `check/mistakes.ts`. */
-export type Doubt = "identity" | "lost change" | "next state" | "declaration";
+export type Doubt = "identity" | "lost change" | "next state" | "declaration" | "print" | "own print";
 
 /** A read of a field that an object lacks. */
 export interface Absence {
