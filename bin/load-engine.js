@@ -12,7 +12,9 @@ const parameters = ["exports", "require", "module", "__filename", "__dirname"];
 // It begins with its digest. Each program of Node, and other flags of it, need code of their own: V8 crashes of any other, though it
 // may have the same version of V8.
 const { size, mtimeMs } = statSync(process.execPath);
-const key = [text.slice(3, 19), cachedDataVersionTag(), process.version, size, Math.trunc(mtimeMs)];
+// Compiled code remembers its path, by which the engine tells its own functions from a model's.
+const place = Buffer.from(file).reduce((hash, byte) => (Math.imul(hash, 65599) + byte) >>> 0, 0);
+const key = [text.slice(3, 19), place, cachedDataVersionTag(), process.version, size, Math.trunc(mtimeMs)];
 /** The processes that build and run a harness in JavaScript need other functions than a command. */
 const harnessProcess = /javascript.(build|child)-main\.js$/.exec(process.argv[1])?.[1];
 const compiled = `${file}-${key.join("-")}${harnessProcess ? "-harness" : ""}.compiled`;

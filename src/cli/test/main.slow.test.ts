@@ -1,4 +1,7 @@
-import { existsSync, openSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { cpSync, existsSync, openSync, renameSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { counting, expectRefused, folder, muchado } from "./fixtures/command.ts";
 import { mistakenFolder } from "./fixtures/mistakes.ts";
@@ -71,4 +74,18 @@ test.skipIf(!existsSync("/dev/full"))("muchado says in one line that a disk is f
     expect(stderr).toBe("muchado: the output cannot be written (ENOSPC)\n");
     expect(exitCode).toBe(70);
   }
+});
+
+test("an installation that has run and is then moved knows its new path", () => {
+  const [root, parent] = [fileURLToPath(new URL("../../../..", import.meta.url)), folder({})];
+  const [first, moved] = [join(parent, "first"), join(parent, "moved")];
+  for (const file of ["package.json", "bin", "lib/src/engine.cjs"])
+    cpSync(join(root, file), join(first, file), { recursive: true });
+  symlinkSync(join(root, "node_modules"), join(parent, "node_modules"), "junction");
+  const script = `try { require("./bin/load-engine.js")["index.js"]().range(1, 0); } catch (error) { console.log(error.stack); }`;
+  const stackIn = (cwd: string): string =>
+    execFileSync(process.execPath, ["-e", script, "muchado", "check"], { cwd, encoding: "utf8" });
+  expect(stackIn(first)).toContain(join("first", "lib"));
+  renameSync(first, moved);
+  expect(stackIn(moved)).toContain(join("moved", "lib"));
 });
