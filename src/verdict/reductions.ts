@@ -5,6 +5,7 @@ import type { Exploration } from "../explore/explore.ts";
 import { type IdGroup, leavesIn, namesOf } from "../explore/reduce/symmetry.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { isProgram } from "../model/packed-steps.ts";
+import { internedIn } from "../schema/parts.ts";
 import { SetPlace } from "../schema/types/set.ts";
 import { ASSUMED, REDUCTIONS, type Reduction, type Run } from "./run.ts";
 
@@ -62,12 +63,23 @@ export function assumptionsOf(
   const declared = [
     ...groups.map((group) => ofSymmetry(instance, group)),
     ...(order ? stable : []).map(([name]) => `${name} is stable: no step repairs a violation of it`),
+    ...(reductionsOf({ groups, dead, order }).length > 0 ? ofInternedOrder(instance) : []),
   ];
   return [
     ...(isProgram(instance) ? [] : declared),
     ...new Set(limited),
     ...remarks.flatMap((remark) => (remark.startsWith(ASSUMED) ? remark.slice(ASSUMED.length) : [])),
   ];
+}
+
+/** Such values are listed in the order in which the search has met them, and a reduction changes that. */
+function ofInternedOrder(instance: Instance): Set<string> {
+  const sets = leavesIn(instance).filter(
+    ({ type }) => type instanceof SetPlace && internedIn(type).length > 0,
+  );
+  return new Set(
+    sets.map(({ pattern }) => `no code depends on the order of the interned values in ${pattern}`),
+  );
 }
 
 function ofSymmetry(instance: Instance, group: IdGroup): string {

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { instantiate } from "../../../model/instance.ts";
 import { type Model, model, system } from "../../../model/model.ts";
 import { received } from "../../../schema/received.ts";
-import { array, bags, flag, node, range, record, set } from "../../../schema/schema.ts";
+import { array, bags, flag, interned, node, range, record, set } from "../../../schema/schema.ts";
 import { findDeadValues } from "../../dead/find-dead-values.ts";
 import { explore } from "../../explore.ts";
 import { findIndependence } from "../../order.ts";
@@ -89,4 +89,15 @@ test("a dead set with a capacity is assumed not to overflow", () => {
     explore(instance, { dead: findDeadValues(instance), auditWork: 0 }),
   );
   expect(assumptions).toEqual([expect.stringMatching(/^seen never overflows/)]);
+});
+
+test("a reduction assumes that the order of interned elements does not matter", () => {
+  const instance = instanceOf(
+    system({ seen: set(interned<string>("none"), { capacity: 2 }) }, ({ action, always }) => ({
+      actions: { see: action({}, (s) => void s.seen.add("a")) },
+      properties: { first: always((s) => s.seen.values()[0] !== "b") },
+    })),
+  );
+  const { assumptions } = runOf(instance, explore(instance, { order: findIndependence(instance) }));
+  expect(assumptions).toEqual([expect.stringMatching(/interned values in seen$/)]);
 });
