@@ -7,6 +7,7 @@ import { types } from "node:util";
 import { Misread } from "../../schema/drafts/errors.ts";
 import type { AnyType } from "../../schema/drafts/type.ts";
 import { typesIn } from "../../schema/parts.ts";
+import { isHashConsed } from "../../schema/plain/hash-consing.ts";
 import { RecordPlace } from "../../schema/types/record.ts";
 import type { StoredObjects } from "./lost-writes.ts";
 
@@ -25,6 +26,7 @@ export function requireNoResult(
   if (types.isGeneratorObject(answer)) throw new Misread("a body cannot be a generator, which nobody runs");
   const isState = (one: unknown): boolean => {
     if (typeof one !== "object" || one === null || "$path" in one || stored.has(one)) return false;
+    if (isHashConsed(one)) return false;
     const names = Object.keys(one);
     const isOf = (type: AnyType): boolean =>
       type instanceof RecordPlace &&

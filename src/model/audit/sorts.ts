@@ -36,7 +36,7 @@ function makeSort(type: AnyType): string | undefined {
   if (type instanceof CellsPlace) return `array of ${type.index.domain}`;
   if (!(type instanceof SetPlace)) return undefined;
   const { item, isBag } = type;
-  return `${isBag ? "bag" : "set"} of ${item.size} ${item instanceof RecordValueType ? item.tag : ""}`;
+  return `${isBag ? "bag" : "set"} of ${item.domain} ${item instanceof RecordValueType ? item.tag : ""}`;
 }
 
 /** The types of the parts that can be equal to another part of the same state, or to a value. */

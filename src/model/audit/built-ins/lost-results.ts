@@ -32,7 +32,8 @@ const withStatements = new Map<string, boolean>();
 /** Whether a function's returns are explicit. `(x) => (all &&= x)` returns a value only by accident. */
 function hasStatements(call: AnyFunction): boolean {
   const text = Function.prototype.toString.call(call);
-  if (!withStatements.has(text)) withStatements.set(text, !hasExpressionBody(text));
+  if (!withStatements.has(text))
+    withStatements.set(text, !text.endsWith("[native code] }") && !hasExpressionBody(text));
   return withStatements.get(text)!;
 }
 

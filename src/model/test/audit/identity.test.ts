@@ -34,6 +34,7 @@ const alike = {
   committed: list(range(0, 3), 2),
   votes: array(2, flag()),
   acks: array(2, flag()),
+  terms: set(range(1, 4)),
 };
 
 /** Why looking at the first state of these fields throws, where a property asks `test`. */
@@ -111,4 +112,8 @@ test("Code is not told off for what a stored object lacks, or for the order of i
     model({ name: "reset", about: "stores a constant", bounds: {}, system: build }),
   );
   expect(() => auditStates(instance, [instance.root.initial], instance.properties)).not.toThrow();
+});
+
+test("sets of different types with as many values are not taken for each other", () => {
+  expect(told((s) => !s.peers[0]!.seen.has(0) && !s.terms.has(4))).toBeUndefined();
 });
