@@ -4,8 +4,9 @@ import { shareOrders } from "../schema/common-order.ts";
 import type { Domain } from "../schema/domain.ts";
 import { boundlessly, withTypes } from "../schema/drafts/boundless.ts";
 import { type Address, Allocator } from "../schema/drafts/layout.ts";
-import { type AccessPatterns, noAccessPatterns } from "../schema/drafts/replaced.ts";
+import type { AccessPatterns } from "../schema/drafts/replaced.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
+import { foreseenPatterns } from "../schema/foreseen-patterns.ts";
 import { internedIn } from "../schema/parts.ts";
 import { asDomain } from "../schema/received.ts";
 import type { InternedType } from "../schema/types/interned.ts";
@@ -15,7 +16,7 @@ import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./audit/declarations.ts";
 import { choiceMaker, type MakeChoice } from "./choice.ts";
 import { chooseBounds, chooseBudgets, MAX_BUDGET, statedBounds } from "./chosen-bounds.ts";
-import { declarationOf } from "./declared.ts";
+import { declarationOf, wrapped } from "./declared.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Model, type System, vocabulary } from "./model.ts";
 import type { DrawnObject, Property } from "./property.ts";
@@ -212,7 +213,10 @@ function build(
   const conjuncts = Object.entries(system.invariant ?? {}).map(
     ([name, test]) => [name, vocabulary.always(test)] as const,
   );
-  const accessPatterns = noAccessPatterns();
+  const accessPatterns = foreseenPatterns(root, [
+    model.system,
+    ...all.map(({ body }) => wrapped.get(body) ?? body),
+  ]);
   const instance: Instance = {
     model,
     bounds: statedBounds(model, chosen),
@@ -339,9 +343,10 @@ function transition(name: string, action: Action<unknown>, all: readonly Action<
   const domains = Object.entries(parameters).map(
     ([parameter, domain]) => [parameter, asDomain(domain, `parameter ${parameter} of ${name}`)] as const,
   );
+  const textOf = (code: object): string => String(wrapped.get(code) ?? code);
   // Actions that share a body may differ in their parameters.
   const isOptional = (parameter: string): boolean =>
-    all.some((other) => parameter in other.parameters && String(other.body) === String(body));
+    all.some((other) => parameter in other.parameters && textOf(other.body) === textOf(body));
   return {
     name,
     declaration: declarationOf(body),

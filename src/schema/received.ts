@@ -132,6 +132,11 @@ export class Where<D, V> implements Domain<V> {
     address: Address,
     body: (code: string, value: string) => string,
   ): string {
+    if ((this.type ?? this.within) === undefined) {
+      // Such values may be parts of the state, which a body can replace. And their codes are positions in `choices`.
+      const passing = new Chosen((draft) => this.choices(undefined, draft), String);
+      return passing.loopSource(unit, words, address, body);
+    }
     return this.#domain.loopSource(unit, words, address, (code, value) => {
       const [kept, passes] = [unit.fresh("value"), unit.fresh("passes")];
       return `const ${kept} = ${value}, ${passes} = ${unit.bind(this.#test, "test")}(draft, ${kept});
@@ -191,8 +196,8 @@ export class Chosen<D, V> implements Domain<V> {
     body: (code: string, value: string) => string,
   ): string {
     const [values, i] = [unit.fresh("values"), unit.fresh("i")];
-    // Copy it: the result may be an open array, which a body can change.
-    const copied = unit.opensArrays ? ".slice()" : "";
+    // Copy it: the result may be an array of the state, which a body can change or replace.
+    const copied = unit.opensArrays || unit.replaced.isForeseen ? ".slice()" : "";
     return `const ${values} = ${unit.bind(this.#choose, "choose")}(draft)${copied};
       ${unit.unwritten(words)}
       for (let ${i} = 0; ${i} < ${values}.length; ${i}++) { ${body(i, `${values}[${i}]`)} }`;

@@ -37,26 +37,35 @@ export function bodyCall(runs: PlainReruns, transition: Transition, choice: stri
 }
 
 /**
- * Generates the choice that a body receives. If the choice holds an open array, that is closed by now and must be
- * fetched again.
+ * Generates the choice that a body receives. It is made again if it may hold an open array, which is closed by now, or a
+ * part that the step of an earlier choice has replaced.
  */
 function choiceSource(unit: Unit, transition: Transition, choice: string): string {
-  const computed = unit.opensArrays ? transition.parameters.filter(isUntyped) : [];
+  const computed =
+    unit.opensArrays || unit.replaced.isForeseen ? transition.parameters.filter(isUntyped) : [];
   if (computed.length === 0) return choice;
-  const tests = computed.map(([name]) => `${unit.bind(mayHoldArray, "mayHoldArray")}(${choice}.${name})`);
+  const test = unit.bind(mayHoldPart, "mayHoldPart");
+  const hasReplaced = unit.replaced.isForeseen ? "replaced.call !== 0" : "false";
+  const tests = computed.map(
+    ([name]) => `(${unit.opensArrays || hasReplaced} && ${test}(${choice}.${name}, ${hasReplaced}))`,
+  );
   const again = `${unit.bind(chosenAgain, "chosenAgain")}(draft, ${unit.bind(transition, "transition")}, ${choice})`;
   return `${tests.join(" || ")} ? ${again} : ${choice}`;
 }
 
 const MAX_DEPTH = 4;
 
-/** Whether an array of the state may be within a value. Other parts of the state open their arrays when they are asked for them. */
-function mayHoldArray(value: unknown, depth = 0): boolean {
+/** Whether a part of the state may be within a value.  @param ofAnyKind otherwise only arrays count: other parts open theirs on demand */
+function mayHoldPart(value: unknown, ofAnyKind: boolean, depth = 0): boolean {
   if (typeof value !== "object" || value === null) return typeof value === "function";
-  if ("$path" in value) return Array.isArray(value);
+  if ("$path" in value) return ofAnyKind || Array.isArray(value);
   if (isHashConsed(value)) return false;
   const isData = Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
-  return !isData || depth === MAX_DEPTH || Object.values(value).some((part) => mayHoldArray(part, depth + 1));
+  return (
+    !isData ||
+    depth === MAX_DEPTH ||
+    Object.values(value).some((part) => mayHoldPart(part, ofAnyKind, depth + 1))
+  );
 }
 
 /** Runs interrupted bodies again on plain data. */

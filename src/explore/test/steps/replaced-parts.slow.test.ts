@@ -176,3 +176,63 @@ test("Order reduction knows what a body writes by assigning an element", () => {
   const instance = instantiate(model({ name: "raising", about: "one row", bounds: {}, system: build }));
   expect(findIndependence(instance).footprints.wrote[0]! & 1).toBe(1);
 });
+
+test("a body that replaces parts gets the chosen ones that pass the test of where", () => {
+  const build = () =>
+    system({ a: point, b: point, c: point }, ({ action, chosen, where }) => {
+      const row = where(
+        chosen((s) => [s.a, s.b, s.c]),
+        (_, one) => one.x < 2,
+      );
+      const go = action({ row }, (s, { row }) => {
+        row.x++;
+        [s.a, s.c] = [s.c, s.a];
+      });
+      return { actions: { go } };
+    });
+  const instance = instantiate(model({ name: "filtered", about: "three rows", bounds: {}, system: build }));
+  expect(explore(instance, { maxBytes })).toMatchObject({ ending: "complete", states: 3 ** 3 });
+});
+
+test("a body can replace the array that its values are chosen from", () => {
+  const build = () =>
+    system({ cells: array(2, digit) }, ({ action, chosen }) => ({
+      actions: {
+        go: action(
+          { one: chosen((s) => s.cells as unknown as number[]) },
+          (s, { one }) => void Object.assign(s, { cells: [one, 1] }),
+        ),
+      },
+    }));
+  const instance = instantiate(model({ name: "cells", about: "two cells", bounds: {}, system: build }));
+  expect(explore(instance, { maxBytes })).toMatchObject({ ending: "complete", states: 3 });
+});
+
+test("each choice reads the old value of a chosen record that it replaces", () => {
+  const build = () =>
+    system({ a: point, out: digit }, ({ action, chosen }) => ({
+      actions: {
+        go: action({ old: chosen((s) => [s.a]), x: range(0, 1) }, (s, { old, x }) => {
+          s.a = { x };
+          s.out = old.x;
+        }),
+      },
+    }));
+  const instance = instantiate(model({ name: "old", about: "one record", bounds: {}, system: build }));
+  expect(explore(instance, { maxBytes, auditWork: 0 })).toMatchObject({ ending: "complete", states: 4 });
+});
+
+test("a write to a row does not change the constant that was assigned to it", () => {
+  const fresh = { x: 1 };
+  const build = () =>
+    system({ rows: array(2, point) }, ({ action }) => ({
+      actions: {
+        reset: action({ at: range(0, 1) }, (s, { at }) => {
+          s.rows[at] = fresh;
+          if (at === 0) s.rows[at].x = 2;
+        }),
+      },
+    }));
+  const instance = instantiate(model({ name: "reset", about: "two rows", bounds: {}, system: build }));
+  expect([explore(instance, { maxBytes }).ending, fresh]).toEqual(["complete", { x: 1 }]);
+});
