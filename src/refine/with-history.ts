@@ -1,6 +1,6 @@
 /** Adds history to a model, for a proof: fields that record what has happened, and that only its conjuncts read. */
 
-import { declared } from "../model/declared.ts";
+import { declared, wrapped } from "../model/declared.ts";
 import type { Action, Model, State, System } from "../model/model.ts";
 import type { Invariant } from "../model/property.ts";
 import { requireNamed, requireNoMore, requireOptions } from "../schema/arguments.ts";
@@ -94,5 +94,6 @@ function followedBy<D, A extends Action<D>>(action: A, update: (state: never, ch
     if (answer !== false) update(state as never, choice);
     return answer;
   };
+  wrapped.set(body, step);
   return { ...action, body: declared(body) };
 }

@@ -29,7 +29,7 @@ import { execute, execution, hazard, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { SequenceShape, type Shape, shapeOf } from "../values/shapes.ts";
-import { concatenated, SOME_TEXT } from "../values/texts.ts";
+import { concatenated, requirePrintable, SOME_TEXT } from "../values/texts.ts";
 import { branch, integer, isNullish, merge, present, replaced, truth, type Value } from "../values/value.ts";
 import { isTree, methodAt, previous } from "./rules.ts";
 
@@ -54,6 +54,7 @@ export class Branches {
     need(this.#run(exists, rounds, at), "this position is not in the tree");
     need(this.#run(isTree, rounds), "a round continues at a position that is not in the tree");
     // The recursion reads these too, and its hazards are lost.
+    integer(field(rounds, "length"));
     iterate(itemsOf(rounds), (round) => {
       coordinates(field(round, "parent"));
       itemsOf(field(round, "methods"));
@@ -67,6 +68,7 @@ export class Branches {
   /** `matchesBranch(rounds, held, replay)` */
   matches(rounds: Value, held: Value, replay: Value): Value {
     const at = field(held, "at");
+    requirePrintable(field(held, "where"));
     const isSame = (): Value => sameData(field(held, "content"), call(replay, this.at(rounds, at)));
     const holds = truth(branch(truth(this.#run(exists, rounds, at)), isSame, () => FALSE));
     return merge(holds, TRUE, concatenated([literal("the log does not match: "), SOME_TEXT]));

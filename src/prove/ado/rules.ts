@@ -18,7 +18,7 @@ const commitOf = ({ round, committed }: Round): Position => ({ round, index: com
 export const isWellFormed = (rounds: AdoR): boolean =>
   rounds.every(
     ({ round, owner, methods, committed }) =>
-      round >= 1 && owner >= 0 && committed >= -1 && committed <= methods.length,
+      round >= 1 && owner >= 0 && Array.isArray(methods) && committed >= -1 && committed <= methods.length,
   );
 
 /** No round vanishes, changes its owner or its parent, loses a method, or undoes a commit. */

@@ -25,15 +25,19 @@ export function assumedOf({ obligations, steps, system }: Translation, instance:
   };
   const has = (doubt: Doubt) => (code: Remains) => code.doubts.has(doubt);
   const mayBeMisspelt = spellingTest(instance);
-  const hasOwnPrint = [system.setup, ...all.map(({ formula }) => formula)].some(has("own print"));
   return [
-    ...(hasOwnPrint
+    ...(system.hasOwnPrint
       ? about(has("print"), "the `print` of a type only returns a text where these call it")
       : []),
     ...about(
       has("identity"),
       "these do not expect === or includes to compare the contents of a part of the state",
     ),
+    ...about(
+      ({ doubts }) => doubts.has("same row") && doubts.has("replacement"),
+      "these use === or includes on no record that one of their steps replaces",
+    ),
+    ...about(has("unset"), "these read no variable whose declaration a jump has skipped"),
     ...about(has("lost change"), "these change no object after the state has taken its last copy of it"),
     ...about(has("next state"), "these return no next state, and assign none to a variable"),
     ...about(has("declaration"), "these declare no type, action or property that `system` could not declare"),

@@ -4,7 +4,9 @@
  */
 
 import type { AnyNode } from "acorn";
+import { wrapped } from "../../model/declared.ts";
 import type { Instance, Transition } from "../../model/instance.ts";
+import type { Answer, Property } from "../../model/property.ts";
 import type { ChangeCode } from "../../schema/domain.ts";
 import { equal } from "../../schema/equal.ts";
 import { entry } from "../../schema/plain/entry.ts";
@@ -39,15 +41,21 @@ export class WatchedCode {
       ...withCopies(transition),
       parameters: transition.parameters.map(([name, domain]) => [name, domain.withCode?.(copy) ?? domain]),
     });
+    // The inspector takes long for a function of the engine, and `always` wraps each test in a new one at each size.
+    const watchedProperty = (property: Property<unknown>): Property<unknown> => {
+      if (property.kind !== "always" || !wrapped.has(property.test)) return withCopies(property);
+      const test = copy(wrapped.get(property.test)!) as (state: unknown) => Answer;
+      return { ...property, test: (state: unknown) => test(state) };
+    };
     return {
       ...instance,
       init: watched(instance.init),
       transitions: instance.transitions.map(watched),
-      properties: instance.properties.map(([name, property]) => [name, withCopies(property)]),
+      properties: instance.properties.map(([name, property]) => [name, watchedProperty(property)]),
     };
   }
 
-  /** The function itself if it cannot be copied.  The engine is only copied on its way to the model, as in `always`. */
+  /** The function itself if it cannot be copied.  The engine is only copied on its way to the model, as in a fault. */
   #copyOf(code: RealFunction, isCalledByModel = false): RealFunction {
     return entry(this.#copies, code, () => {
       const real = reflect(code);

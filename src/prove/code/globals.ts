@@ -153,6 +153,7 @@ const OBJECT = functions("Object", {
     "value ...ignored",
     (value) =>
       distribute(value, (one) => {
+        if (one instanceof Fields && one.onAbsence) refuse("a body cannot freeze its parameters");
         if (one instanceof Compound) return one.frozen();
         return one instanceof Thing && !(one instanceof Callable)
           ? refuse(`a proof cannot freeze ${one.noun}`)

@@ -1,20 +1,32 @@
 /**
  * In `function own() { return () => own; }` as an expression, the inspector does not list `own` in the closure of the arrow
- * function. It would be taken for a variable further out, so this finds such names in the script.
+ * function. It would be taken for a variable further out, so this finds such names in the script. And the inspector shows a variable whose
+ * declaration has not run as `undefined`, although reading it throws.
  */
 
 import type { Debugger } from "node:inspector";
-import { parse } from "acorn";
+import { type AnyNode, parse } from "acorn";
 import { inspecting, post } from "../../explore/calls/own-inspector.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { nodesIn } from "../../schema/plain/function-source.ts";
+import { childrenOf, nodesIn } from "../../schema/plain/function-source.ts";
+import { namesIn } from "./scope.ts";
 
 export interface NamedExpression {
   readonly name: string;
   readonly text: string;
 }
 
-const ofScripts = new Map<string, readonly NamedExpression[]>();
+interface Names {
+  readonly expressions: readonly NamedExpression[];
+  /** Whether a function may see a variable of that name although a jump has skipped its declaration. */
+  isSkippable(name: string): boolean;
+}
+
+const ofScripts = new Map<string, Names>();
+
+/** @param code any function of the script */
+export const namesOfScript = (code: object, scriptId: string): Names =>
+  entry(ofScripts, scriptId, () => findNames(inspecting(code, () => scriptOf(scriptId))));
 
 export const textOf = (code: unknown): string | undefined =>
   typeof code === "function" ? Function.prototype.toString.call(code) : undefined;
@@ -22,8 +34,7 @@ export const textOf = (code: unknown): string | undefined =>
 /** The named function expressions that may stand around a function. */
 export function expressionsAround(code: object, scriptId: string): NamedExpression[] {
   const own = textOf(code)!;
-  const all = entry(ofScripts, scriptId, () => expressionsIn(inspecting(code, () => scriptOf(scriptId))));
-  return all.filter(({ text }) => text !== own && text.includes(own));
+  return namesOfScript(code, scriptId).expressions.filter(({ text }) => text !== own && text.includes(own));
 }
 
 function scriptOf(scriptId: string): string {
@@ -44,10 +55,39 @@ const OPTIONS = {
   allowAwaitOutsideFunction: true,
 } as const;
 
-function expressionsIn(script: string): NamedExpression[] {
-  return nodesIn(parse(script, OPTIONS)).flatMap((node) =>
+function findNames(script: string): Names {
+  const nodes = nodesIn(parse(script, OPTIONS));
+  const expressions = nodes.flatMap((node) =>
     node.type === "FunctionExpression" && node.id
       ? [{ name: node.id.name, text: script.slice(node.start, node.end) }]
       : [],
   );
+  const blocks = nodes.flatMap((node) => (node.type === "BlockStatement" ? [node.body] : []));
+  const inCases = nodes.flatMap((node) => (node.type === "SwitchCase" ? node.consequent : []));
+  const known = new Map<string, boolean>();
+  return {
+    expressions,
+    isSkippable: (name) =>
+      entry(
+        known,
+        name,
+        () =>
+          inCases.some((one) => declares(one, name)) || blocks.some((block) => isSkippableIn(block, name)),
+      ),
+  };
+}
+
+const declares = (node: AnyNode, name: string): boolean =>
+  node.type === "VariableDeclaration" && node.declarations.some(({ id }) => namesIn(id).includes(name));
+
+const mayJump = (node: AnyNode): boolean =>
+  /^(Return|Break|Continue|Throw)Statement$/.test(node.type) ||
+  (!("params" in node) && childrenOf(node).some(mayJump));
+
+function isSkippableIn(block: readonly AnyNode[], name: string): boolean {
+  const at = block.findIndex((one) => declares(one, name));
+  if (at < 0 || !block.slice(0, at).some(mayJump)) return false;
+  const earlier = block.filter(({ type }, i) => i < at || type === "FunctionDeclaration");
+  const functions = earlier.flatMap(nodesIn).filter((node) => "params" in node);
+  return functions.flatMap(nodesIn).some((node) => node.type === "Identifier" && node.name === name);
 }

@@ -2,6 +2,7 @@
 
 import { types } from "node:util";
 import type { Function as FunctionNode } from "acorn";
+import { Place, Scalar } from "../../schema/drafts/type.ts";
 import { literal, type Term } from "../logic/term.ts";
 import { Callable, callWith, type Source } from "../values/callable.ts";
 import { CHANGES_OUTSIDE, execution, refuse, Unprovable } from "../values/execution.ts";
@@ -43,6 +44,13 @@ export class Program {
       );
     }
     return this.#values.get(real);
+  }
+
+  /** Whether a type that the code has named so far has a `print` of its own. */
+  get hasOwnPrint(): boolean {
+    return [...this.#values.keys()].some(
+      (real) => (real instanceof Scalar || real instanceof Place) && Object.hasOwn(real, "print"),
+    );
   }
 
   #objectValue(real: object): Value {
@@ -90,6 +98,7 @@ export class Program {
         const scope = scopeOf(name);
         if (reflection.isHidden(name, scope?.[name]))
           refuse(`a proof cannot tell whether ${name} is the function around this one: rename that`);
+        if (scope && scope[name] === undefined && reflection.mayBeUnset(name)) execution.doubts.add("unset");
         return new Cell(
           scope && name !== "arguments" ? this.valueOf(scope[name]) : globalNamed(name),
           ANCIENT,

@@ -8,7 +8,7 @@ import { isEngineFile, nearest } from "../../model/stack.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { hashText } from "../../schema/plain/hash-text.ts";
 import type { CodeLocation } from "../values/execution.ts";
-import { expressionsAround, textOf } from "./hidden-names.ts";
+import { expressionsAround, namesOfScript, textOf } from "./hidden-names.ts";
 
 export type RealFunction = (...given: never[]) => unknown;
 
@@ -19,6 +19,8 @@ export interface Reflection extends Pick<FunctionFacts, "scopes"> {
   placeOf(node: Node): CodeLocation;
   /** Whether a name may mean a function around it, and not the value that its scopes have. */
   isHidden(name: string, value: unknown): boolean;
+  /** Whether a variable that seems `undefined` may not have been initialised. */
+  mayBeUnset(name: string): boolean;
 }
 
 /** The inspector copies all of the engine's variables for each of its functions. Those that they read stay as they are. */
@@ -52,7 +54,16 @@ export function reflect(code: RealFunction): Reflection | undefined {
     start !== undefined &&
     isOfModel &&
     expressionsAround(code, start.scriptId).some((one) => one.name === own && one.text !== textOf(value));
-  return { syntax, source, scopes, isHidden, placeOf: (node) => entry(places, node, () => placeOf(node)) };
+  const mayBeUnset = (own: string): boolean =>
+    start !== undefined && isOfModel && namesOfScript(code, start.scriptId).isSkippable(own);
+  return {
+    syntax,
+    source,
+    scopes,
+    isHidden,
+    mayBeUnset,
+    placeOf: (node) => entry(places, node, () => placeOf(node)),
+  };
 }
 
 function parse(

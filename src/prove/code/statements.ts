@@ -28,7 +28,7 @@ import { counting } from "./counting.ts";
 import { declare, evaluate, inWords } from "./expressions.ts";
 import { itemsOf } from "./lists.ts";
 import { isNoFall, type LoopStatement, type Measure, measureOf } from "./measure.ts";
-import { Scope } from "./scope.ts";
+import { namesIn, Scope } from "./scope.ts";
 
 /** The paths on which statements have jumped. */
 interface Jumps {
@@ -52,10 +52,20 @@ function hoistedIn(node: AnyNode): Pattern[] {
   return "params" in node ? [] : childrenOf(node).flatMap(hoistedIn);
 }
 
+/** Outside strict mode, a function in an inner block would also replace the outer one of its name. */
+function hoistedOnce(body: BlockStatement): Pattern[] {
+  const all = hoistedIn(body);
+  const names = all.flatMap(namesIn);
+  for (const one of body.body)
+    if (one.type === "FunctionDeclaration" && names.filter((name) => name === one.id.name).length > 1)
+      refuse(`a proof cannot follow two declarations of ${one.id.name} in one function: rename one`);
+  return all;
+}
+
 /** Runs the body of a function.  @returns its result */
 export function runBody(body: BlockStatement, scope: Scope): Value {
   const [{ path }, jumps] = [execution, noJumps()];
-  for (const pattern of entry(hoisted, body, () => hoistedIn(body))) scope.reserve(pattern);
+  for (const pattern of entry(hoisted, body, () => hoistedOnce(body))) scope.reserve(pattern);
   runAll(body.body, scope, jumps);
   const exits = [...jumps.returns, { when: execution.path, value: undefined }].filter(
     ({ when }) => when !== FALSE,

@@ -18,11 +18,11 @@ import {
 } from "../../schema/types/values.ts";
 import { WideType } from "../../schema/types/wide.ts";
 import { field } from "../code/members.ts";
-import { not } from "../logic/formulas.ts";
+import { greatest, not } from "../logic/formulas.ts";
 import { minus, quotient, shifted } from "../logic/sums.ts";
 import { literal, Term, ZERO } from "../logic/term.ts";
 import { declarations, type Entries } from "../values/built-in.ts";
-import { execution, hazard, noteExtent, refuse } from "../values/execution.ts";
+import { hazard, noteExtent, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { INFINITY, isAtMost, minimum, numberValue } from "../values/numbers.ts";
 import { Fields } from "../values/record.ts";
@@ -76,7 +76,11 @@ function subset(of: Value, least: Value, most: Value): Type {
   const { form, scalar } = asType(of);
   const size = form.kind === "value" ? integer(field(of, "size")) : allValues(scalar).length;
   noteExtent(size, MAX_INDICES);
-  hazard("throws", not(isAtMost(least, minimum(most, size))), "this subset has no value");
+  hazard(
+    "throws",
+    not(isAtMost(greatest(integer(least), ZERO), minimum(most, size))),
+    "this subset has no value",
+  );
   return valueType(subsetScalar(scalar, integer(least), most));
 }
 
@@ -154,7 +158,6 @@ export const CONSTRUCTORS = declarations("the types", TYPES, ["range", "node", "
 /** The symbolic form of a real type; `undefined` for any other object.  @param inner converts the types within it */
 export function declaredType(real: object, inner: (real: unknown) => Value): Value {
   const type = typeOfClass(real, inner);
-  if (type && Object.hasOwn(real, "print")) execution.doubts.add("own print");
   const isReplaced = (name: string): boolean =>
     name !== "print" && name in Object.getPrototypeOf(real) && typeof Reflect.get(real, name) === "function";
   const replaced = type && Object.keys(real).find(isReplaced);

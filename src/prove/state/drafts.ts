@@ -10,7 +10,7 @@ import { iterate } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
 import { instanceOf, lookUp, methods } from "../values/built-in.ts";
 import { Collection } from "../values/collection.ts";
-import { hazard, refuse } from "../values/execution.ts";
+import { execution, hazard, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { interval, type Segment, single } from "../values/segment.ts";
@@ -52,6 +52,7 @@ function replace(position: Position, value: Value): void {
   fill(position, contents);
   if (part.type.form.kind === "value") return;
   const [generation] = store.read(part.generation, keys);
+  execution.doubts.add("replacement");
   store.write(part.generation, keys, [shifted(generation!, 1)]);
 }
 

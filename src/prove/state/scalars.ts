@@ -6,11 +6,11 @@ import { allEqual, and, atMost, equals, implies, ite, not, or } from "../logic/f
 import { forall } from "../logic/quantifiers.ts";
 import { isIn, lengthOf, type Span } from "../logic/sizes.ts";
 import { literalsFrom, plus } from "../logic/sums.ts";
-import { FALSE, FunctionSymbol, literal, ONE, Term, TRUE, variable, ZERO } from "../logic/term.ts";
+import { FALSE, FunctionSymbol, freeIn, literal, ONE, Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { plainOf } from "../values/concrete.ts";
 import { execution, hazard, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
-import { type Binder, interval, type Segment, single } from "../values/segment.ts";
+import { type Binder, interval, type Segment, single, variablesOf } from "../values/segment.ts";
 import {
   blank,
   ChoiceShape,
@@ -103,8 +103,13 @@ export function namesScalar(given: List): Scalar {
   const shape = new TermShape("Name", { isDeclared: true });
   if (segments.some(({ item }) => shape.fits(item) !== TRUE))
     refuse("a proof needs strings as the names of oneOf");
-  const isFixed = segments.every(({ when, item }) => when === TRUE && (item as Term).literal !== undefined);
+  const isFixed = segments.every(
+    ({ when, binders, item }) =>
+      when === TRUE && binders.length === 0 && (item as Term).literal !== undefined,
+  );
   const values = isFixed ? segments.map(({ item }) => item as Term) : undefined;
+  const own = segments.flatMap(variablesOf);
+  const isOfLoop = freeIn(names.terms()).some((one) => !own.includes(one));
   const positionOf = positions("Name", (world, name) => {
     const at = (plainOf(world, names) as Datum[]).indexOf(name);
     return [at < 0 ? strayRank(name) : at];
@@ -118,7 +123,10 @@ export function namesScalar(given: List): Scalar {
     initial: () => shape.flatten(names.at(ZERO)),
     allows: ([term]) => includes(names, term),
     few: values?.map((value) => [value]),
-    keys: ([term]) => [values ? rankAmong(values, term!) : positionOf(term!)],
+    keys([term]) {
+      if (isOfLoop) refuse("a proof cannot order the names of a type that changes in a loop");
+      return [values ? rankAmong(values, term!) : positionOf(term!)];
+    },
     items: () => [...segments],
   };
 }

@@ -136,6 +136,10 @@ export class SymbolicSystem {
     this.setup = { ...remains, term: and(this.limits, isBuilt), hazards };
   }
 
+  get hasOwnPrint(): boolean {
+    return this.#program.hasOwnPrint;
+  }
+
   valueOf(real: unknown): Value {
     return this.#program.valueOf(real);
   }
@@ -237,8 +241,7 @@ export class SymbolicSystem {
 
   /** Actions that share a body may differ in their parameters. */
   #isParameterOf(body: Value, name: string): boolean {
-    const keyOf = (code: Value): string | undefined =>
-      code instanceof Callable ? code.source?.key : undefined;
+    const keyOf = (code: Value): unknown => (code instanceof Callable && code.source?.key) || code;
     return this.names("actions", "faults")
       .map((other) => this.find(other, "actions", "faults"))
       .some(

@@ -54,6 +54,7 @@ async function assumedFor(instance: Instance): Promise<string[]> {
 test.for([
   ["return s.rows[0] === s.last;", /===.*: go$/],
   ["oneOf(s.last ? 'a' : 'b', 'a');", /could not declare: go$/],
+  ["const own = s.rows[0]; s.rows[0] = own; if (own === s.rows[0]) s.last = null;", /replaces: go$/],
   ["range(0, 4, 2);", /could not declare: go$/],
   [LOST, /copy of it: go$/],
   ["const own = []; s.logs[0] = own; own.push(0);", /copy of it: go$/],
@@ -69,6 +70,20 @@ test("the verdict names a call of a print that the model has replaced", async ()
   const source = sourceOf({ before, state, parts: large("option(digit).print(1);") });
   const model = modelFrom(`((digit) => ${source})(Object.assign(range(0, 9), { print: String }))`);
   expect(await assumedFor(instantiate(model))).toContainEqual(expect.stringMatching(/`print`.*: go$/));
+});
+
+test("the verdict names a read of a constant that was skipped when the model loaded", async () => {
+  const source = sourceOf({ before, state, parts: large("get();") });
+  const skipping = "(() => { const get = () => most; if (get) return get; const most = 3; })()";
+  const model = modelFrom(`((get) => ${source})(${skipping})`);
+  expect(await assumedFor(instantiate(model))).toEqual([expect.stringMatching(/has skipped: go$/)]);
+});
+
+test("a type has a name as often as a spread array has it", async () => {
+  const names = "const role = oneOf('voter', ...id.values().filter((at) => at === 3).map(() => 'witness'));";
+  const parts = "actions: { go: action({}, (s) => void (s.count = option(role).values().length)) }";
+  const source = sourceOf({ before: names, state: "id, count: range(0, 3)", parts });
+  expect((await checked(instantiate(modelFrom(source)), EFFORT)).uncompared).toEqual([]);
 });
 
 test("correct code of these kinds needs no assumption", async () => {
@@ -105,6 +120,20 @@ test.for([
     "const slots = [null, null]; for (const i of id.values()) if (i < 2) slots[i] = {}; return slots[0] === slots[1];",
     /the same one/,
   ],
+  ["a subset with fewer than no elements", "subset(id, { atLeast: -s.a, atMost: -s.a });", /no value/],
+  [
+    "names that change in a loop",
+    "for (const i of id.values()) if (option(oneOf('a' + i, 'b')).values()[1] === 'b') return false;",
+    /changes in a loop/,
+  ],
+  ["a function that a block declares again", "function f() {} { function f() {} }", /two declarations of f/],
+  [
+    "parameters that a loop hands on",
+    "return id.values().reduce((q, to) => (to > s.a ? p : q), { to: 0 }).other > 0;",
+    /not a parameter/,
+  ],
+  ["frozen parameters", "Object.freeze(p);", /cannot freeze/],
+  ["the text of a function", "return 'f' + (() => 1) !== '';", /function/],
 ] as const)("a proof does not overlook %s", ([, body, message]) => {
   const parts = `actions: { go: action({ to: id }, (s, p) => { ${body} }) }`;
   expect(objectionsTo(sourceOf({ state: "a: id", parts }))).toMatch(message);

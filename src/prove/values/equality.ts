@@ -35,6 +35,7 @@ const pairwise = (a: Value, b: Value, test: (a: Single, b: Single) => Term): Ter
 export function identical(a: Value, b: Value): Term {
   return pairwise(a, b, (one, other) => {
     if (mayMeanContents(one, other)) execution.doubts.add("identity");
+    else if (isObject(one) && isObject(other) && one.isRow) execution.doubts.add("same row");
     if (!(one instanceof Compound && other instanceof Compound) || one === other)
       return sameSimple(one, other);
     if (one instanceof List !== other instanceof List) return FALSE;
@@ -168,6 +169,7 @@ function sameItems(a: List, b: List, how: Comparing): Term {
   if (one?.sort === "Set" && other?.sort === "Set")
     return forall([position], equals(member(position, one), member(position, other)));
   const shape = shapeOf([a, b]) as SequenceShape;
+  if (how.isOfObjects && shape.key.includes("{")) execution.listings.push(execution.place);
   // Terms of sequences are equal by congruence, where items would need an induction.
   if (shape.isCanonical && [...ours, ...theirs].some(({ whole }) => whole?.sort === shape.theory.sort))
     return shape.theory.isSame(shape.flatten(a)[0]!, shape.flatten(b)[0]!);

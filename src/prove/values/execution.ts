@@ -126,8 +126,16 @@ export interface Birth {
   readonly path: Term;
 }
 
-/** A mistake that a search would report, and that the formulas do not exclude; see `check/mistakes.ts`. */
-export type Doubt = "identity" | "lost change" | "next state" | "declaration" | "print" | "own print";
+/** A sign of a mistake that a search would report, and that the formulas do not exclude; see `check/mistakes.ts`. */
+export type Doubt =
+  | "identity"
+  | "same row"
+  | "replacement"
+  | "lost change"
+  | "next state"
+  | "declaration"
+  | "unset"
+  | "print";
 
 /** A read of a field that an object lacks. */
 export interface Absence {

@@ -16,17 +16,18 @@ const INHERITED_REFUSAL = "a proof cannot follow what an object inherits, such a
 
 const NO_TABLE = "a proof cannot add a field to an object here: declare all its fields at once, or use a Map";
 
-/** Runs where code reads a field that an object lacks.  @param name `undefined` if it is computed */
-type OnAbsence = (name?: string) => void;
+/** Runs where a body reads a parameter that it lacks.  @param name `undefined` if it is computed */
+export type OnAbsence = (name?: string) => void;
 
 export class Fields extends Compound {
   readonly noun = "an object";
   #own: Map<string, Cell>;
-  readonly #onAbsence: OnAbsence | undefined;
+  /** Set if it may be the object with the parameters of a body. */
+  readonly onAbsence: OnAbsence | undefined;
 
   constructor(entries: Iterable<readonly [string, Value]>, isStored = false, onAbsence?: OnAbsence) {
     super(isStored);
-    this.#onAbsence = onAbsence;
+    this.onAbsence = onAbsence;
     this.#own = inOrder([...entries].map(([name, value]) => [name, this.#cellFor(value)]));
   }
 
@@ -73,7 +74,7 @@ export class Fields extends Compound {
     const entries = this.entries().map(
       ([name, value]) => [name, merge(condition, value, other.get(name))] as const,
     );
-    const onAbsence = this.#onAbsence ?? other.#onAbsence;
+    const onAbsence = this.onAbsence ?? other.onAbsence;
     return new Fields(entries, this.isStored && other.isStored, onAbsence).chosenFrom(this, other);
   }
 
@@ -88,7 +89,7 @@ export class Fields extends Compound {
 
   #mapped(change: (value: Value) => Value): Fields {
     const entries = this.entries().map(([name, value]) => [name, change(value)] as const);
-    return new Fields(entries, this.isStored, this.#onAbsence);
+    return new Fields(entries, this.isStored, this.onAbsence);
   }
 
   override read(key: Term): Value {
@@ -114,7 +115,7 @@ export class Fields extends Compound {
 
   #noteAbsence(name?: string): void {
     const { isStored, names: fields } = this;
-    this.#onAbsence?.(name);
+    this.onAbsence?.(name);
     if (isStored && name !== undefined && ![name, ...fields].includes("type"))
       hazard("limit", TRUE, `${name} is not a field of the record; it has ${fields.join(", ")}`);
     else execution.absences.push({ name, isStored, fields, place: execution.place });

@@ -6,7 +6,7 @@ import { setOf } from "../logic/sizes.ts";
 import { FALSE, literal, type Sort, Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { refuse } from "./execution.ts";
 import { List } from "./list.ts";
-import { Fields } from "./record.ts";
+import { Fields, type OnAbsence } from "./record.ts";
 import { existsFor, family, renamed, type Segment, single, variablesOf } from "./segment.ts";
 import {
   casesOf,
@@ -123,6 +123,7 @@ interface RecordOrigin extends Origin {
   readonly isDeclared?: boolean;
   /** The name of a message, which its values have as their `type`. */
   readonly tag?: string | undefined;
+  readonly onAbsence?: OnAbsence | undefined;
 }
 
 export class RecordShape extends Shape {
@@ -137,7 +138,7 @@ export class RecordShape extends Shape {
   constructor(fields: ReadonlyMap<string, Shape>, origin: RecordOrigin) {
     super();
     this.sorts = [...fields.values()].flatMap(({ sorts }) => sorts);
-    this.key = `${origin.isStored}${origin.tag ?? ""}{${[...fields].map(([name, { key }]) => `${name}:${key}`)}}`;
+    this.key = `${origin.isStored}${origin.onAbsence ? "!" : ""}${origin.tag ?? ""}{${[...fields].map(([name, { key }]) => `${name}:${key}`)}}`;
     this.isCanonical = [...fields.values()].every((shape) => shape.isCanonical);
     this.names = JSON.stringify([...fields.keys()].sort());
     this.#fields = fields;
@@ -149,10 +150,14 @@ export class RecordShape extends Shape {
   }
 
   inflate(terms: readonly Term[]): Fields {
-    const { tag, isStored } = this.#origin;
+    const { tag, isStored, onAbsence } = this.#origin;
     const parts = split(terms, [...this.#fields.values()]);
     const entries = [...this.#fields].map(([name, shape], i) => [name, shape.inflate(parts[i]!)] as const);
-    return new Fields(tag === undefined ? entries : [["type", literal(tag)], ...entries], isStored).frozen();
+    return new Fields(
+      tag === undefined ? entries : [["type", literal(tag)], ...entries],
+      isStored,
+      onAbsence,
+    ).frozen();
   }
 
   protected fitsSingle(value: Single): Term {
@@ -361,7 +366,8 @@ export function shapeOf(values: readonly Value[]): Shape {
     const fields = first.names.map(
       (name) => [name, shapeOf((alike as Fields[]).map((one) => one.get(name)))] as const,
     );
-    return new RecordShape(new Map(fields), { isStored });
+    const { onAbsence } = (alike as Fields[]).find((one) => one.onAbsence) ?? first;
+    return new RecordShape(new Map(fields), { isStored, onAbsence });
   });
   return shapes.length === 1 ? shapes[0]! : new ChoiceShape(shapes);
 }

@@ -6,6 +6,7 @@ import { declareInverses } from "../logic/names.ts";
 import { forall } from "../logic/quantifiers.ts";
 import { MAX_VALUES, valuesOf } from "../logic/sums.ts";
 import { literal, type Meaning, Term, TRUE, variable } from "../logic/term.ts";
+import { Callable } from "./callable.ts";
 import { refuse } from "./execution.ts";
 import { List } from "./list.ts";
 import { byValue } from "./numbers.ts";
@@ -35,7 +36,7 @@ export const SOME_TEXT = new Message(false);
 export function requirePrintable(value: Value): void {
   for (const { value: one } of casesOf(value)) {
     const isOwn = one instanceof Fields && one.names.some((name) => /^(toString|toJSON|valueOf)$/.test(name));
-    if (isOwn || (one instanceof Opaque && one.type !== "number"))
+    if (isOwn || one instanceof Callable || (one instanceof Opaque && one.type !== "number"))
       refuse(`a proof cannot turn ${isOwn ? "an object with toString or toJSON" : one.noun} into a string`);
     if (one instanceof Fields) for (const [, field] of one.entries()) requirePrintable(field);
     if (one instanceof List) for (const { item } of one.segments) requirePrintable(item);

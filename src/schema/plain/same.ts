@@ -48,7 +48,8 @@ export function isSameData(a: unknown, b: unknown): boolean {
   return names === 0;
 }
 
-const hasJson = (value: unknown): boolean => typeof value === "object" && value !== null && "toJSON" in value;
+const hasJson = (value: unknown): boolean =>
+  typeof value === "object" && value !== null && "toJSON" in value && typeof value.toJSON === "function";
 
 /** Compares values that choose their own JSON, as sets and lists of a state do. */
 const isSameJson = (a: unknown, b: unknown): boolean =>
@@ -56,6 +57,6 @@ const isSameJson = (a: unknown, b: unknown): boolean =>
 
 /** Whether a value is an object whose JSON is made of its fields. */
 function isRecord(value: unknown): value is { readonly [name: string]: unknown } {
-  if (typeof value !== "object" || value === null || "toJSON" in value) return false;
+  if (typeof value !== "object" || value === null || hasJson(value)) return false;
   return !Array.isArray(value) && !(value instanceof String || value instanceof Number);
 }

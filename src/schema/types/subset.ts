@@ -21,9 +21,9 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
   constructor(of: Scalar<V>, atLeast: number, atMost: number) {
     const most = Math.min(atMost, of.size);
     const domain = `subsets of ${of.domain} with ${atLeast}..${atMost} elements`;
-    if (atLeast > most) throw new RangeError(`${domain}: there is no value`);
-    const coding =
-      of.size <= LISTED_ELEMENTS ? listed(of.size, atLeast, most) : ranked(of.size, atLeast, most);
+    const least = Math.max(atLeast, 0);
+    if (least > most) throw new RangeError(`${domain}: there is no value`);
+    const coding = of.size <= LISTED_ELEMENTS ? listed(of.size, least, most) : ranked(of.size, least, most);
     super(coding.size, domain);
     this.of = of;
     this.atLeast = atLeast;
