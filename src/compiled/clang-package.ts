@@ -37,10 +37,13 @@ for (const [path, text] of Object.entries(texts)) {
 
 /** The package's file system has no `..`, so such an include gets the path from its root. */
 function withoutParentFolders(path: string, text: string): string {
-  return text.replaceAll(/^(\s*#\s*include\s*)"([^"]*\.\.\/[^"]+)"/gm, (whole, directive, name) => {
-    const included = posix.join(posix.dirname(path), name);
-    return included in texts ? `${directive}"/${included}"` : whole;
-  });
+  return text.replaceAll(
+    /(^\s*#\s*include\s*|__has_include\s*\(\s*)"([^"]*\.\.\/[^"]+)"/gm,
+    (whole, directive, name) => {
+      const included = posix.join(posix.dirname(path), name);
+      return included in texts ? `${directive}"/${included}"` : whole;
+    },
+  );
 }
 
 const messages: Uint8Array[] = [];

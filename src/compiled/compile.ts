@@ -1,14 +1,14 @@
 /** Compiles C to WebAssembly with the machine's clang or the one from npm, and caches the result. */
 
-import { isUtf8 } from "node:buffer";
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { foreignFiles } from "../model/foreign-code.ts";
 import { requireOptions } from "../schema/arguments.ts";
+import { isFile, readComputedIncludes, readWithIncludes } from "../toolchain/c-sources.ts";
 import { readCached, writeCached } from "../toolchain/cache.ts";
 import { CompileError, type Replacement, replaceIn, sourceAt } from "../toolchain/sources.ts";
 import { type WidthFindings, widthFindings } from "./widths/width-warnings.ts";
@@ -175,7 +175,14 @@ function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
   const found = new Map<string, string>();
   const { folders, headers, others } = splitOptions(options);
   const searched = folders.map(({ path }) => path);
-  for (const path of [...paths, ...headers.map(({ path }) => path)]) readWithIncludes(path, searched, found);
+  const macros = Object.entries(defines).map(macroOption);
+  try {
+    for (const path of [...paths, ...headers.map(({ path }) => path)])
+      readWithIncludes(path, searched, found);
+    readComputedIncludes([...macros, ...others], searched, found);
+  } finally {
+    for (const path of found.keys()) foreignFiles.add(path);
+  }
   // The compiler sees only copies of the files that were read here, so the digest covers everything that is compiled.
   const used = folders.filter(({ path }) => [...found.keys()].some((file) => file.startsWith(path + sep)));
   const folder = commonFolder([...[...found.keys()].map(dirname), ...used.map(({ path }) => path)]);
@@ -183,7 +190,6 @@ function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
   const includes = [...used, ...headers].flatMap(({ flag, path }) => [flag, named(path)]);
   for (const one of replace) replaceIn(found, one);
   const texts = Object.fromEntries([...found].map(([path, text]) => [named(path), text]));
-  const macros = Object.entries(defines).map(macroOption);
   const given = [...macros, ...others, ...includes];
   const command = [...given, "-o", OUT, ...paths.map(named), ...runtime.command];
   const treeCommands = paths.map((path) => [
@@ -232,44 +238,6 @@ function splitOptions(options: readonly string[]) {
     else headers.push({ flag, path });
   }
   return { folders, headers, others };
-}
-
-const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
-
-/** A header that the code only asks for must be there too, or other code would be compiled. */
-const NAMED_HEADER = /(?:^\s*#\s*include|__has_include\s*\()\s*(["<])([^">]+)[">]/gm;
-
-/** Reads a file, and the headers that it includes from its own folder or from `searched`. The compiler provides the others. */
-function readWithIncludes(path: string, searched: readonly string[], found: Map<string, string>): void {
-  if (found.has(path)) return;
-  foreignFiles.add(path);
-  const text = readSource(path);
-  found.set(path, text);
-  for (const [, sign, name] of text.matchAll(NAMED_HEADER)) {
-    const folders = sign === "<" ? searched : [dirname(path), ...searched];
-    for (const included of folders.map((folder) => resolve(folder, name!)).filter(isFile))
-      readWithIncludes(included, searched, found);
-  }
-}
-
-const COMMENT_OR_LITERAL = /\/\/.*|\/\*[\s\S]*?\*\/|(["'])(?:\\[\s\S]|[^\\\n])*?\1/g;
-
-/** Each byte that is no UTF-8 becomes U+FFFD, which only a comment can bear. */
-function readSource(path: string): string {
-  let bytes: Buffer;
-  try {
-    bytes = readFileSync(path);
-  } catch {
-    throw new CompileError(`${path} cannot be read`);
-  }
-  const text = bytes.toString();
-  if (isUtf8(bytes)) return text;
-  const code = text.replaceAll(COMMENT_OR_LITERAL, (whole, quote) => (quote ? whole : ""));
-  const line = code.split("\n").find((one) => one.includes("\ufffd"));
-  if (line === undefined) return text;
-  throw new CompileError(
-    `${path} has a byte that is no UTF-8: write an escape such as \\351 in ${line.trim()}`,
-  );
 }
 
 function commonFolder(folders: readonly string[]): string {

@@ -109,6 +109,8 @@ export class Types {
   /** A member is one field, but the fields of a struct without a name belong to the struct around it. */
   #fields(member: Entry): CField[] {
     const { values } = member;
+    // A static member of C++ lies outside the struct.
+    if (values.has(AT.declaration)) return [];
     const name = String(values.get(AT.name) ?? "");
     const offset = Number(values.get(AT.memberLocation) ?? 0);
     const type = this.of(this.#inner(member));

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -24,6 +24,7 @@ test.each([
   ['#include "b.h"', (folder: string) => ["-I", folder]],
   ["#include <b.h>", (folder: string) => ["-isystem", folder]],
   ["#if __has_include(<b.h>)", (folder: string) => [`-I${folder}`]],
+  ["#if __has_include(CONFIG)", (folder: string) => ["-DCONFIG=<b.h>", `-I${folder}`]],
   ["", (folder: string) => ["-include", join(folder, "b.h")]],
   ["", (folder: string) => ["-include", "b.h", `-I${folder}`]],
 ])("headers that options lead to count, and their folder does not (%#)", (text, optionsFor) => {
@@ -52,4 +53,14 @@ test("no option or macro is dropped", () => {
   expect(digestOf({ defines: { FAST: true } })).toBe(digestOf({ defines: { FAST: 1 } }));
   expect(() => digestOf({ defines: { FAST: undefined } })).toThrow("the macro FAST is undefined");
   expect(() => digestOf({ flags: ["-DFAST"] })).toThrow("flags is no option of code");
+});
+
+test("a header above a linked folder is not taken for the one beside the link", () => {
+  const folder = mkdtempSync(join(tmpdir(), "muchado-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  mkdirSync(join(folder, "library/src"), { recursive: true });
+  for (const header of ["config.h", "library/config.h"]) writeFileSync(join(folder, header), "");
+  writeFileSync(join(folder, "library/src/a.c"), '#include "../config.h"');
+  symlinkSync(join(folder, "library/src"), join(folder, "link"), "junction");
+  expect(() => codeDigest({ files: [join(folder, "link/a.c")] })).toThrow("behind a symbolic link");
 });

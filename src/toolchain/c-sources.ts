@@ -1,0 +1,77 @@
+/** Reads C files and the headers that they lead to. */
+
+import { isUtf8 } from "node:buffer";
+import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { dirname, resolve, sep } from "node:path";
+import { CompileError } from "./sources.ts";
+
+export const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
+
+/** A header that the code only asks for must be there too, or other code would be compiled. */
+const NAMED_HEADER = /(?:^\s*#\s*include|__has_include\s*\()\s*(["<])([^">]+)[">]/gm;
+
+/** Reads a file, and the headers that it includes from its own folder or from `searched`. The compiler provides the others. */
+export function readWithIncludes(
+  path: string,
+  searched: readonly string[],
+  found: Map<string, string>,
+): void {
+  if (found.has(path)) return;
+  // A file that cannot be read is listed too, so that it is watched.
+  found.set(path, "");
+  const text = readSource(path);
+  found.set(path, text);
+  for (const header of headersOf(path, text.matchAll(NAMED_HEADER), searched))
+    readWithIncludes(header, searched, found);
+}
+
+const COMPUTED_HEADER = /__has_include\s*\(\s*\w/;
+const ANY_HEADER = /(["<])([\w./-]+\.(?:h|hh|hpp|inc))[">]/g;
+
+/** Where a macro says which header the code asks for, reads each that any file or option names. */
+export function readComputedIncludes(
+  options: readonly string[],
+  searched: readonly string[],
+  found: Map<string, string>,
+): void {
+  for (const [path, text] of found) {
+    if (!COMPUTED_HEADER.test(text)) continue;
+    const names = [...options, ...found.values()].join("\n").matchAll(ANY_HEADER);
+    for (const header of headersOf(path, names, searched)) readWithIncludes(header, searched, found);
+  }
+}
+
+/** @param names each with its opening sign.  @throws CompileError if the copies, which have no links, would lead elsewhere */
+function headersOf(path: string, names: Iterable<RegExpMatchArray>, searched: readonly string[]): string[] {
+  const fileAt = (one: string): string | false => isFile(one) && realpathSync.native(one);
+  return [...names].flatMap(([, sign, name]) =>
+    (sign === "<" ? searched : [dirname(path), ...searched]).flatMap((folder) => {
+      const [header, real] = [resolve(folder, name!), name!.includes("..") && fileAt(folder + sep + name)];
+      if (real && real !== fileAt(header))
+        throw new CompileError(
+          `${path} includes ${name} from behind a symbolic link: name the folder by its real path`,
+        );
+      return isFile(header) ? [header] : [];
+    }),
+  );
+}
+
+const COMMENT_OR_LITERAL = /\/\/.*|\/\*[\s\S]*?\*\/|(["'])(?:\\[\s\S]|[^\\\n])*?\1/g;
+
+/** Each byte that is no UTF-8 becomes U+FFFD, which only a comment can bear. */
+function readSource(path: string): string {
+  let bytes: Buffer;
+  try {
+    bytes = readFileSync(path);
+  } catch {
+    throw new CompileError(`${path} cannot be read`);
+  }
+  const text = bytes.toString();
+  if (isUtf8(bytes)) return text;
+  const code = text.replaceAll(COMMENT_OR_LITERAL, (whole, quote) => (quote ? whole : ""));
+  const line = code.split("\n").find((one) => one.includes("\ufffd"));
+  if (line === undefined) return text;
+  throw new CompileError(
+    `${path} has a byte that is no UTF-8: write an escape such as \\351 in ${line.trim()}`,
+  );
+}
