@@ -1,5 +1,6 @@
 //! Brings a node into the state after a list of inputs.
 
+use std::panic::{catch_unwind, AssertUnwindSafe};
 use std::sync::{Arc, Weak};
 
 use serde_json::{json, value::RawValue, Value};
@@ -25,7 +26,10 @@ impl<N: Node> Replay<N> {
     /// The outcome of the last input, or what is wrong with the inputs.
     pub fn run(&mut self, inputs: &[&RawValue]) -> Result<Value, String> {
         if !self.is_extended_by(inputs) {
-            (self.node, self.history) = (None, Vec::new());
+            // No run drops this node, so a panic in its `Drop` is no failure of the next one.
+            let discarded = self.node.take();
+            catch_unwind(AssertUnwindSafe(|| drop(discarded))).ok();
+            self.history.clear();
         }
         // Until the call has succeeded, no node is kept: a panic may leave it half changed.
         let mut node = self.node.take();

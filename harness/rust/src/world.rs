@@ -1,5 +1,6 @@
 //! The effects of a node.
 
+use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::sync::{Mutex, Weak};
 
@@ -14,7 +15,7 @@ pub struct World {
     /// `None` while earlier inputs are replayed, whose effects nobody reads.
     effects: Option<Vec<Value>>,
     /// What the harness lacks. A panic would blame the library for it.
-    lack: Option<&'static str>,
+    lack: Option<String>,
     /// Gone once the node has dropped its [`Start`](crate::Start), through which alone it can read.
     disk: Weak<Disk>,
 }
@@ -22,78 +23,85 @@ pub struct World {
 impl World {
     /// Sends a message to the node `to`.
     pub fn send(&mut self, to: u64, message: impl Serialize) {
-        self.record(|| json!({ "kind": "send", "to": to, "message": message }));
+        self.record("message", message, || json!({ "kind": "send", "to": to }));
     }
 
     /// Sends a message that traces show as `text`.
     pub fn send_as(&mut self, to: u64, message: impl Serialize, text: impl Display) {
-        self.record(|| json!({ "kind": "send", "to": to, "message": message, "text": text.to_string() }));
+        self.record("message", message, || json!({ "kind": "send", "to": to, "text": text.to_string() }));
     }
 
     /// Sends a message whose failure may be reported to [`Node::send_failed`](crate::Node::send_failed), even if it
     /// arrives. That holds only for the latest such message to each node.
     pub fn try_send(&mut self, to: u64, message: impl Serialize) {
-        self.record(|| json!({ "kind": "send", "to": to, "message": message, "canFail": true }));
+        self.record("message", message, || json!({ "kind": "send", "to": to, "canFail": true }));
     }
 
     /// Like [`try_send`](Self::try_send), for a message that traces show as `text`.
     pub fn try_send_as(&mut self, to: u64, message: impl Serialize, text: impl Display) {
-        self.record(|| {
-            json!({ "kind": "send", "to": to, "message": message, "text": text.to_string(), "canFail": true })
-        });
+        self.record(
+            "message",
+            message,
+            || json!({ "kind": "send", "to": to, "text": text.to_string(), "canFail": true }),
+        );
     }
 
     /// Hands a job to one of the model's `queues`. [`Node::work`](crate::Node::work) gets it in a later step, after
     /// the earlier jobs of that queue, unless a crash comes first.
     pub fn later(&mut self, queue: &str, job: impl Serialize) {
-        self.record(|| json!({ "kind": "job", "queue": queue, "job": job }));
+        self.record("job", job, || json!({ "kind": "job", "queue": queue }));
     }
 
     /// Like [`later`](Self::later), for a job that traces show as `text`.
     pub fn later_as(&mut self, queue: &str, job: impl Serialize, text: impl Display) {
-        self.record(|| json!({ "kind": "job", "queue": queue, "job": job, "text": text.to_string() }));
+        self.record("job", job, || json!({ "kind": "job", "queue": queue, "text": text.to_string() }));
     }
 
     /// Writes one key durably. A value that serializes to `null` deletes it.
     pub fn store(&mut self, key: &str, value: impl Serialize) {
-        self.write(|| json!({ key: value }));
+        self.store_all(BTreeMap::from([(key, value)]));
     }
 
     /// Writes all keys of a map or struct at once, so that no crash comes between them.
     pub fn store_all(&mut self, values: impl Serialize) {
-        self.write(|| json!(values));
-    }
-
-    /// Answers the client of request `id`.
-    pub fn answer(&mut self, id: u64, result: impl Serialize) {
-        self.record(|| json!({ "kind": "answer", "id": id, "result": result }));
-    }
-
-    pub(crate) fn new(is_recorded: bool, disk: Weak<Disk>) -> Self {
-        Self { effects: is_recorded.then(Vec::new), lack: None, disk }
-    }
-
-    pub(crate) fn lack(&mut self, what: &'static str) {
-        self.lack = Some(what);
-    }
-
-    pub(crate) fn into_effects(self) -> Result<Vec<Value>, &'static str> {
-        self.lack.map_or(Ok(self.effects.unwrap_or_default()), Err)
-    }
-
-    fn write(&mut self, values: impl Fn() -> Value) {
-        self.record(|| json!({ "kind": "store", "values": values() }));
+        self.record("values", &values, || json!({ "kind": "store" }));
         let Some(disk) = self.disk.upgrade() else { return };
-        if let Value::Object(values) = values() {
+        if let Ok(Value::Object(values)) = serde_json::to_value(values) {
             let mut disk = disk.lock().unwrap();
             disk.extend(values);
             disk.retain(|_, value| !value.is_null());
         }
     }
 
-    fn record(&mut self, effect: impl FnOnce() -> Value) {
-        if let Some(effects) = &mut self.effects {
-            effects.push(effect());
+    /// Answers the client of request `id`.
+    pub fn answer(&mut self, id: u64, result: impl Serialize) {
+        self.record("result", result, || json!({ "kind": "answer", "id": id }));
+    }
+
+    pub(crate) fn new(is_recorded: bool, disk: Weak<Disk>) -> Self {
+        Self { effects: is_recorded.then(Vec::new), lack: None, disk }
+    }
+
+    pub(crate) fn lack(&mut self, what: &str) {
+        self.lack = Some(what.into());
+    }
+
+    pub(crate) fn into_effects(self) -> Result<Vec<Value>, String> {
+        self.lack.map_or(Ok(self.effects.unwrap_or_default()), Err)
+    }
+
+    /// Adds an effect with `value` under `key`.
+    fn record(&mut self, key: &str, value: impl Serialize, rest: impl FnOnce() -> Value) {
+        let Some(effects) = &mut self.effects else { return };
+        match serde_json::to_value(value) {
+            Ok(value) => {
+                let mut effect = rest();
+                effect[key] = value;
+                effects.push(effect);
+            }
+            Err(error) => self.lack(&format!(
+                "JSON cannot hold the {key} ({error}): convert that part to a text or a list"
+            )),
         }
     }
 }

@@ -37,7 +37,7 @@ const ASSUMPTION_OF_RELEASE =
   "the code does the same in a release build: no `debug_assert!` or `cfg(debug_assertions)` changes a node";
 
 const ASSUMPTION_OF_JSON =
-  "serde's JSON keeps all that a node sends, stores and shows: no field is skipped, no `Some(None)`, `Some(())`, NaN or infinity occurs, the order of no map matters, and no two untagged variants look alike";
+  "serde's JSON keeps all that a node sends, stores and shows: no field is skipped, no `Some(None)`, `Some(())`, -0.0, NaN or infinity occurs, the order of no map matters, and no two untagged variants look alike";
 
 const ASSUMPTION_OF_PANICS =
   "a panic that the code catches, as Tokio does for its tasks, or that ends another thread, is no defect by itself";
@@ -55,7 +55,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
     ...(bin === undefined ? [] : [`--bin=${bin}`]),
     ...features.map((one) => `--features=${one}`),
   ];
-  const stamp = join(cargo.target, "muchado-stamp.json");
+  const stamp = join(cargo.target, `muchado-stamp${bin === undefined ? "" : `-${bin}`}.json`);
   for (const id of missedByCargo(stamp)) cargo.clean(id);
   const { artifacts, libraries, linkable, linking, scripted } = cargo.build([
     ...choice,

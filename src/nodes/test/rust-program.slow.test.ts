@@ -89,6 +89,11 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       });
     });
 
+    test("does not blame a node if the previous one panics as it is dropped", () => {
+      host.run([start, add(177)]);
+      expect(host.run([start])).toMatchObject({ observed: { term: 0 } });
+    });
+
     test("keeps no node that has panicked", () => {
       host.run([start, add(1)]);
       host.run([start, add(1), timer("fail")]);
@@ -106,6 +111,10 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
 
     test.skipIf(process.platform === "win32")("lets a node print", () => {
       expect(host.run([start, timer("print")])).toMatchObject({ effects: [] });
+    });
+
+    test("blames the harness for a message that JSON cannot hold", () => {
+      expect(() => host.run([start, timer("wide")])).toThrow("JSON cannot hold the message");
     });
 
     test("blames the harness for a message of another type", () => {
@@ -164,6 +173,9 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       const config = '[build]\nrustflags = ["-C", "overflow-checks=off"]\n';
       const folder = packageOf({ "src/main.rs": MAIN, ".cargo/config.toml": config });
       expect(() => reportIn(folder)).toThrow(/config.toml has the flag overflow-checks=off/);
+      writeFileSync(join(folder, ".cargo/config.toml"), 'include = ["fast.toml"]');
+      writeFileSync(join(folder, ".cargo/fast.toml"), config);
+      expect(() => reportIn(folder)).toThrow(/fast.toml has the flag/);
     });
 
     test("follows a file that has changed and is older than the build", () => {

@@ -66,7 +66,12 @@ export class Cargo {
     this.target = toolCache(`cargo-${digestOf(folder, [], [folder, ...features].join()).slice(0, 16)}`);
     const flags = Object.entries(process.env).filter(([name]) => name.endsWith("RUSTFLAGS"));
     const checking = flags.map(([name, text]) => [name, text!.replaceAll(TURNS_OFF, "$1=on")]);
-    this.#env = { ...SETTINGS, ...Object.fromEntries(checking), CARGO_TARGET_DIR: this.target };
+    this.#env = {
+      ...SETTINGS,
+      ...Object.fromEntries(checking),
+      CARGO_TARGET_DIR: this.target,
+      CARGO_BUILD_BUILD_DIR: this.target,
+    };
     // These two take the place of the flags in all files.
     if (!("RUSTFLAGS" in this.#env || "CARGO_ENCODED_RUSTFLAGS" in this.#env)) refuseUncheckedFlags(folder);
   }
@@ -144,13 +149,13 @@ function specOf(id: string): string {
 function refuseUncheckedFlags(folder: string): void {
   const folders = [process.env.CARGO_HOME || join(homedir(), ".cargo"), join(folder, ".cargo")];
   for (let at = folder; at !== dirname(at); at = dirname(at)) folders.push(join(dirname(at), ".cargo"));
-  const files = folders.flatMap((one) => [join(one, "config"), join(one, "config.toml")]);
-  for (const file of files.filter(existsSync)) {
-    const [flag] =
-      readFileSync(file, "utf8")
-        .replaceAll(/^\s*#.*$/gm, "")
-        .replaceAll("\n", " ")
-        .match(TURNS_OFF) ?? [];
+  const files = new Set(folders.flatMap((one) => [join(one, "config"), join(one, "config.toml")]));
+  for (const file of files) {
+    if (!existsSync(file)) continue;
+    const text = readFileSync(file, "utf8").replaceAll(/^\s*#.*$/gm, "");
+    for (const [, included] of text.matchAll(/["']([^"'\n]+\.toml)["']/g))
+      files.add(resolve(dirname(file), included!));
+    const [flag] = text.replaceAll("\n", " ").match(TURNS_OFF) ?? [];
     if (flag !== undefined)
       throw new HostError(
         `${file} has the flag ${flag}, which would hide failures: move it to a profile, or set RUSTFLAGS to the other flags`,
