@@ -72,9 +72,12 @@ const ASSUMPTIONS_OF_GOROUTINES = [
   "one order of goroutines, select cases and maps is explored within an input, without preemption, and other orders and random numbers lead to no other behaviour",
   "timers expire only when the harness fires them, each after a long time and while it is awaited, no time passes otherwise, a restart sets the clock back, and of a time it only matters whether it is past, now or future",
   "the timers of one Fire expire one by one, the shortest delay first, as if all were set at once, or in any one order after IgnoreDelays; no other order matters, nor a delay that only a timer keeps, nor an input or a new timer between two of them",
+  "it is no defect by itself if a method ends by runtime.Goexit, or if any goroutine but that of an input blocks for ever",
 ];
 const ASSUMPTION_OF_JSON =
   "it does no harm that values travel and are compared as JSON, in which 1 equals 1.0 and no two pointers lead to one object";
+const ASSUMPTION_OF_RUNTIME =
+  "the code does the same whatever GOMAXPROCS is, whatever `len` and `cap` say of a timer's channel, and whether or not a time has a monotonic reading";
 const ASSUMPTION_OF_C = "the memory of C holds no state of a node";
 
 function built(options: GoProgramOptions): Built {
@@ -99,6 +102,7 @@ function built(options: GoProgramOptions): Built {
     files: [...new Set([...watched, ...libraries])],
     assumptions: [
       ...(goroutines ? ASSUMPTIONS_OF_GOROUTINES : ASSUMPTIONS),
+      ASSUMPTION_OF_RUNTIME,
       ASSUMPTION_OF_JSON,
       ...(packages.some(usesC) ? [ASSUMPTION_OF_C] : []),
       ...assumptions,

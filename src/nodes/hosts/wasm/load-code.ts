@@ -43,15 +43,17 @@ function readModule(path: string): LoadedCode {
   }
 }
 
-/** Whether a module names Rust among its producers or in its symbols, or has a path of Rust's standard library. */
-export function isOfRust(module: Uint8Array): boolean {
+/** Whether a module names no producers, or Rust among them or in its symbols, or has a path of Rust's standard library. */
+export function mayBeOfRust(module: Uint8Array): boolean {
   const bytes = Buffer.from(module.buffer, module.byteOffset, module.byteLength);
   const producers = sectionsOf(module).filter(({ name }) => name === "producers");
   const isNamed = producers.some(({ start, end }) =>
     /\brustc?\b/i.test(bytes.toString("latin1", start, end)),
   );
   return (
-    isNamed || ["/rustc/", "library/core/src/", "rust_begin_unwind"].some((text) => bytes.includes(text))
+    producers.length === 0 ||
+    isNamed ||
+    ["/rustc/", "library/core/src/", "rust_begin_unwind"].some((text) => bytes.includes(text))
   );
 }
 

@@ -29,7 +29,8 @@ export class TypedMemory {
     this.#debug = debug;
     this.#omissions = new Omissions(debug, omit);
     const variables = (debug?.variables ?? []).filter(({ name }) => name !== "");
-    this.#heap = variables.find(isHeadOfHeap);
+    // The linker gives a removed variable an address of 2^31 or more.
+    this.#heap = variables.find((one) => isHeadOfHeap(one) && one.address < 2 ** 31);
     this.#roots = variables.filter((one) => one !== this.#heap).flatMap((one) => this.#partsOfVariable(one));
   }
 

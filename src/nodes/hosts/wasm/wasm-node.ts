@@ -72,7 +72,12 @@ export class WasmNode {
     const sandbox = this.#sandbox;
     return [
       sandbox.exports(FINGERPRINT) && "the harness's fingerprint shows the whole state of a node",
+      sandbox.exports(FINGERPRINT) &&
+        sandbox.imports("advance_clock") &&
+        "the fingerprint includes the node's clock",
       this.#omit.length > 0 && `the omitted fields hold no state of a node: ${this.#omit.join(", ")}`,
+      this.#omit.length > 0 &&
+        "an omitted name means all variables and structs of that name, in any file or function",
       this.#omit.length > 0 && NO_STALE_COPIES,
       sandbox.imports("clock_time_get") && ONE_CLOCK,
       sandbox.imports("clock_time_get") && sandbox.imports("advance_clock") && CLOCK_STARTS_OVER,

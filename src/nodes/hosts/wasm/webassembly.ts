@@ -4,7 +4,7 @@ import { Trap } from "../../../compiled/trap.ts";
 import { requireOptions } from "../../../schema/arguments.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
 import { type KnownState, KnownStates } from "./known-states.ts";
-import { type Code, isOfRust, loadCode } from "./load-code.ts";
+import { type Code, loadCode, mayBeOfRust } from "./load-code.ts";
 import { WasmNode } from "./wasm-node.ts";
 
 /** The options of `webassembly`. */
@@ -31,11 +31,11 @@ const CACHE_BYTES = 64 * 2 ** 20;
 
 /** Muchado does not build such a module, and cannot tell from it which of its crates have the checks. */
 const ASSUMPTION_OF_RUST =
-  "the Rust code was built with overflow checks and debug assertions, or none of them would fail";
+  "any Rust code was built with overflow checks and debug assertions, or none of them would fail";
 
 /** The standard libraries return an error without asking the host, and the code may ignore that. */
 const ASSUMPTION_OF_SYSTEM =
-  "the code does the same where files open, threads start, memory grows beyond 256 MB and a held lock or a wait blocks; here none of them does";
+  "the code does the same where files open, threads start, memory grows beyond 256 MB, a wait blocks, and a held lock blocks or refuses; here none of them does";
 
 const ASSUMPTION_OF_MEMORY =
   "the code uses no memory that is unset, freed, beyond its block or at NULL, writes to no constant, gives `memcpy` no ranges that overlap, keeps no `muchado_value` beyond its handler, and defines each `extern` variable";
@@ -68,7 +68,7 @@ export function webassembly(options: WebAssemblyOptions): Host {
       ASSUMPTION_OF_SYSTEM,
       ASSUMPTION_OF_MEMORY,
       ASSUMPTION_OF_TARGET,
-      ...(isOfRust(module) ? [ASSUMPTION_OF_RUST] : []),
+      ...(mayBeOfRust(module) ? [ASSUMPTION_OF_RUST] : []),
     ];
     loaded = { node, prepared: { digest, files, assumptions } };
     return loaded;

@@ -239,11 +239,12 @@ packages: () => cached() + typeof util.parseArgs,`,
     expect(repeat("packages")).not.toThrow();
     expect(host.prepare!().assumptions).toEqual([
       expect.stringMatching(/^nodes change no module-level or global object, and keep no state where/),
-      expect.stringMatching(/random numbers and clock/),
+      expect.stringMatching(/random numbers, process ids and clock/),
       expect.stringMatching(/immediates .* which of these kinds comes first/),
       expect.stringMatching(/^other timers/),
       expect.stringMatching(/in plain Node/),
       expect.stringMatching(/^storage that a node awaits/),
+      expect.stringMatching(/awaits for ever/),
       expect.stringContaining("strict mode"),
     ]);
   });

@@ -134,6 +134,10 @@ test.for([
   expect(sent("print")).toEqual(["printed"]);
 });
 
+test.for(["drawFromNone", "abortAtFraction"])("%s fails as it does in Node", (name) => {
+  expect(run(name)).toEqual({ failure: expect.stringContaining("RangeError") });
+});
+
 test.for([
   ["sendFunction", /^message\.done\[0\] is a function, which is no data at .*deeds\.ts:\d+$/],
   ["sendNowhere", /^a message goes to 3, but nodes are the numbers from 0 to 2/],

@@ -3,6 +3,9 @@
 import { createRequire } from "node:module";
 import { current, replace } from "./world.ts";
 
+const nodeCrypto: typeof import("node:crypto") = createRequire(import.meta.url)("node:crypto");
+const { randomInt: realRandomInt } = nodeCrypto;
+
 const random = (): number => current.world.draw() / 2 ** 32;
 
 /** @param fixed what `Math.random()` always returns, if given */
@@ -10,7 +13,7 @@ export function replaceRandomness(fixed: number | undefined): void {
   replace(Math, { random: fixed === undefined ? random : () => fixed });
   replace(crypto, { getRandomValues: fill, randomUUID });
   const randomBytes = withCallback((size: number) => fill(Buffer.alloc(size)));
-  replace(createRequire(import.meta.url)("node:crypto"), {
+  replace(nodeCrypto, {
     randomBytes,
     pseudoRandomBytes: randomBytes,
     randomFillSync: fill,
@@ -38,6 +41,8 @@ function fill<Target extends ArrayBufferView | ArrayBuffer>(
 
 function randomInt(first: number, second?: number): number {
   const [least, limit] = second === undefined ? [0, first] : [first, second];
+  // It throws for an empty range and for fractions.
+  realRandomInt(least, limit);
   return least + Math.floor(random() * (limit - least));
 }
 

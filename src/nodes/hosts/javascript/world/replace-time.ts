@@ -57,6 +57,7 @@ const MAX_DELAY = 2 ** 31 - 1;
 
 function start(run: Run, delay: number | undefined, given: unknown[], repeats = false): Timer {
   if (typeof run !== "function") throw new TypeError("the callback of a timer must be a function");
+  if (typeof delay === "bigint") throw new TypeError("the delay of a timer must not be a bigint");
   const { clock } = current.world;
   const asked = Math.max(repeats ? 1 : 0, Math.ceil(Number(delay)) || 0);
   const milliseconds = asked > MAX_DELAY ? 1 : asked;
@@ -95,6 +96,8 @@ async function* ticks(delay?: number, value?: unknown, options?: Options): Async
 }
 
 function abortLater(delay: number): AbortSignal {
+  if (delay !== delay >>> 0)
+    throw new RangeError(`the delay of AbortSignal.timeout is ${delay}, and must be a whole number`);
   const controller = new AbortController();
   const reason = new DOMException("The operation was aborted due to timeout", "TimeoutError");
   start(controller.abort.bind(controller), delay, [reason]);
