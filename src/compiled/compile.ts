@@ -8,7 +8,7 @@ import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { foreignFiles } from "../model/foreign-code.ts";
 import { requireOptions } from "../schema/arguments.ts";
-import { isFile, readComputedIncludes, readWithIncludes } from "../toolchain/c-sources.ts";
+import { isFile, readWithIncludes } from "../toolchain/c-sources.ts";
 import { readCached, writeCached } from "../toolchain/cache.ts";
 import { CompileError, type Replacement, replaceIn, sourceAt } from "../toolchain/sources.ts";
 import { type WidthFindings, widthFindings } from "./widths/width-warnings.ts";
@@ -172,17 +172,13 @@ export function sourceFiles(sources: Sources): string[] {
 function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
   const { files, defines = {}, options = [], replace = [] } = requireSources(sources);
   const paths = files.map(sourceAt);
-  const found = new Map<string, string>();
   const { folders, headers, others } = splitOptions(options);
-  const searched = folders.map(({ path }) => path);
   const macros = Object.entries(defines).map(macroOption);
-  try {
-    for (const path of [...paths, ...headers.map(({ path }) => path)])
-      readWithIncludes(path, searched, found);
-    readComputedIncludes([...macros, ...others], searched, found);
-  } finally {
-    for (const path of found.keys()) foreignFiles.add(path);
-  }
+  const found = readWithIncludes([...paths, ...headers.map(({ path }) => path)], {
+    searched: folders.map(({ path }) => path),
+    options: [...macros, ...others],
+    onPath: (path) => foreignFiles.add(path),
+  });
   // The compiler sees only copies of the files that were read here, so the digest covers everything that is compiled.
   const used = folders.filter(({ path }) => [...found.keys()].some((file) => file.startsWith(path + sep)));
   const folder = commonFolder([...[...found.keys()].map(dirname), ...used.map(({ path }) => path)]);

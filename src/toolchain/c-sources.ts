@@ -9,36 +9,39 @@ export const isFile = (path: string): boolean => existsSync(path) && statSync(pa
 
 /** A header that the code only asks for must be there too, or other code would be compiled. */
 const NAMED_HEADER = /(?:^\s*#\s*include|__has_include\s*\()\s*(["<])([^">]+)[">]/gm;
-
-/** Reads a file, and the headers that it includes from its own folder or from `searched`. The compiler provides the others. */
-export function readWithIncludes(
-  path: string,
-  searched: readonly string[],
-  found: Map<string, string>,
-): void {
-  if (found.has(path)) return;
-  // A file that cannot be read is listed too, so that it is watched.
-  found.set(path, "");
-  const text = readSource(path);
-  found.set(path, text);
-  for (const header of headersOf(path, text.matchAll(NAMED_HEADER), searched))
-    readWithIncludes(header, searched, found);
-}
-
 const COMPUTED_HEADER = /__has_include\s*\(\s*\w/;
 const ANY_HEADER = /(["<])([\w./-]+\.(?:h|hh|hpp|inc))[">]/g;
 
-/** Where a macro says which header the code asks for, reads each that any file or option names. */
-export function readComputedIncludes(
-  options: readonly string[],
-  searched: readonly string[],
-  found: Map<string, string>,
-): void {
+interface HeaderSearch {
+  /** The folders of headers, besides that of the including file. The compiler provides the other headers. */
+  readonly searched: readonly string[];
+  /** The compiler's options, which may name headers in macros. */
+  readonly options: readonly string[];
+  /** Hears of each file, even one that cannot be read. */
+  readonly onPath: (path: string) => void;
+}
+
+/** The texts of files and of their headers, by path.  @throws CompileError */
+export function readWithIncludes(
+  paths: readonly string[],
+  { searched, options, onPath }: HeaderSearch,
+): Map<string, string> {
+  const found = new Map<string, string>();
+  const read = (path: string): void => {
+    if (found.has(path)) return;
+    onPath(path);
+    const text = readSource(path);
+    found.set(path, text);
+    for (const header of headersOf(path, text.matchAll(NAMED_HEADER), searched)) read(header);
+  };
+  for (const path of paths) read(path);
+  // Where a macro says which header the code asks for, it may be any that a file or an option names.
   for (const [path, text] of found) {
     if (!COMPUTED_HEADER.test(text)) continue;
     const names = [...options, ...found.values()].join("\n").matchAll(ANY_HEADER);
-    for (const header of headersOf(path, names, searched)) readWithIncludes(header, searched, found);
+    for (const header of headersOf(path, names, searched)) read(header);
   }
+  return found;
 }
 
 /** @param names each with its opening sign.  @throws CompileError if the copies, which have no links, would lead elsewhere */

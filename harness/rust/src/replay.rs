@@ -1,13 +1,12 @@
 //! Brings a node into the state after a list of inputs.
 
-use std::panic::{catch_unwind, AssertUnwindSafe};
 use std::sync::{Arc, Weak};
 
 use serde_json::{json, value::RawValue, Value};
 
 use crate::read::{self, Event};
 use crate::world::Disk;
-use crate::{Node, World};
+use crate::{panics, Node, World};
 
 /// Keeps the node of the previous call, because the next call often only adds inputs.
 pub(crate) struct Replay<N> {
@@ -28,7 +27,7 @@ impl<N: Node> Replay<N> {
         if !self.is_extended_by(inputs) {
             // No run drops this node, so a panic in its `Drop` is no failure of the next one.
             let discarded = self.node.take();
-            catch_unwind(AssertUnwindSafe(|| drop(discarded))).ok();
+            panics::catch(|| drop(discarded)).ok();
             self.history.clear();
         }
         // Until the call has succeeded, no node is kept: a panic may leave it half changed.
