@@ -12,7 +12,7 @@ const PROGRAM_ALONE_MILLISECONDS = 1000;
 const LIBRARY_ALONE_MILLISECONDS = 2000;
 
 export const searchOnThreads: Engine = async (context, options) => {
-  const { instance, reference, file } = context.plan;
+  const { instance, reference, file, proof } = context.plan;
   if (reference === undefined) return undefined;
   const { workers, stepSeconds, canBeBrief = true, checkpoints } = context.settings;
   const { others, spare, onLook } = context.resources;
@@ -21,6 +21,9 @@ export const searchOnThreads: Engine = async (context, options) => {
   const beginsAlone = canBeBrief && (isProgram(instance) || isLibrary);
   const alone = isLibrary ? LIBRARY_ALONE_MILLISECONDS : PROGRAM_ALONE_MILLISECONDS;
   const aloneFor = Math.max(0, alone - 1000 * context.seconds);
+  // A model file may keep something of one run in its variables. A kept thread holds the memory that its search reserved,
+  // and Linux would refuse to start a solver.
+  const keepsThreads = (isProgram(instance) || file === undefined) && proof === undefined;
   const exploration = await exploreParallel(instance, {
     ...options,
     workers,
@@ -28,8 +31,7 @@ export const searchOnThreads: Engine = async (context, options) => {
     stepSeconds,
     disk: context.disk,
     others: beginsAlone ? Promise.all([others, wait(aloneFor, null, { ref: false })]) : others,
-    // A model file may keep something of one run in its variables.
-    spare: isProgram(instance) || file === undefined ? spare : undefined,
+    spare: keepsThreads ? spare : undefined,
     ...(snapshots && { snapshots }),
     ...(resume && !options.isRepeated && { resume }),
     signal: context.ending,
