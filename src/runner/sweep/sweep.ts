@@ -76,6 +76,8 @@ class Sweeper {
   /** The choices that have been searched to their end. */
   readonly #searched = new Set<string>();
   #checkSeconds = 0;
+  /** Planning a choice may build a harness, which takes minutes. Checks and random runs get no part of that time. */
+  #planningSeconds = 0;
   readonly #randomTurns = this.#drawRandomTurns();
   readonly #random = { seconds: 0, runs: 0 };
 
@@ -130,13 +132,14 @@ class Sweeper {
   #nextTask(isIdle: boolean): Promise<void> | undefined {
     const { workers, limits } = this.#means.settings;
     const left = (limits.maxSeconds ?? Infinity) - this.#seconds;
-    const saved = CHECKED_PART * workers * this.#seconds - this.#checkSeconds;
+    const spent = this.#seconds - this.#planningSeconds;
+    const saved = CHECKED_PART * workers * spent - this.#checkSeconds;
     const allowed = this.#table.isEmpty ? left : saved + CHECKED_PART * workers * left;
     const best = this.#table.bestScouted(Math.min(left, allowed), MIN_WORTH);
     // A check waits until its time is saved up, unless it would then be too late.
     if (best !== undefined && (best.seconds <= saved || 2 * best.seconds >= left)) return this.#confirm(best);
     const part = RANDOM_PARTS[blackBoxOf(this.#plan.instance) ? "library" : "model"];
-    const isRandomDue = this.#random.seconds < part * workers * (this.#seconds - RANDOM_DELAY_SECONDS);
+    const isRandomDue = this.#random.seconds < part * workers * (spent - RANDOM_DELAY_SECONDS);
     if (isRandomDue && this.#frontier.hasCandidates)
       return this.#runAtRandom(this.#randomTurns.next().value, left);
     const turn = this.#frontier.next();
@@ -218,6 +221,7 @@ class Sweeper {
 
   /** `undefined` if the model refuses these bounds. */
   #planAt(choice: Choice, command?: "simulate"): PlannedRun | undefined {
+    const start = this.#seconds;
     try {
       return this.#sweep.planAt(choice, command);
     } catch (error) {
@@ -231,6 +235,8 @@ class Sweeper {
         this.#fail({ ...broken, ...assignmentsOf(this.#sweep.axes, choice) });
       } else if (!isRestricted(this.#sweep.axes, choice)) this.#refusal ??= error.message;
       return undefined;
+    } finally {
+      this.#planningSeconds += this.#seconds - start;
     }
   }
 
