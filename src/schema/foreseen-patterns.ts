@@ -13,7 +13,7 @@ import { RecordPlace } from "./types/record.ts";
 /** `servers[at] =`, with the name of the array. */
 const ASSIGNMENT = /\b(\w+)\[(?:[^[\]]|\[[^[\]]*\])+\]\s*=(?!=)/g;
 
-/** It misses an assignment in a function outside `code`, and one through a variable with another name. */
+/** It misses an assignment in a function outside `code`, and one through a variable with another name. The probes of a model file see those. */
 export function foreseenPatterns(root: AnyType, code: readonly AnyFunction[]): AccessPatterns {
   const fields = typesIn(root).flatMap((type) => (type instanceof RecordPlace ? type.fields : []));
   const arrays = fields.flatMap(([name, type]) => (type instanceof RowsPlace ? name : []));

@@ -116,3 +116,19 @@ test("A model in hand, which has no probes, is refused in late states too", asyn
     expect([IDIOMS[i], failure !== null]).toEqual([IDIOMS[i], true]);
   }
 });
+
+test.each(["all[at] = EMPTY", "[all[at]] = [EMPTY]"])(
+  "A write after `%s` in a helper leaves the constant alone",
+  async (assignment) => {
+    const source = `import { array, model, range, record, system } from "muchado";
+const EMPTY = { x: 1 };
+function reset(all, at) { ${assignment}; if (at === 0) all[at].x = 2; }
+export default model({ name: "reset", about: "two rows", bounds: {}, system: () =>
+  system({ rows: array(2, record({ x: range(0, 2) })) }, ({ action, always }) => ({
+    actions: { reset: action({ at: range(0, 1) }, (s, { at }) => reset(s.rows, at)) },
+    properties: { notReset: always((s) => s.rows[1].x !== 1) },
+  })) });`;
+    const [found] = await openModule(join(folder({ "reset.mjs": source }), "reset.mjs"));
+    expect(explore(instantiate(found!.model), { maxBytes: 2 ** 24 }).ending).toBe("violation");
+  },
+);

@@ -1,6 +1,6 @@
 /**
- * Inserts probes into the bundle of a model file: one at each branch, and one at each comparison that may be of objects. See
- * `probes.ts` for what they do. No line moves, and the columns of the source map are corrected.
+ * Inserts probes into the bundle of a model file: at each branch, and at each comparison or assignment of an element that may be of
+ * objects. See `probes.ts` for what they do. No line moves, and the columns of the source map are corrected.
  */
 
 import { type AnyNode, parse, type WhileStatement } from "acorn";
@@ -14,7 +14,7 @@ export function instrument({ code, mappings }: MappedCode): MappedCode {
   const probes = new Probes();
   probes.visit(parse(code, { ecmaVersion: "latest", sourceType: "module" }), false);
   const names =
-    "counts: $probeCounts, reach: $probeReach, present: $probePresent, left: $probeLeft, right: $probeRight, sought: $probeSought";
+    "counts: $probeCounts, reach: $probeReach, present: $probePresent, left: $probeLeft, right: $probeRight, sought: $probeSought, target: $probeTarget";
   const prelude = `import { probesOfFile as $probesOfFile } from ${JSON.stringify(PROBES.href)}; const { ${names} } = $probesOfFile(${probes.count});`;
   const start = code.startsWith("#!") ? code.indexOf("\n") + 1 : 0;
   const insertions = [[start, prelude] as const, ...probes.insertions].sort(([a], [b]) => a - b);
@@ -48,6 +48,8 @@ class Probes {
 
   #plan(node: AnyNode): void {
     const { type } = node;
+    if (type === "AssignmentExpression" && node.operator === "=" && !PRIMITIVE.includes(node.right.type))
+      this.#target(node.left);
     if (type === "BlockStatement") this.#statements(node.body);
     else if (type === "SwitchCase") this.#statements(node.consequent);
     else if (type === "IfStatement") this.#statement(node.consequent, node.alternate);
@@ -61,6 +63,12 @@ class Probes {
     else if (type === "MemberExpression" && node.optional)
       this.#wrap(node.object, " $probePresent((", `), ${this.count++})`);
     else if (type === "CallExpression") this.#call(node);
+  }
+
+  #target(node: AnyNode | null): void {
+    if (node?.type === "ArrayPattern") for (const element of node.elements) this.#target(element);
+    else if (node?.type === "MemberExpression" && node.computed && node.object.type !== "Super")
+      this.#wrap(node.object, " $probeTarget((", "))");
   }
 
   #call({ callee, arguments: [first, second] }: AnyNode & { type: "CallExpression" }): void {

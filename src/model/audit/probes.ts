@@ -4,6 +4,7 @@
  */
 
 import { alarm } from "../../schema/drafts/alarm.ts";
+import { beforeAssignment } from "../../schema/drafts/guarded-arrays.ts";
 import { equal } from "../../schema/equal.ts";
 import { isHashConsed } from "../../schema/plain/hash-consing.ts";
 import { contentOfValue, knownContent } from "./content.ts";
@@ -115,6 +116,7 @@ export function probesOfFile(count: number) {
   return {
     counts,
     reach,
+    target: beforeAssignment,
     present: <V>(value: V, probe: number): V => {
       if (counts[probe] === 0 && value !== null && value !== undefined) reach(probe);
       return value;

@@ -4,7 +4,19 @@
  * every step.
  */
 
-import { Unforeseen } from "./replaced.ts";
+import { type Replaced, Unforeseen } from "./replaced.ts";
+
+const GUARD = Symbol("guard");
+
+/**
+ * The probes of a model file call this before they assign an element. After the step it would be too late: the array would have held
+ * the body's own object, which may be a constant, and a write to the row would have changed it.
+ * @throws Unforeseen if `target` is a guarded array
+ */
+export function beforeAssignment<T>(target: T): T {
+  if (Array.isArray(target)) (target as { [GUARD]?: Replaced })[GUARD]?.interrupt("assignsElements");
+  return target;
+}
 
 export class GuardedArrays {
   readonly #all: { readonly path: string; readonly array: unknown[]; readonly parts: unknown[] }[] = [];
@@ -12,7 +24,8 @@ export class GuardedArrays {
   /** An unrolled {@link check} for the hot loop. It must follow every step, because a second swap would undo the first. */
   afterStep: () => void = () => {};
 
-  add(path: string, array: unknown[]): void {
+  add(path: string, array: unknown[], replaced: Replaced): void {
+    Object.defineProperty(array, GUARD, { value: replaced });
     this.#all.push({ path, array, parts: [...array] });
     this.afterStep = () => {
       this.afterStep = this.#compile();

@@ -246,7 +246,7 @@ export class Unit {
   readonly guard = (path: string, array: unknown[]): readonly unknown[] => {
     if (this.onlyLooks) return Object.freeze(array);
     if (this.#accessPatterns.assignsElements) return noticing(array, this.replaced);
-    this.#guarded.add(path, array);
+    this.#guarded.add(path, array, this.replaced);
     return array;
   };
 
