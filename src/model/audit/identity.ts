@@ -17,11 +17,12 @@ export const COMPARED =
 /**
  * Which objects code gets for parts and values:
  * * `own`: each part is itself, as in a search.
+ * * `bare`: likewise, and a value is not behind a strict view.
  * * `shared`: equal things are one object.
  * * `shared with values`: likewise, but two parts never are.
  * * `apart`: a part is a new object each time that it is read.
  */
-export type Identities = "own" | "shared" | "shared with values" | "apart";
+export type Identities = "own" | "bare" | "shared" | "shared with values" | "apart";
 
 /** Each part is compared with at most this many others. */
 const MAX_PARTS = 64;
@@ -70,6 +71,7 @@ export class Sharing {
   }
 
   part(part: MutablePart, state: number): object {
+    if (this.#identities === "bare") return part.view;
     if (this.#identities === "apart") return part.isRow ? part.view : new Proxy(part.view, {});
     const known = this.#groupOf.get(part.view);
     if (known !== undefined) return this.#shown(known, part.view);
@@ -83,6 +85,7 @@ export class Sharing {
   }
 
   value(view: object, value: object): object {
+    if (this.#identities === "bare") return value;
     const known = this.#groupOf.get(view);
     if (known !== undefined) return this.#shown(known, view);
     const content = contentOfValue(value);

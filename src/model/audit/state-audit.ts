@@ -22,6 +22,7 @@ import { requireNoAssignment } from "./reassigned-state.ts";
 import { requireNoResult } from "./returned-state.ts";
 import { typesWithEquals } from "./sorts.ts";
 import type { Observer } from "./strict/observer.ts";
+import { WrongIndex } from "./strict/strict-draft.ts";
 import { StrictValues } from "./strict/strict-values.ts";
 
 /** Model code that can be run several times. It returns its result as comparable data. */
@@ -243,6 +244,9 @@ export class StateAudit {
     const own = this.#run(code, "own");
     if ("thrown" in own) {
       const cause = own.thrown instanceof ActionError ? own.thrown.cause : own.thrown;
+      // `type.values().indexOf(s.value)` finds a value, but not its strict view.
+      const bare = cause instanceof WrongIndex ? this.#run(code, "bare") : own;
+      if ("result" in bare) return bare;
       if (cause instanceof Misread) throw own.thrown;
       return own;
     }

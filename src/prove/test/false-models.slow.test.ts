@@ -305,3 +305,12 @@ test("a search and a proof agree on the order of a wide set", async () => {
   expect((await check(model, { bounds: { nodes: 12 } })).verdict).toBe("holds");
   expect((await prove(model, OPTIONS)).failure).toBeNull();
 });
+
+test("a search and a proof agree on the index of a value among those of its type", async () => {
+  const source = sourceOf({
+    before: "const pair = subset(range(0, 1)), pairs = pair.values();",
+    state: "pair, used: array(4, flag())",
+    parts: `actions: { use: action({}, (s) => void (s.used[pairs.indexOf(s.pair)] = true)) }, properties: { fine: always(() => true) }`,
+  });
+  expect((await prove(modelFrom(source), OPTIONS)).verdict).toBe("proved");
+});

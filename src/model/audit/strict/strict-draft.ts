@@ -18,6 +18,9 @@ import { type Method, StrictValues } from "./strict-values.ts";
 /** An index, or what a faulty calculation of one gives. */
 const INDEX = /^(-?\d.*|NaN|null|undefined)$/;
 
+/** Code writes at an index that an array lacks. */
+export class WrongIndex extends Misread {}
+
 /** A strict view of the plain `draft` of a whole state.  @throws Misread from code that misuses the view */
 export function strictDraft<D>(root: AnyType, draft: D, observer: Observer = {}): D {
   return new StrictViews(new StrictValues(root, observer), observer).of(root, draft as object, "") as D;
@@ -126,11 +129,9 @@ class StrictViews {
       set: (target, name, value) => {
         if (name === "length") return value === (target as unknown[]).length || resized();
         if (typeof name === "string" && !Object.hasOwn(target, name))
-          throw new Misread(
-            INDEX.test(name)
-              ? muted(() => outside(name)).message
-              : `${path}.${name} is no element of the array`,
-          );
+          throw INDEX.test(name)
+            ? new WrongIndex(muted(() => outside(name)).message)
+            : new Misread(`${path}.${name} is no element of the array`);
         return this.#assign(target, name, value, elementPath(path, index, Number(name) - index.low));
       },
       deleteProperty: resized,
