@@ -66,16 +66,21 @@ test.for([
   expect(await assumedWith(body)).toEqual([expect.stringMatching(text)]);
 });
 
-test("the verdict names a call of a print that the model has replaced", async () => {
-  const source = sourceOf({ before, state, parts: large("option(digit).print(1);") });
+test.for([
+  large("option(digit).print(1);"),
+  "actions: { stay: action({}, () => {}) }, properties: { go: step((_, s) => s.last === null || digit.print(1)) }",
+])("the verdict names a call of a print that the model has replaced: %s", async (parts) => {
+  const source = sourceOf({ before, state, parts });
   const model = modelFrom(`((digit) => ${source})(Object.assign(range(0, 9), { print: String }))`);
   expect(await assumedFor(instantiate(model))).toContainEqual(expect.stringMatching(/`print`.*: go$/));
 });
 
-test("the verdict names a read of a constant that was skipped when the model loaded", async () => {
+test.for([
+  "const get = () => most; if (get) return get; const most = 3;",
+  "switch (1) { case 0: const most = 3; case 1: return () => most; }",
+])("the verdict names a read of a constant that was skipped when the model loaded: %s", async (skipping) => {
   const source = sourceOf({ before, state, parts: large("get();") });
-  const skipping = "(() => { const get = () => most; if (get) return get; const most = 3; })()";
-  const model = modelFrom(`((get) => ${source})(${skipping})`);
+  const model = modelFrom(`((get) => ${source})((() => { ${skipping} })())`);
   expect(await assumedFor(instantiate(model))).toEqual([expect.stringMatching(/has skipped: go$/)]);
 });
 
@@ -137,6 +142,21 @@ test.for([
 ] as const)("a proof does not overlook %s", ([, body, message]) => {
   const parts = `actions: { go: action({ to: id }, (s, p) => { ${body} }) }`;
   expect(objectionsTo(sourceOf({ state: "a: id", parts }))).toMatch(message);
+});
+
+test("bodies that a bound chooses do not share their parameters", () => {
+  const parts = `actions: { go: action({}, nodes > 2 ? (s, p) => p.to > 0 : () => {}),
+    other: action({ to: id }, nodes > 2 ? () => {} : () => true) }`;
+  expect(objectionsTo(sourceOf({ state: "a: id", parts }))).toMatch("not a parameter");
+});
+
+test("=== on sequences is refused if the state has their records' fields in two orders", async () => {
+  const source = sourceOf({
+    before: "const log = () => sequence(record({ v: flag(), u: flag() }), 1), all = log().values();",
+    state: "last: option(record({ u: flag(), v: flag() })), log: log()",
+    parts: "actions: { go: action({}, (s) => all.some((one) => one === s.log)) }",
+  });
+  await expect(checked(instantiate(modelFrom(source)), EFFORT)).rejects.toThrow("in one order");
 });
 
 test("a wrapper cannot drop the update of the history from a body", () => {
