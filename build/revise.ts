@@ -1,6 +1,6 @@
 /**
- * `npm run revise [-- NAME…]` raises the revision of each built-in model whose sampled behaviour has changed. A named model is
- * raised in any case, with its mutants: the sample misses rare steps, and does not evaluate properties.
+ * `npm run revise [-- NAME…]` raises the revision of each built-in model whose sampled behaviour has changed, or that is named.
+ * What is made from the model rises with it: a sample misses rare steps, and does not evaluate properties.
  */
 
 import { writeFileSync } from "node:fs";
@@ -15,13 +15,15 @@ if (unknown !== undefined) {
 }
 
 const before = readRevisions();
+const samples = new Map(all.map((one) => [one.name, one.sample()]));
+const hasChanged = (name: string): boolean =>
+  names.includes(name) || samples.get(name) !== before[name]?.sample;
 const after: Revisions = {};
-for (const one of all) {
-  const [old, sample] = [before[one.name], one.sample()];
-  const isChanged = sample !== old?.sample || names.includes(one.name) || names.includes(one.base);
-  const revision = (old?.revision ?? 0) + Number(isChanged);
-  after[one.name] = { revision, sample };
-  if (isChanged) console.log(`${one.name}@${revision}`);
+for (const { name, base } of all) {
+  const rises = hasChanged(name) || hasChanged(base);
+  const revision = (before[name]?.revision ?? 0) + Number(rises);
+  after[name] = { revision, sample: samples.get(name) ?? null };
+  if (rises) console.log(`${name}@${revision}`);
 }
 const lines = Object.entries(after).map(
   ([name, { revision, sample }]) =>
