@@ -67,7 +67,7 @@ export type { SequentialObject } from "./history/operations/sequential-object.ts
 export { canonicalText, type Value } from "./history/operations/value.ts";
 export type { CatalogEntry, Mutant, PinnedRun } from "./model/catalog.ts";
 export type { AdoImplementation, Cluster, Election, Leadership, Over } from "./model/implementation.ts";
-export { type Instance, instantiate } from "./model/instance.ts";
+export { type Instance, instantiateInHand as instantiate } from "./model/instance.ts";
 export type { ModelReference } from "./model/load.ts";
 export {
   type Action,

@@ -4,11 +4,11 @@ import { shareOrders } from "../schema/common-order.ts";
 import type { Domain } from "../schema/domain.ts";
 import { boundlessly, withTypes } from "../schema/drafts/boundless.ts";
 import { type Address, Allocator } from "../schema/drafts/layout.ts";
-import type { AccessPatterns } from "../schema/drafts/replaced.ts";
+import { type AccessPatterns, noAccessPatterns } from "../schema/drafts/replaced.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
-import { foreseenPatterns } from "../schema/foreseen-patterns.ts";
-import { internedIn } from "../schema/parts.ts";
+import { internedIn, typesIn } from "../schema/parts.ts";
 import { asDomain } from "../schema/received.ts";
+import { RowsPlace } from "../schema/types/array.ts";
 import type { InternedType } from "../schema/types/interned.ts";
 import { part, RecordPlace, SPENT } from "../schema/types/record.ts";
 import { RangeType } from "../schema/types/values.ts";
@@ -90,9 +90,25 @@ const MAX_FAIR_CHOICES = 1024;
 export { SPENT };
 
 /**
+ * The models that callers have passed as objects. They have no probes that would announce an assignment to a row (see
+ * `guarded-arrays.ts`), so their searches expect one from the start.
+ */
+export const modelsInHand = new WeakSet<Model>();
+
+/**
  * Builds a model at `bounds` and `faults`. Omitted values take their defaults.
  * @throws BoundsError for an unknown or invalid bound or fault; RangeError for a broken model.
  */
+export function instantiateInHand(
+  model: Model,
+  bounds: Assignments = {},
+  faults: Assignments = {},
+): Instance {
+  modelsInHand.add(model);
+  return instantiate(model, bounds, faults);
+}
+
+/** Like {@link instantiateInHand}, for a model that is built in, has probes, or is known to be in hand. */
 export function instantiate(
   model: Model,
   bounds: { readonly [name: string]: number } = {},
@@ -213,10 +229,9 @@ function build(
   const conjuncts = Object.entries(system.invariant ?? {}).map(
     ([name, test]) => [name, vocabulary.always(test)] as const,
   );
-  const accessPatterns = foreseenPatterns(root, [
-    model.system,
-    ...all.map(({ body }) => wrapped.get(body) ?? body),
-  ]);
+  const assignsElements =
+    modelsInHand.has(model) && !system.isPure && typesIn(root).some((type) => type instanceof RowsPlace);
+  const accessPatterns = { ...noAccessPatterns(), assignsElements };
   const instance: Instance = {
     model,
     bounds: statedBounds(model, chosen),

@@ -1,7 +1,7 @@
 /** Tests of a real system that are drawn from a model: `muchado/testing`. */
 
 import fc from "fast-check";
-import { type Instance, instantiate } from "../model/instance.ts";
+import { type Instance, instantiateInHand } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
 import { initialStates } from "../model/plain.ts";
 import { DrivenRun, DrivenStep } from "./driven-run.ts";
@@ -33,7 +33,7 @@ export async function drive<S, M extends Model>(
   system: DrivenSystem<S, M>,
   { bounds, faults, steps = STEPS, replayPath, ...parameters }: DriveOptions = {},
 ): Promise<void> {
-  const instance = instantiate(model, bounds, faults);
+  const instance = instantiateInHand(model, bounds, faults);
   requireFunctions(instance, system);
   const firstStates = initialStates(instance);
   const drawnSteps = instance.transitions.map((transition) =>

@@ -117,10 +117,14 @@ test("A model in hand, which has no probes, is refused in late states too", asyn
   }
 });
 
-test.each(["all[at] = EMPTY", "[all[at]] = [EMPTY]"])(
-  "A write after `%s` in a helper leaves the constant alone",
-  async (assignment) => {
-    const source = `import { array, model, range, record, system } from "muchado";
+test.each([
+  "all[at] = EMPTY",
+  "[all[at] = EMPTY] = []",
+  "({ EMPTY: all[at] } = { EMPTY })",
+  "all.splice(at, 1, EMPTY)",
+  "all.fill(EMPTY, at, at + 1)",
+])("A write after `%s` in a helper leaves the constant alone", async (assignment) => {
+  const source = `import { array, model, range, record, system } from "muchado";
 const EMPTY = { x: 1 };
 function reset(all, at) { ${assignment}; if (at === 0) all[at].x = 2; }
 export default model({ name: "reset", about: "two rows", bounds: {}, system: () =>
@@ -128,7 +132,9 @@ export default model({ name: "reset", about: "two rows", bounds: {}, system: () 
     actions: { reset: action({ at: range(0, 1) }, (s, { at }) => reset(s.rows, at)) },
     properties: { notReset: always((s) => s.rows[1].x !== 1) },
   })) });`;
-    const [found] = await openModule(join(folder({ "reset.mjs": source }), "reset.mjs"));
-    expect(explore(instantiate(found!.model), { maxBytes: 2 ** 24 }).ending).toBe("violation");
-  },
-);
+  const file = join(folder({ "reset.mjs": source }), "reset.mjs");
+  const bare = new Map((await openExports(file)).exports).get("default") as Model;
+  expect((await check(bare, { maxBytes: 2 ** 24 })).verdict).toBe("violated");
+  const [found] = await openModule(file);
+  expect(explore(instantiate(found!.model), { maxBytes: 2 ** 24 }).ending).toBe("violation");
+});

@@ -46,9 +46,14 @@ export class Constants {
   /** Like {@link withContent}, for a given object of the model: hands it out if it has this content. */
   lend(constant: object, content: string): object | undefined {
     if (contentOf(constant) !== content) return undefined;
-    for (const own of ownObjectsIn(constant))
-      this.#lent.push([own, Array.isArray(own) ? [...own] : { ...own }]);
+    this.protect(constant);
     return constant;
+  }
+
+  /** Lets {@link restore} undo writes to an object. */
+  protect(object: object): void {
+    for (const own of ownObjectsIn(object))
+      this.#lent.push([own, Array.isArray(own) ? [...own] : { ...own }]);
   }
 
   /** Forgets which constants were handed out, since the code did not get them after all. */
@@ -60,7 +65,8 @@ export class Constants {
   restore(): boolean {
     if (this.#lent.length === 0) return false;
     const changed = this.#lent.filter(([own, fields]) => !hasFields(own, fields));
-    for (const [own, fields] of changed) {
+    // An object may have been noted again after a write, so its first fields are put back last.
+    for (const [own, fields] of changed.toReversed()) {
       if (Array.isArray(own)) own.length = 0;
       Object.assign(own, fields);
     }

@@ -62,6 +62,8 @@ export class Sharing {
     this.#keepsOrder = own !== undefined && own.#enumerated !== undefined;
     this.#identities = identities;
     this.#constants = constants;
+    // A constant that stands in for a part takes no copy of what is stored into it, so a later write would reach the original.
+    if (own !== undefined) constants.protect(own.#stored);
   }
 
   /** The paths of the parts that share their object with something else. */

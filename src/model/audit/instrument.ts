@@ -67,6 +67,9 @@ class Probes {
 
   #target(node: AnyNode | null): void {
     if (node?.type === "ArrayPattern") for (const element of node.elements) this.#target(element);
+    else if (node?.type === "ObjectPattern") for (const property of node.properties) this.#target(property);
+    else if (node?.type === "Property") this.#target(node.value);
+    else if (node?.type === "AssignmentPattern") this.#target(node.left);
     else if (node?.type === "MemberExpression" && node.computed && node.object.type !== "Super")
       this.#wrap(node.object, " $probeTarget((", "))");
   }

@@ -7,9 +7,10 @@ import { alarm, muted, takeError } from "../../schema/drafts/alarm.ts";
 import { Misread } from "../../schema/drafts/errors.ts";
 import { hashCons } from "../../schema/plain/hash-consing.ts";
 import { isSame } from "../../schema/plain/same.ts";
+import { withPartsOf } from "../../schema/same-parts.ts";
 import { RowsPlace } from "../../schema/types/array.ts";
 import { type Instance, systemOf, type Transition } from "../instance.ts";
-import { ActionError, choiceOn, choices, labelOf, Stage, type StepLabel } from "../plain.ts";
+import { ActionError, choiceOn, choices, isUntyped, labelOf, Stage, type StepLabel } from "../plain.ts";
 import type { Property } from "../property.ts";
 import { ArraySizes } from "./array-size.ts";
 import { PropertyMisread } from "./breach.ts";
@@ -107,7 +108,13 @@ export class StateAudit {
   auditStep(state: object, properties: Instance["properties"], { action, choice }: StepLabel): void {
     const transition = this.#instance.transitions.find(({ name }) => name === action);
     this.#audit(state, properties, (successors) => {
-      if (transition !== undefined) this.#auditSteps(state, transition, [choice], successors);
+      if (transition === undefined) return;
+      // The choice may hold parts of another draft. A run that shares objects could not find their places in this one.
+      this.#sharing = new Sharing("bare", this.constants);
+      const own = transition.parameters.some(isUntyped)
+        ? withPartsOf(this.#stages[0].show(state), { ...choice })
+        : choice;
+      this.#auditSteps(state, transition, [own], successors);
     });
   }
 

@@ -314,3 +314,33 @@ test("a search and a proof agree on the index of a value among those of its type
   });
   expect((await prove(modelFrom(source), OPTIONS)).verdict).toBe("proved");
 });
+
+test("the audit changes no constant that a step stores into a part which equals another constant", async () => {
+  const source = sourceOf({
+    state: "server: record({ session: record({ isOpen: flag(), isSynced: flag() }) })",
+    parts: `actions: { reset: action({}, (s) => void (s.server = BLANK)),
+        open: action({ by: id }, (s, { by }) => { s.server.session = OPENED; if (by < 5) s.server.session.isSynced = true; }) },
+      properties: { synced: always(({ server: { session } }) => !session.isOpen || session.isSynced) }`,
+  });
+  const constants = "{ session: { isOpen: false, isSynced: false } }, { isOpen: true, isSynced: false }";
+  expect((await prove(modelFrom(`((BLANK, OPENED) => ${source})(${constants})`), OPTIONS)).verdict).toBe(
+    "violated",
+  );
+});
+
+test.for([
+  [
+    "a write to a chosen set",
+    "boxes: array(id, set(flag()))",
+    "{ box: chosen((s) => s.boxes) }, (s, { box }) => void box.add(true)",
+  ],
+  [
+    "a pattern without the field valueOf",
+    "id, sent: messages({ ping: { valueOf: flag() } })",
+    "{}, (s) => s.sent.ping.match({}) === undefined",
+  ],
+] as const)("%s is no mistake", async ([, state, action]) => {
+  const parts = `actions: { go: action(${action}) }, properties: { fine: always(() => true) }`;
+  const { verdict, refusal, failure } = await prove(modelFrom(sourceOf({ state, parts })), OPTIONS);
+  expect(verdict, refusal ?? failure?.message).toBe("proved");
+});

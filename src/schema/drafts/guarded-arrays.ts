@@ -4,6 +4,7 @@
  * every step.
  */
 
+import { hide } from "./collection.ts";
 import { type Replaced, Unforeseen } from "./replaced.ts";
 
 const GUARD = Symbol("guard");
@@ -26,6 +27,7 @@ export class GuardedArrays {
 
   add(path: string, array: unknown[], replaced: Replaced): void {
     Object.defineProperty(array, GUARD, { value: replaced });
+    for (const method of ["fill", "splice"]) hide(array, method, () => beforeAssignment(array));
     this.#all.push({ path, array, parts: [...array] });
     this.afterStep = () => {
       this.afterStep = this.#compile();
@@ -37,7 +39,7 @@ export class GuardedArrays {
   check(): void {
     for (const { path, array, parts } of this.#all) {
       if (array.length === parts.length && parts.every((part, i) => part === array[i])) continue;
-      array.splice(0, Infinity, ...parts);
+      Object.assign(array, parts, { length: parts.length });
       throw new Unforeseen("assignsElements", `${path}: an element was assigned`);
     }
   }

@@ -5,6 +5,10 @@ import { Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { isHashConsed } from "../plain/hash-consing.ts";
 
+/** Whether a pattern gives a field. One that is named like `valueOf` is inherited by every pattern. */
+export const hasField = (pattern: object, name: string): boolean =>
+  name in Object.prototype ? Object.hasOwn(pattern, name) : name in pattern;
+
 /**
  * Values of a record whose fields are all scalars, as frozen objects. Codes are mixed radix, the first field leading.
  * A record with a tag is a message: its values carry the tag as `type`.
@@ -81,7 +85,7 @@ export class RecordValueType<V extends object> extends Scalar<V> {
    */
   encodePattern(pattern: Partial<V>, path: string): (number | undefined)[] {
     const codes = this.fields.map(([name, type]) =>
-      name in pattern ? type.encode(pattern[name as keyof V], join(path, name)) : undefined,
+      hasField(pattern, name) ? type.encode(pattern[name as keyof V], join(path, name)) : undefined,
     );
     const wrong = this.misnamed(pattern, path);
     if (wrong !== undefined) throw wrong;

@@ -4,7 +4,7 @@ import { join, kindOf, Misread } from "../drafts/errors.ts";
 import { MAX_CODES, type Scalar } from "../drafts/type.ts";
 import { type Unit, unmatched } from "../drafts/unit.ts";
 import { isSameData } from "../plain/same.ts";
-import { RecordValueType } from "./record-values.ts";
+import { hasField, RecordValueType } from "./record-values.ts";
 import type { Storage } from "./set-storage.ts";
 import { holdsJson, plainIn, unwrapped } from "./wide.ts";
 
@@ -16,7 +16,7 @@ export function matching<V>(item: Scalar<V>, pattern: unknown, path: string): (e
   const record = unwrapped(item);
   if (!(record instanceof RecordValueType)) unmatched(path);
   const given = record.fields
-    .filter(([name]) => name in pattern)
+    .filter(([name]) => hasField(pattern, name))
     .map(([name, type]) => [name, soughtIn(type, pattern[name], join(path, name))] as const);
   const wrong = record.misnamed(pattern, path);
   if (wrong !== undefined) throw wrong;
@@ -67,7 +67,8 @@ function sourcesOf({ fields }: RecordValueType<object>) {
   return fields.map(([name, type], i) => {
     const key = JSON.stringify(name);
     const [given, path] = [`fields[${key}]`, `join(this.$path, ${key})`];
-    return { type, key, isGiven: `${key} in fields`, given, path, sought: `sought${i}` };
+    const isGiven = name in Object.prototype ? `Object.hasOwn(fields, ${key})` : `${key} in fields`;
+    return { type, key, isGiven, given, path, sought: `sought${i}` };
   });
 }
 

@@ -1,7 +1,7 @@
 /** Bodies that replace parts of the state, against the same bodies on ordinary objects. */
 
 import { describe, expect, test } from "vitest";
-import { type Instance, instantiate } from "../../../model/instance.ts";
+import { type Instance, instantiate, instantiateInHand } from "../../../model/instance.ts";
 import { model, type State, system } from "../../../model/model.ts";
 import { array, list, option, range, record, set } from "../../../schema/schema.ts";
 import { explore } from "../../explore.ts";
@@ -233,6 +233,6 @@ test("a write to a row does not change the constant that was assigned to it", ()
         }),
       },
     }));
-  const instance = instantiate(model({ name: "reset", about: "two rows", bounds: {}, system: build }));
+  const instance = instantiateInHand(model({ name: "reset", about: "two rows", bounds: {}, system: build }));
   expect([explore(instance, { maxBytes }).ending, fresh]).toEqual(["complete", { x: 1 }]);
 });
