@@ -144,6 +144,7 @@ export class Prover {
     const { instance, pace, queries, isHasty } = this.#task;
     const all = await pace.run(() => new AllSizes(instance.model, this.#task));
     this.#all = all;
+    const wasPristine = await this.#isPristine();
     // This only spares the search for counterexamples: each obligation still needs an answer of its own.
     const key = isHasty ? undefined : keyOf(this.#task);
     const wasProved = key !== undefined && queries.memory.get(key) !== undefined;
@@ -190,7 +191,7 @@ export class Prover {
         NOWHERE,
         `the check of the translation found no state in which to compare ${untested.join(", ")}: let the least bounds give smaller states and shorter loops`,
       );
-    await this.#requireUnchanged();
+    await this.#requireUnchanged(wasPristine);
     if (key !== undefined) queries.memory.set(key, "proved");
     return {
       verdict: "proved",
@@ -221,12 +222,21 @@ export class Prover {
     };
   }
 
-  /** Code that no translation covers has run too, such as `system` at other values of a fixed bound. */
-  async #requireUnchanged(): Promise<void> {
-    const { instance, scope, pace, pristineDigest } = this.#task;
+  /** Whether the model now gives the formulas that it gave before any of its code had run, if those are known. */
+  async #isPristine(): Promise<boolean> {
+    const { instance, pace, pristineDigest } = this.#task;
+    if (pristineDigest === undefined) return true;
+    return (await pace.run(() => digestOfFormulas(instance.model, this.#task))) === pristineDigest;
+  }
+
+  /**
+   * Code that no translation covers has run too, such as `system` at other values of a fixed bound.
+   * @param wasPristine as it was when the proof began, since a later change may undo an earlier one
+   */
+  async #requireUnchanged(wasPristine: boolean): Promise<void> {
+    const { instance, scope, pace } = this.#task;
     this.#unread = await pace.run(() => unreadProperties(instance.model, scope));
-    if (pristineDigest === undefined) return;
-    if ((await pace.run(() => digestOfFormulas(instance.model, this.#task))) !== pristineDigest)
+    if (!wasPristine || !(await this.#isPristine()))
       throw new Unprovable(
         NOWHERE,
         "the model is not the same once it has run: let it change no variable or object outside the state, at any bounds, and let its file do the same whenever it is loaded",
