@@ -6,14 +6,14 @@ import { boundlessly, withTypes } from "../schema/drafts/boundless.ts";
 import { type Address, Allocator } from "../schema/drafts/layout.ts";
 import { type AccessPatterns, noAccessPatterns } from "../schema/drafts/replaced.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
-import { internedIn, typesIn } from "../schema/parts.ts";
+import { internedIn } from "../schema/parts.ts";
 import { asDomain } from "../schema/received.ts";
-import { RowsPlace } from "../schema/types/array.ts";
 import type { InternedType } from "../schema/types/interned.ts";
 import { part, RecordPlace, SPENT } from "../schema/types/record.ts";
 import { RangeType } from "../schema/types/values.ts";
 import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./audit/declarations.ts";
+import { beginRowWatch, modelsInHand } from "./audit/row-watch.ts";
 import { choiceMaker, type MakeChoice } from "./choice.ts";
 import { chooseBounds, chooseBudgets, MAX_BUDGET, statedBounds } from "./chosen-bounds.ts";
 import { declarationOf, wrapped } from "./declared.ts";
@@ -88,12 +88,6 @@ const MAX_WORDS = 2 ** 16;
 const MAX_FAIR_CHOICES = 1024;
 
 export { SPENT };
-
-/**
- * The models that callers have passed as objects. They have no probes that would announce an assignment to a row (see
- * `guarded-arrays.ts`), so their searches expect one from the start.
- */
-export const modelsInHand = new WeakSet<Model>();
 
 /**
  * Builds a model at `bounds` and `faults`. Omitted values take their defaults.
@@ -229,9 +223,8 @@ function build(
   const conjuncts = Object.entries(system.invariant ?? {}).map(
     ([name, test]) => [name, vocabulary.always(test)] as const,
   );
-  const assignsElements =
-    modelsInHand.has(model) && !system.isPure && typesIn(root).some((type) => type instanceof RowsPlace);
-  const accessPatterns = { ...noAccessPatterns(), assignsElements };
+  const accessPatterns = noAccessPatterns();
+  if (!system.isPure) beginRowWatch(model, root, accessPatterns);
   const instance: Instance = {
     model,
     bounds: statedBounds(model, chosen),

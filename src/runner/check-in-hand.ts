@@ -2,7 +2,7 @@
 
 import { inspect } from "node:util";
 import { DEFAULT_BYTES } from "../explore/explore.ts";
-import { modelsInHand } from "../model/instance.ts";
+import { modelsInHand } from "../model/audit/row-watch.ts";
 import type { Model } from "../model/model.ts";
 import type { Run } from "../verdict/run.ts";
 import type { Guard, Plan } from "./plan/plan-model.ts";

@@ -1,5 +1,6 @@
 /** The empty result that every run starts from. */
 
+import { rowWarnings } from "../model/audit/row-watch.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import type { Run } from "./run.ts";
 
@@ -43,7 +44,8 @@ export function emptyRun({ target, workers, seconds, repeat }: Omit<Circumstance
 
 /** Inconclusive, with nothing found. */
 export function blankRun(instance: Instance, circumstances: Circumstances): Run {
-  const { model, bounds, budgets, warnings } = instance;
+  const { model, bounds, budgets, accessPatterns } = instance;
+  const warnings = [...instance.warnings, ...rowWarnings(accessPatterns)];
   return {
     ...emptyRun(circumstances),
     theorem: model.theorem ?? null,

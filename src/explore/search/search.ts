@@ -1,6 +1,7 @@
 /** One worker's loop of the breadth-first search, level by level. All workers share a {@link Memory}. */
 
 import { guarded, now, watching } from "../../model/audit/audit.ts";
+import { endRowWatch } from "../../model/audit/row-watch.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../../model/instance.ts";
 import { initialStates, steps } from "../../model/plain.ts";
 import { type AccessPatterns, areProvidedFor, Unforeseen } from "../../schema/drafts/replaced.ts";
@@ -247,8 +248,9 @@ export class Search implements Listener {
     transitions[countOf(this.#worker)] = steps;
     const patterns = { seen: this.#instance.accessPatterns, provided: this.#accessPatterns };
     const tracksReads = (this.#stubborn ?? this.#proof) !== undefined;
+    const states = this.#memory.control[Control.states]!;
     if (countStates(this.#memory) > this.#limits.maxStates) this.#stop(Stop.states);
-    else if (shouldRecompile(patterns, this.#memory.control[Control.states]!, tracksReads))
+    else if (endRowWatch(patterns.seen, states) || shouldRecompile(patterns, states, tracksReads))
       this.#stop(Stop.restart);
     if (now() > this.#until) this.#stop(Stop.time);
     // A search in memory checks this limit when it allocates a block.

@@ -3,6 +3,7 @@
 import { describe, expect, test } from "vitest";
 import { type Instance, instantiate, instantiateInHand } from "../../../model/instance.ts";
 import { model, type State, system } from "../../../model/model.ts";
+import { checkInHand } from "../../../runner/check-in-hand.ts";
 import { array, list, option, range, record, set } from "../../../schema/schema.ts";
 import { explore } from "../../explore.ts";
 import { findIndependence } from "../../order.ts";
@@ -235,4 +236,25 @@ test("a write to a row does not change the constant that was assigned to it", ()
     }));
   const instance = instantiateInHand(model({ name: "reset", about: "two rows", bounds: {}, system: build }));
   expect([explore(instance, { maxBytes }).ending, fresh]).toEqual(["complete", { x: 1 }]);
+});
+
+test.each([
+  [0, 0],
+  [199, 1],
+  [200, 0],
+])("a model in hand that assigns a row at the count %i has %i warnings", async (first, count) => {
+  const build = () =>
+    system({ counts: array(2, range(0, 199)), rows: array(1, point) }, ({ action }) => ({
+      actions: {
+        count: action({ at: range(0, 1) }, (s, { at }) => {
+          if (s.counts.values().every((one) => one === first)) s.rows[0] = { x: 0 };
+          s.counts.set(at, Math.min(199, s.counts.get(at) + 1));
+        }),
+      },
+    }));
+  const { states, warnings = [] } = await checkInHand(
+    model({ name: "late", about: "", bounds: {}, system: build }),
+    { maxBytes },
+  );
+  expect([states, warnings.length]).toEqual([40_000, count]);
 });
