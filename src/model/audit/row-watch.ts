@@ -1,6 +1,6 @@
 /**
  * Decides when a search watches for `s.rows[i] = …` in a model in hand, which has no probes to announce it (see `guarded-arrays.ts`).
- * Watching halves the speed, so a large search stops it if no step has replaced a part so far.
+ * Watching halves the speed, so a large search stops it if no step has needed it so far.
  */
 
 import type { AccessPatterns } from "../../schema/drafts/replaced.ts";
@@ -28,7 +28,8 @@ export function beginRowWatch(model: Model, root: AnyType, patterns: AccessPatte
 
 /** @returns whether the watch has ended just now, so that the search should begin again with faster code */
 export function endRowWatch(patterns: AccessPatterns, states: number): boolean {
-  if (states <= WATCHED_STATES || patterns.replacesRecords || watches.get(patterns) !== "on") return false;
+  // Only a real assignment sets `keepsReplaced` too.
+  if (states <= WATCHED_STATES || patterns.keepsReplaced || watches.get(patterns) !== "on") return false;
   patterns.assignsElements = false;
   watches.set(patterns, "ended");
   return true;

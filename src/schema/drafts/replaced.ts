@@ -71,6 +71,7 @@ export class Replaced {
   /** @throws Unforeseen always */
   interrupt(pattern: keyof AccessPatterns): never {
     this.#accessPatterns[pattern] = this.#accessPatterns.replacesRecords = true;
+    this.#accessPatterns.keepsReplaced ||= pattern === "assignsElements";
     this.isInterrupted = this.isPending = true;
     this.#errors[pattern] ??= new Unforeseen(pattern, "a part of the state was replaced");
     throw this.#errors[pattern];
