@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -81,6 +82,7 @@ final class Decoder {
 
   @SuppressWarnings("unchecked")
   private static Object collectionOf(List<?> items, Class<?> type, Type declared) throws ReflectiveOperationException {
+    if (type == EnumMap.class) return enumMapOf((Map<?, ?>) collectionOf(items, LinkedHashMap.class, declared), declared);
     Object made;
     if (type.isAssignableFrom(ArrayList.class)) made = new ArrayList<>();
     else made = type == Set.class ? new LinkedHashSet<>() : type.getConstructor().newInstance();
@@ -91,6 +93,12 @@ final class Decoder {
       else ((Collection<Object>) made).add(read(item, first));
     }
     return made;
+  }
+
+  @SuppressWarnings({"unchecked", "rawtypes"})
+  private static Object enumMapOf(Map<?, ?> entries, Type declared) {
+    Class<?> keys = Types.classOf(Types.argumentOf(declared, 0));
+    return entries.isEmpty() && keys.isEnum() ? new EnumMap(keys) : new EnumMap(entries);
   }
 
   private static Object mapOf(Map<?, ?> object, Type valueType) throws ReflectiveOperationException {

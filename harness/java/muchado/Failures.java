@@ -96,7 +96,7 @@ public final class Failures {
       return Json.object("error", "the class path lacks " + missing.getMessage() + placeOf(thrown));
     Throwable root = rootOf(thrown);
     String what = root == thrown ? wordsOf(thrown) : wordsOf(thrown) + ", caused by " + wordsOf(root);
-    return Json.object("failure", what + placeOf(root), "exits", exits);
+    return Json.object("failure", what + placeOf(root) + Futures.adviceOnWaiting(root.getStackTrace()), "exits", exits);
   }
 
   /** Whether a frame is of the library or the harness, and not of the JDK or this kit. */

@@ -1,6 +1,7 @@
 package muchado;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -8,6 +9,8 @@ import java.util.concurrent.FutureTask;
 
 /** Finds the exceptions that the JDK catches and keeps in a future, where seldom anyone reads them. */
 final class Futures {
+  private static final List<String> WAITING_METHODS = List.of("timedGet", "waitingGet", "doInvokeAny");
+
   private Futures() {}
 
   static void watchStages() {
@@ -28,6 +31,12 @@ final class Futures {
     } catch (InterruptedException impossible) {
       throw new IllegalStateException("a future that is done has waited", impossible);
     }
+  }
+
+  /** Advice if this stack waits where the kit cannot run tasks, and else nothing. */
+  static String adviceOnWaiting(StackTraceElement[] stack) {
+    boolean waits = Arrays.stream(stack).anyMatch(frame -> WAITING_METHODS.contains(frame.getMethodName()));
+    return waits ? " (no task runs while it waits for this future: if one completes it, call drain() first)" : "";
   }
 
   /**

@@ -35,6 +35,9 @@ public final class Scheduler extends AbstractExecutorService implements Schedule
   /** By name, so that it makes no difference to the dump in which order different timers were set. */
   private final Map<String, List<Task<?>>> timers = new TreeMap<>();
 
+  /** The tasks that have begun and not ended. */
+  private int running;
+
   private boolean isShutdown;
   private boolean ignoresDelays;
 
@@ -64,7 +67,20 @@ public final class Scheduler extends AbstractExecutorService implements Schedule
 
   /** Runs tasks until none is ready. That happens by itself at the end of each input. */
   public void drain() {
-    while (!ready.isEmpty()) Futures.run(ready.remove());
+    while (!ready.isEmpty()) runNext();
+  }
+
+  /** A task begins uninterrupted, as on a pool's thread, and its interrupt does not reach the code that waits for it. */
+  private void runNext() {
+    boolean wasInterrupted = Thread.interrupted();
+    running++;
+    try {
+      Futures.run(ready.remove());
+    } finally {
+      running--;
+      Thread.interrupted();
+      if (wasInterrupted) Thread.currentThread().interrupt();
+    }
   }
 
   @Override
@@ -114,6 +130,7 @@ public final class Scheduler extends AbstractExecutorService implements Schedule
   @Override
   public List<Runnable> shutdownNow() {
     isShutdown = true;
+    if (running > 0) Thread.currentThread().interrupt();
     List<Runnable> open = new ArrayList<>(ready);
     ready.clear();
     timers.values().forEach(open::addAll);
@@ -128,7 +145,7 @@ public final class Scheduler extends AbstractExecutorService implements Schedule
 
   @Override
   public boolean isTerminated() {
-    return isShutdown && ready.isEmpty() && timers.values().stream().allMatch(List::isEmpty);
+    return isShutdown && running == 0 && ready.isEmpty() && timers.values().stream().allMatch(List::isEmpty);
   }
 
   @Override
@@ -200,7 +217,7 @@ public final class Scheduler extends AbstractExecutorService implements Schedule
     @Override
     public boolean cancel(boolean mayInterrupt) {
       if (name != null && timers.containsKey(name)) timers.get(name).remove(this);
-      return super.cancel(false);
+      return super.cancel(mayInterrupt);
     }
 
     @Override
@@ -217,7 +234,7 @@ public final class Scheduler extends AbstractExecutorService implements Schedule
 
     /** No other thread could do the work that the caller waits for. */
     private void runUntilDone() {
-      while (!isDone() && !ready.isEmpty()) Futures.run(ready.remove());
+      while (!isDone() && !ready.isEmpty()) runNext();
     }
   }
 

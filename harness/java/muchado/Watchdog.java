@@ -50,8 +50,10 @@ final class Watchdog {
         ticks = 0;
       } else if (ticks == TICKS_UNSAMPLED) neverLeft = runningMethods();
       else if (ticks > TICKS_UNSAMPLED) neverLeft = commonPrefix(neverLeft, runningMethods());
-      if (ticks == TICKS_OF_A_CALL && phase.compareAndSet(seen, seen + 1))
-        return (neverLeft.isEmpty() ? "the call" : neverLeft.get(neverLeft.size() - 1)) + " did not return";
+      if (ticks == TICKS_OF_A_CALL && phase.compareAndSet(seen, seen + 1)) {
+        String method = neverLeft.isEmpty() ? "the call" : neverLeft.get(neverLeft.size() - 1);
+        return method + " did not return" + Futures.adviceOnWaiting(watched.getStackTrace());
+      }
     }
   }
 

@@ -65,3 +65,15 @@ describe.skipIf(lacksJava)("timers that are fired together", () => {
     expect(sentAfter("long", "shutdown", "fire")).toEqual([]);
   });
 });
+
+describe.skipIf(lacksJava)("a task", () => {
+  test("is interrupted if it cancels itself or stops its executor, and the next one is not", () => {
+    expect(sentAfter("cancels itself")).toEqual(["interrupted"]);
+    expect(sentAfter("stops itself")).toEqual(["interrupted"]);
+    expect(sentAfter("cancels itself", "does nothing")).toEqual(["calm"]);
+  });
+
+  test("that waits in vain for a CompletableFuture gets advice", () => {
+    expect(after("waits").failure).toContain("call drain() first");
+  });
+});
