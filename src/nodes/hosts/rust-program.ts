@@ -1,6 +1,14 @@
 /** Runs nodes in a Rust program that is written with the crate in `harness/rust`. */
 
-import { existsSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { requireOptions } from "../../schema/arguments.ts";
 import { DUMP_IS_WHOLE, type Host, HostError } from "./host.ts";
@@ -57,6 +65,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
   ];
   const stamp = join(cargo.target, `muchado-stamp${bin === undefined ? "" : `-${bin}`}.json`);
   for (const id of missedByCargo(stamp)) cargo.clean(id);
+  markChanges(cargo.target);
   const { artifacts, libraries, linkable, linking, scripted } = cargo.build([
     ...choice,
     ...(existsSync(lock) ? ["--locked"] : []),
@@ -128,6 +137,22 @@ function writeStamp(path: string, stamp: Stamp): void {
   // Another run may read it at the same time.
   writeFileSync(`${path}.${process.pid}`, JSON.stringify(stamp));
   renameSync(`${path}.${process.pid}`, path);
+}
+
+/**
+ * Keeps the changed files of all stamps changed. A build that fails, or is for another binary, may compile a library from
+ * them, and Cargo would not notice if the old files came back.
+ */
+function markChanges(target: string): void {
+  for (const name of existsSync(target) ? readdirSync(target) : []) {
+    if (!/^muchado-stamp.*\.json$/.test(name)) continue;
+    const path = join(target, name);
+    const stamp: Stamp = JSON.parse(readFileSync(path, "utf8"));
+    if (!stamp.files.some(hasChanged)) continue;
+    const { atime, mtime } = statSync(path);
+    writeStamp(path, { ...stamp, files: stamp.files.map((one) => (hasChanged(one) ? [one[0], ""] : one)) });
+    utimesSync(path, atime, mtime);
+  }
 }
 
 /** The packages to build again, because Cargo notices no new library of C, no changed file with an old time, and no unwatched one. */

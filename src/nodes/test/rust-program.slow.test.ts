@@ -251,6 +251,17 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect([reportIn(folder), first.run([start])]).toEqual(["Some(2)", { failure: "Some(1)" }]);
     });
 
+    test("follows a library that comes back with its old time after a build that failed", () => {
+      const [library, main] = ["pub const TERM: u8 = 1;", reporting("small::TERM")];
+      const folder = packageOf({ "src/lib.rs": library, "src/main.rs": main });
+      expect(reportIn(folder)).toBe("Some(1)");
+      writeFileSync(join(folder, "src/lib.rs"), "pub const RENAMED: u8 = 2;");
+      expect(() => reportIn(folder)).toThrow("TERM");
+      writeFileSync(join(folder, "src/lib.rs"), library);
+      utimesSync(join(folder, "src/lib.rs"), 1, 1);
+      expect(reportIn(folder)).toBe("Some(1)");
+    });
+
     test("shows the compiler's errors", () => {
       const folder = packageOf({ "src/main.rs": "fn main() { missing() }" });
       expect(() => rustProgram({ folder }).prepare!()).toThrow(/main.rs:1:13: error.*`missing`/);
