@@ -204,7 +204,7 @@ const LACKS_NOTHING = "the fields that observations lack, at times or always, wo
 const STORES_LAST =
   "each store is atomic, and durable at once, and a node needs neither the order of its keys nor to tell a stored null from a missing key";
 const JOBS_IN_ORDER =
-  "the jobs and writes of one queue finish in the order in which they began, and none outlasts a crash";
+  "the jobs and writes of one queue finish in the order in which they began, none finishes during a call, and none outlasts a crash";
 const LATEST_SEND_FAILS =
   "a node hears only that its latest send to a peer has failed, among those that can fail, and never that an earlier one has";
 const OF_NETWORK = {

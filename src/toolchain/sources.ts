@@ -19,9 +19,9 @@ export class CompileError extends Error {
 export function sourceAt(file: string | URL): string {
   const path = String(file).startsWith("file:") ? fileURLToPath(file) : resolve(String(file));
   // The package itself may be below such a folder, as in /usr/lib/node_modules.
-  const written = [...path.matchAll(/[\\/](?:dist|lib)(?=[\\/])/g)].map(
-    ({ 0: part, index }) => path.slice(0, index) + path.slice(index + part.length),
-  );
+  const written = [...path.matchAll(/[\\/](?:dist|lib)(?=[\\/])/g)]
+    .filter(({ 0: part, index }) => existsSync(path.slice(0, index + part.length)))
+    .map(({ 0: part, index }) => path.slice(0, index) + path.slice(index + part.length));
   return [path, ...written].find((one) => existsSync(one)) ?? path;
 }
 

@@ -134,7 +134,8 @@ export class ProgramHost implements Host {
 
   #parse(line: string): Reply {
     const reply = objectIn(line) ?? this.#refuseLine(line, "is not JSON");
-    const { error, failure, exits, effects, observed, dump, describes, omits, lost, timers } = reply;
+    const { error, failure, exits, effects, observed, dump, describes, omits, lost, timers, ...others } =
+      reply;
     if (describes === true) this.#describes = true;
     if (Array.isArray(omits)) this.omissions = omits.map(String);
     if (typeof error === "string") this.#refuse(`reports: ${error}`);
@@ -146,7 +147,8 @@ export class ProgramHost implements Host {
     if (!(effects === null || Array.isArray(effects)) || observed === undefined)
       this.#refuseLine(line, 'has neither "effects" and "observed", nor a text as "failure" or "error"');
     if (typeof (dump ?? "") !== "string") this.#refuse('gave a "dump" that is not a text');
-    const allLost = [...(Array.isArray(lost) ? lost : []), ...lostInParsing(line)];
+    const unread = Object.keys(others).map((key) => `the unknown key ${JSON.stringify(key)} of a reply`);
+    const allLost = [...(Array.isArray(lost) ? lost : []), ...lostInParsing(line), ...unread];
     return {
       effects: effects ?? [],
       observed,

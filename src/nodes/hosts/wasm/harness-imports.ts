@@ -22,8 +22,11 @@ const VALUES: Imports = {
   boolean: ({ values }, isTrue) => values.add(isTrue !== 0),
   parse: ({ values, lost }, text) => values.add(parse(values.text(text), lost)),
   list: ({ values }) => values.add([]),
-  push: ({ values }, list, item) => values.push(list, item),
-  item: ({ values }, list, index) => values.add(values.list(list)[index]),
+  push({ values, lost }, list, item) {
+    if (values.isPlaced(list)) lost.add("the items that a list gets after it was copied");
+    values.push(list, item);
+  },
+  item: ({ values }, list, index) => values.item(list, index),
   as_number: ({ values }, value) => values.number(value),
   read(call, value, address, room) {
     const bytes = call.values.bytes(value);

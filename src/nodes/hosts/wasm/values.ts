@@ -46,6 +46,17 @@ export class Values {
     this.#placed.add(item);
   }
 
+  /** A copy of an item. A push to it does not reach the list. */
+  item(list: number, index: number): number {
+    const handle = this.add(this.list(list)[index]);
+    this.#placed.add(handle);
+    return handle;
+  }
+
+  isPlaced(handle: number): boolean {
+    return this.#placed.has(handle);
+  }
+
   /** Call it when the handler has returned.  @throws HostError if the harness has taken a list for a reference */
   requireNoLostItem(): void {
     if (this.#outgrown.size > 0)

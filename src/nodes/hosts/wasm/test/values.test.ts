@@ -20,3 +20,9 @@ test.for<[string, (values: Values, list: number) => unknown]>([
   place(values, list);
   expect(() => values.requireNoLostItem()).not.toThrow();
 });
+
+test("a push to the item of a list is refused if nothing uses the longer copy", () => {
+  const values = new Values();
+  values.push(values.item(values.add([[]]), 0), values.add(1));
+  expect(() => values.requireNoLostItem()).toThrow("fill the list first");
+});
