@@ -58,11 +58,11 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
 };
 
 function optionsWithout(lacking?: Precaution): NodeOptions {
-  const precautions = { ...PRECAUTIONS, ...(lacking && { [lacking]: false }) };
+  const { snapshotsAtLeader, ...precautions } = { ...PRECAUTIONS, ...(lacking && { [lacking]: false }) };
   return {
     ...options,
     settings: (at) => ({ ...options.settings!(at), precautions }),
-    recovery: recoveryWith(precautions),
+    recovery: recoveryWith({ snapshotsAtLeader }),
   };
 }
 
