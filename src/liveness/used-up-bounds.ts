@@ -4,6 +4,7 @@
  * cut off by the bound.
  */
 
+import { variantOf } from "../model/audit/row-watch.ts";
 import { blackBoxOf } from "../model/black-box.ts";
 import { type Instance, instantiate } from "../model/instance.ts";
 import { initialStates, isSameState, type PlainStep, steps, stepsOf } from "../model/plain.ts";
@@ -76,7 +77,7 @@ function largerBy(smaller: Instance, name: string): Larger | undefined {
   if (bound.runsOut === false) return undefined;
   try {
     const wider = { ...model, bounds: { ...model.bounds, [name]: { ...bound, max: next } } };
-    const instance = instantiate(wider, { ...bounds, [name]: next }, budgets);
+    const instance = instantiate(variantOf(model, wider), { ...bounds, [name]: next }, budgets);
     const hasSameStates = isSameState(root.initial, instance.root.initial);
     const isSize = !hasSameStates || actorsOf(instance) !== actorsOf(smaller);
     if (isSize && bound.runsOut !== true) return undefined;

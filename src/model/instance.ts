@@ -13,7 +13,7 @@ import { part, RecordPlace, SPENT } from "../schema/types/record.ts";
 import { RangeType } from "../schema/types/values.ts";
 import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./audit/declarations.ts";
-import { beginRowWatch, modelsInHand } from "./audit/row-watch.ts";
+import { beginRowWatch, noteInHand } from "./audit/row-watch.ts";
 import { choiceMaker, type MakeChoice } from "./choice.ts";
 import { chooseBounds, chooseBudgets, MAX_BUDGET, statedBounds } from "./chosen-bounds.ts";
 import { declarationOf, wrapped } from "./declared.ts";
@@ -98,7 +98,7 @@ export function instantiateInHand(
   bounds: Assignments = {},
   faults: Assignments = {},
 ): Instance {
-  modelsInHand.add(model);
+  noteInHand(model);
   return instantiate(model, bounds, faults);
 }
 
@@ -224,7 +224,6 @@ function build(
     ([name, test]) => [name, vocabulary.always(test)] as const,
   );
   const accessPatterns = noAccessPatterns();
-  if (!system.isPure) beginRowWatch(model, root, accessPatterns);
   const instance: Instance = {
     model,
     bounds: statedBounds(model, chosen),
@@ -250,6 +249,7 @@ function build(
     warnings: [...(system.warnings ?? []), ...foreignWarningsIn(root)],
   };
   checkParameters(instance);
+  beginRowWatch(instance);
   systemOf.set(transitions, system);
   return instance;
 }

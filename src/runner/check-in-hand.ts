@@ -2,7 +2,7 @@
 
 import { inspect } from "node:util";
 import { DEFAULT_BYTES } from "../explore/explore.ts";
-import { modelsInHand } from "../model/audit/row-watch.ts";
+import { noteInHand } from "../model/audit/row-watch.ts";
 import type { Model } from "../model/model.ts";
 import type { Run } from "../verdict/run.ts";
 import type { Guard, Plan } from "./plan/plan-model.ts";
@@ -33,7 +33,7 @@ export function checkInHand(model: Model, options: CheckOptions & Proving): Prom
 async function checkNow(model: Model, options: CheckOptions & Proving): Promise<Run> {
   // Planning a proof starts the solver. A check starts nothing, and a collection would take longer than many checks do.
   if (options.proving) await releaseReservations();
-  modelsInHand.add(model);
+  noteInHand(model);
   try {
     const { reduce = "none", maxBytes = DEFAULT_BYTES } = options;
     const settings = settingsOf({

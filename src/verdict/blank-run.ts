@@ -44,8 +44,8 @@ export function emptyRun({ target, workers, seconds, repeat }: Omit<Circumstance
 
 /** Inconclusive, with nothing found. */
 export function blankRun(instance: Instance, circumstances: Circumstances): Run {
-  const { model, bounds, budgets, accessPatterns } = instance;
-  const warnings = [...instance.warnings, ...rowWarnings(accessPatterns)];
+  const { model, bounds, budgets } = instance;
+  const warnings = [...instance.warnings, ...rowWarnings(model)];
   return {
     ...emptyRun(circumstances),
     theorem: model.theorem ?? null,

@@ -3,6 +3,7 @@
 import { guarded, now, watching } from "../../model/audit/audit.ts";
 import { endRowWatch } from "../../model/audit/row-watch.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../../model/instance.ts";
+import { packedStepsOf } from "../../model/packed-steps.ts";
 import { initialStates, steps } from "../../model/plain.ts";
 import { type AccessPatterns, areProvidedFor, Unforeseen } from "../../schema/drafts/replaced.ts";
 import { evictIfFull } from "../../schema/plain/hash-consing.ts";
@@ -249,8 +250,12 @@ export class Search implements Listener {
     const patterns = { seen: this.#instance.accessPatterns, provided: this.#accessPatterns };
     const tracksReads = (this.#stubborn ?? this.#proof) !== undefined;
     const states = this.#memory.control[Control.states]!;
+    const runsBodies = packedStepsOf(this.#instance) === undefined;
     if (countStates(this.#memory) > this.#limits.maxStates) this.#stop(Stop.states);
-    else if (endRowWatch(patterns.seen, states) || shouldRecompile(patterns, states, tracksReads))
+    else if (
+      (runsBodies && endRowWatch(this.#instance, states)) ||
+      shouldRecompile(patterns, states, tracksReads)
+    )
       this.#stop(Stop.restart);
     if (now() > this.#until) this.#stop(Stop.time);
     // A search in memory checks this limit when it allocates a block.

@@ -3,6 +3,7 @@
 import { EnabledSteps } from "../../explore/steps/enabled-steps.ts";
 import type { Random } from "../../explore/steps/random.ts";
 import { firstStates } from "../../explore/steps/sample.ts";
+import { variantOf } from "../../model/audit/row-watch.ts";
 import { type Instance, instantiate, pack } from "../../model/instance.ts";
 import { spend } from "../../prove/logic/work.ts";
 import { entry } from "../../schema/plain/entry.ts";
@@ -165,7 +166,11 @@ function packedStart({ model, bounds, budgets }: Instance, from: object | undefi
     { ...bound, max: Math.max(bound.max, bounds[name] ?? 0) },
   ]);
   try {
-    const instance = instantiate({ ...model, bounds: Object.fromEntries(unlimited) }, bounds, budgets);
+    const instance = instantiate(
+      variantOf(model, { ...model, bounds: Object.fromEntries(unlimited) }),
+      bounds,
+      budgets,
+    );
     return { instance, starts: from ? [pack(instance, from)] : firstStates(instance, MAX_FIRST_STATES) };
   } catch {
     return undefined;

@@ -14,26 +14,43 @@ const WATCHED_STATES = 16_384;
 const LATE_ASSIGNMENT =
   "a late step assigns an element of an array of records, sets or lists. The verdict assumes that it does not assign a constant and then write to that element. A check of the model's file does not assume that";
 
-/** The models that callers have passed as objects. */
-export const modelsInHand = new WeakSet<Model>();
+/** For each model in hand, the access patterns of the instances whose watch has ended. Its variants share that list. */
+const unwatched = new WeakMap<Model, AccessPatterns[]>();
+const watched = new WeakSet<AccessPatterns>();
 
-const watches = new WeakMap<AccessPatterns, "on" | "ended">();
+interface Built {
+  readonly model: Model;
+  readonly root: AnyType;
+  readonly accessPatterns: AccessPatterns;
+}
+
+/** Notes that a caller has passed this model as an object. */
+export function noteInHand(model: Model): void {
+  if (!unwatched.has(model)) unwatched.set(model, []);
+}
+
+/** Returns `variant`, which runs the code of `model`, and so is in hand if that is. */
+export function variantOf(model: Model, variant: Model): Model {
+  if (unwatched.has(model)) unwatched.set(variant, unwatched.get(model)!);
+  return variant;
+}
 
 /** Lets a new instance expect the assignment, if it needs to. */
-export function beginRowWatch(model: Model, root: AnyType, patterns: AccessPatterns): void {
-  if (!modelsInHand.has(model) || !typesIn(root).some((type) => type instanceof RowsPlace)) return;
-  patterns.assignsElements = true;
-  watches.set(patterns, "on");
+export function beginRowWatch({ model, root, accessPatterns }: Built): void {
+  if (!unwatched.has(model) || !typesIn(root).some((type) => type instanceof RowsPlace)) return;
+  accessPatterns.assignsElements = true;
+  watched.add(accessPatterns);
 }
 
 /** @returns whether the watch has ended just now, so that the search should begin again with faster code */
-export function endRowWatch(patterns: AccessPatterns, states: number): boolean {
+export function endRowWatch({ model, accessPatterns }: Built, states: number): boolean {
   // Only a real assignment sets `keepsReplaced` too.
-  if (states <= WATCHED_STATES || patterns.keepsReplaced || watches.get(patterns) !== "on") return false;
-  patterns.assignsElements = false;
-  watches.set(patterns, "ended");
+  if (states <= WATCHED_STATES || accessPatterns.keepsReplaced || !watched.delete(accessPatterns))
+    return false;
+  accessPatterns.assignsElements = false;
+  unwatched.get(model)!.push(accessPatterns);
   return true;
 }
 
-export const rowWarnings = (patterns: AccessPatterns): string[] =>
-  patterns.assignsElements && watches.get(patterns) === "ended" ? [LATE_ASSIGNMENT] : [];
+export const rowWarnings = (model: Model): string[] =>
+  unwatched.get(model)?.some(({ assignsElements }) => assignsElements) ? [LATE_ASSIGNMENT] : [];

@@ -344,3 +344,17 @@ test.for([
   const { verdict, refusal, failure } = await prove(modelFrom(sourceOf({ state, parts })), OPTIONS);
   expect(verdict, refusal ?? failure?.message).toBe("proved");
 });
+
+test("inference changes no constant that a step assigns to a row", async () => {
+  const source = sourceOf({
+    state:
+      "first: flag(), second: flag(), third: flag(), rows: array(id, record({ isUp: flag(), isSynced: flag() }))",
+    parts: `actions: { next: action({}, (s) => { s.third = s.second; s.second = s.first; s.first = true; }),
+        skip: action({}, (s) => { s.third = s.second; }),
+        restart: action({ at: id }, (s, { at }) => { s.rows[at] = FRESH; if (at < 8) s.rows[at].isSynced = true; }) },
+      properties: { order: always((s) => !s.third || s.first), synced: always((s) => s.rows.every((row) => !row.isUp || row.isSynced)) }`,
+  });
+  const model = modelFrom(`((FRESH) => ${source})({ isUp: true, isSynced: false })`);
+  const { verdict, failure } = await prove(model, { ...OPTIONS, infer: true });
+  expect([verdict, failure]).toEqual(["violated", null]);
+});

@@ -4,6 +4,7 @@ import { type Ending, guessFor, Inference, type Written } from "../../infer/infe
 import { modelWith, referenceWith } from "../../infer/invariant-code.ts";
 import { pathTo } from "../../infer/samples.ts";
 import type { Sample } from "../../infer/separate/sizes.ts";
+import { variantOf } from "../../model/audit/row-watch.ts";
 import { chosenProperties } from "../../model/chosen-properties.ts";
 import { instanceAt, instantiate, SPENT } from "../../model/instance.ts";
 import { thrownText } from "../../model/thrown.ts";
@@ -240,7 +241,7 @@ function withInferred(
 /** The plan of a proof with inferred conjuncts. Alone, they are all that is proved. */
 function planWith(plan: Plan, { addition }: Written, { isHasty = false } = {}): Plan {
   const { model, bounds, budgets } = plan.instance;
-  const instance = instantiate(modelWith(model, addition), bounds, budgets);
+  const instance = instantiate(variantOf(model, modelWith(model, addition)), bounds, budgets);
   const { inference: _, ...proof } = plan.proof!;
   const properties = addition.isAlone ? [] : proof.scope.properties;
   return {
