@@ -15,6 +15,9 @@ export class Constants {
   readonly #stored = new WeakMap<object, true | string | null>();
   /** The objects handed out since {@link restore}, with their fields. */
   #lent: (readonly [object, object])[] = [];
+  /** The fields that {@link lock} has redefined, and whether code has assigned to one. */
+  readonly #locked: (readonly [object, string, PropertyDescriptor])[] = [];
+  #isLockHit = false;
 
   get size(): number {
     return this.#byContent.size;
@@ -56,6 +59,24 @@ export class Constants {
       this.#lent.push([own, Array.isArray(own) ? [...own] : { ...own }]);
   }
 
+  /**
+   * Until {@link restore}, ends code that replaces an object within a constant. Unlike the part that it stands in for, the
+   * constant would take no copy, so a later write would reach an object that nobody restores.
+   */
+  lock(constant: object): void {
+    const set = (): never => {
+      this.#isLockHit = true;
+      throw new TypeError("a constant stands in for this part");
+    };
+    for (const own of ownObjectsIn(constant))
+      for (const [name, field] of Object.entries(Object.getOwnPropertyDescriptors(own))) {
+        const { value, configurable } = field;
+        if (typeof value !== "object" || value === null || !configurable) continue;
+        this.#locked.push([own, name, field]);
+        Object.defineProperty(own, name, { get: () => value, set });
+      }
+  }
+
   /** Forgets which constants were handed out, since the code did not get them after all. */
   release(): void {
     this.#lent.length = 0;
@@ -64,6 +85,9 @@ export class Constants {
   /** Undoes all writes to the constants that were handed out.  @returns whether there were any */
   restore(): boolean {
     if (this.#lent.length === 0) return false;
+    const wasLockHit = this.#isLockHit;
+    this.#isLockHit = false;
+    for (const [own, name, field] of this.#locked.splice(0)) Object.defineProperty(own, name, field);
     const changed = this.#lent.filter(([own, fields]) => !hasFields(own, fields));
     // An object may have been noted again after a write, so its first fields are put back last.
     for (const [own, fields] of changed.toReversed()) {
@@ -71,7 +95,7 @@ export class Constants {
       Object.assign(own, fields);
     }
     this.#lent = [];
-    return changed.length > 0;
+    return wasLockHit || changed.length > 0;
   }
 }
 

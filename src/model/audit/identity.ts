@@ -62,7 +62,7 @@ export class Sharing {
     this.#keepsOrder = own !== undefined && own.#enumerated !== undefined;
     this.#identities = identities;
     this.#constants = constants;
-    // A constant that stands in for a part takes no copy of what is stored into it, so a later write would reach the original.
+    // The code may store these into a sealed constant, which cannot be locked, and then write to them.
     if (own !== undefined) constants.protect(own.#stored);
   }
 
@@ -149,6 +149,7 @@ export class Sharing {
     const constant =
       stored.findLast((own) => this.#constants.lend(own, content)) ?? this.#constants.withContent(content);
     if (constant === undefined) return undefined;
+    if (this.#identities !== "own") this.#constants.lock(constant);
     const group = this.#begin(constant, constant, content);
     group.size++;
     return group;

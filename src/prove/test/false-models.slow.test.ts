@@ -358,3 +358,22 @@ test("inference changes no constant that a step assigns to a row", async () => {
   const { verdict, failure } = await prove(model, { ...OPTIONS, infer: true });
   expect([verdict, failure]).toEqual(["violated", null]);
 });
+
+test("the audit changes no constant on a branch that only its shared objects lead to", async () => {
+  const source = sourceOf({
+    before:
+      "const server = () => record({ isUp: flag(), session: record({ isOpen: flag(), isSynced: flag() }) });",
+    state: "primary: server(), backup: server()",
+    parts: `actions: { reset: action({}, (s) => void (s.primary = BLANK)), join: action({}, (s) => void (s.backup.isUp = true)),
+        open: action({ by: id }, ({ primary, backup }, { by }) => {
+          primary.isUp = true;
+          if (backup.isUp) { primary.session = OPENED; if (by < 5) primary.session.isSynced = true; } }) },
+      properties: { synced: always(({ primary: { session } }) => !session.isOpen || session.isSynced) }`,
+  });
+  const constants =
+    "{ isUp: false, session: { isOpen: false, isSynced: false } }, { isOpen: true, isSynced: false }";
+  const { verdict } = await check(modelFrom(`((BLANK, OPENED) => ${source})(${constants})`), {
+    bounds: { nodes: 6 },
+  });
+  expect(verdict).toBe("violated");
+});
