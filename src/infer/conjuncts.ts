@@ -2,7 +2,7 @@
 
 import { entry } from "../schema/plain/entry.ts";
 import type { InferredConjunct } from "../verdict/proof.ts";
-import { codeOf, quantifierCode, type Style, taggedBody } from "./language/code.ts";
+import { codeOf, keyCode, quantifierCode, type Style, taggedBody } from "./language/code.ts";
 import {
   type Domain,
   type Expression,
@@ -75,7 +75,9 @@ function namesFor(test: Expression): string[] {
   const fieldOf = (part: Expression): Expression => (part.kind === "element" ? fieldOf(part.of) : part);
   const containers = new Set(parts.flatMap((part) => (part.kind === "field" ? fieldOf(part.of) : [])));
   const named = parts.filter((part) => part.kind === "field" || part.kind === "hint");
-  const distinct = [...new Set(named.flatMap((part) => (containers.has(part) ? [] : part.name)))];
+  const distinct = [
+    ...new Set(named.flatMap((part) => (containers.has(part) ? [] : part.name.replaceAll(/^\d|\W/g, "_")))),
+  ];
   const joinedWords = (count: number): string =>
     distinct.slice(0, count).reduce((name, word) => name + word[0]!.toUpperCase() + word.slice(1));
   return distinct.length === 0 ? ["inferred"] : [MIN_WORDS, MIN_WORDS + 1].map(joinedWords);
@@ -118,7 +120,7 @@ class Readable implements Style {
     const equations = (body.kind === "and" ? body.parts : [body]).map(operandsOf);
     const fields = equations.map(([field, value]) => {
       const code = codeOf(value!, this);
-      return field!.kind !== "field" || field!.name === code ? code : `${field!.name}: ${code}`;
+      return field!.kind !== "field" || field!.name === code ? code : `${keyCode(field!.name)}: ${code}`;
     });
     const set = binder.over as Expression;
     const element =

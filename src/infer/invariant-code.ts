@@ -6,6 +6,7 @@ import { matchesBranch } from "../refine/refines-ado.ts";
 import { withConjuncts } from "../refine/with-conjuncts.ts";
 import { node, range } from "../schema/schema.ts";
 import type { InferredConjunct } from "../verdict/proof.ts";
+import { keyCode } from "./language/code.ts";
 import { UNTYPED } from "./language/copies.ts";
 import type { Form } from "./language/forms.ts";
 import { boundCode } from "./language/formulas.ts";
@@ -125,7 +126,7 @@ function typeCode(form: Form, tag?: string): string {
     case "option":
       return `${typeCode(form.some)} | null`;
     case "record": {
-      const fields = form.fields.map(([name, field]) => `${name}: ${typeCode(field)}`);
+      const fields = form.fields.map(([name, field]) => `${keyCode(name)}: ${typeCode(field)}`);
       const all = tag === undefined ? fields : [`type: ${JSON.stringify(tag)}`, ...fields];
       return all.length === 0 ? "object" : `{ ${all.join("; ")} }`;
     }

@@ -13,6 +13,10 @@ export interface Style {
 
 const constantCode = (value: Primitive): string => JSON.stringify(value) ?? "undefined";
 
+/** The field of a message may have any name. */
+export const keyCode = (name: string): string =>
+  /^[a-z_$][\w$]*$/i.test(name) ? name : JSON.stringify(name);
+
 export function codeOf(expression: Expression, style: Style): string {
   const own = style.own(expression);
   if (own !== undefined) return own;
@@ -22,8 +26,11 @@ export function codeOf(expression: Expression, style: Style): string {
   switch (expression.kind) {
     case "constant":
       return constantCode(expression.value);
-    case "field":
-      return `${code(expression.of)}${expression.isOptional ? "?" : ""}.${expression.name}`;
+    case "field": {
+      const { of, isOptional, name } = expression;
+      if (keyCode(name) === name) return `${code(of)}${isOptional ? "?" : ""}.${name}`;
+      return `${code(of)}${isOptional ? "?." : ""}[${keyCode(name)}]`;
+    }
     case "element": {
       const [of, index] = [code(expression.of), code(expression.index)];
       return expression.by === "[]"
