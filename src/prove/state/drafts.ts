@@ -87,7 +87,8 @@ class RecordDraft extends Draft {
           () => use(this.child(name)),
           () => choose(others),
         );
-      hazard("throws", TRUE, `this is not a field of ${path || "the state"}`);
+      // A search throws here, and the plain implementation reads `undefined`.
+      hazard("limit", TRUE, `this is not a field of ${path || "the state"}`, { isOfValues: true });
       return NEVER;
     };
     return choose(key.literal === undefined ? [...children.keys()] : [String(key.literal)]);

@@ -335,12 +335,18 @@ test.for([
     "{ box: chosen((s) => s.boxes) }, (s, { box }) => void box.add(true)",
   ],
   [
+    "a computed field behind a property",
+    "vote: oneOf('yes', 'none'), seen: record({ yes: flag() })",
+    "{}, (s) => !s.seen[s.vote]",
+    "s.vote === 'yes'",
+  ],
+  [
     "a pattern without the field valueOf",
     "id, sent: messages({ ping: { valueOf: flag() } })",
     "{}, (s) => s.sent.ping.match({}) === undefined",
   ],
-] as const)("%s is no mistake", async ([, state, action]) => {
-  const parts = `actions: { go: action(${action}) }, properties: { fine: always(() => true) }`;
+] as const)("%s is no mistake", async ([, state, action, property = "true"]) => {
+  const parts = `actions: { go: action(${action}) }, properties: { fine: always((s) => ${property}) }`;
   const { verdict, refusal, failure } = await prove(modelFrom(sourceOf({ state, parts })), OPTIONS);
   expect(verdict, refusal ?? failure?.message).toBe("proved");
 });
