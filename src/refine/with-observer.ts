@@ -53,8 +53,12 @@ export function withObserver<D, Choices>(
   if (inner.state.names.includes("ado"))
     throw new RangeError("the observer needs the field ado: rename yours");
   const seenIn = (state: D): Observation[] => nodes.values().map((node) => options.observe(state, node));
-  const observations = (state: D): Observation[] =>
-    asJson(seenIn(state), "the observations").map((seen) => asObservation(seen, nodes.size));
+  const observations = (state: D): Observation[] => {
+    const shown = asJson(seenIn(state), "the observations");
+    const read = shown.map((seen) => asObservation(seen, nodes.size));
+    requireValues(shown);
+    return read;
+  };
   const ado = observerType(MAX_TREES);
   const known = new Map<string, Observed>();
 
@@ -85,6 +89,7 @@ export function withObserver<D, Choices>(
     Object.fromEntries(Object.entries(actions).map(([name, action]) => [name, observing(action)]));
   const words = vocabulary as Vocabulary<D & HasObserver>;
   const properties = observerProperties<D & HasObserver>(words, true);
+  const replaced = Object.keys(inner.properties ?? {}).filter((name) => name in properties);
   return {
     objects: (state) => drawObserved(state as HasObserver),
     ...inner,
@@ -93,5 +98,26 @@ export function withObserver<D, Choices>(
     actions: each(inner.actions),
     faults: each(inner.faults),
     properties: { ...(properties as System<D>["properties"]), ...inner.properties },
+    warnings: [
+      ...(inner.warnings ?? []),
+      ...replaced.map(
+        (name) => `the built-in property ${name} is not checked: rename the model's own to have both`,
+      ),
+    ],
   };
+}
+
+/** @throws TypeError if two nodes have entries that differ, and would count as the same no-op */
+function requireValues(shown: readonly Observation[]): void {
+  const texts = new Map<string, string>();
+  for (const { log, compacted } of shown)
+    for (const [i, one] of (log ?? []).entries()) {
+      if ("value" in one) continue;
+      const text = JSON.stringify(one);
+      const other = entry(texts, `${(compacted ?? 0) + i} ${one.term}`, () => text);
+      if (other !== text)
+        throw new TypeError(
+          `the log entries ${other} and ${text} have no value, so both are no-ops: observe them as { term, value }`,
+        );
+    }
 }

@@ -49,3 +49,19 @@ test("a leader that drops a committed entry does not", async () => {
     /n2 leads term 2 with the log \[\], but it lacks the entry .* \(PullPre/,
   );
 });
+
+test("entries that differ in another field than value are refused, and a replaced property is named", async () => {
+  const build = () =>
+    withObserver(
+      system({ isDone: flag() }, ({ always }) => ({
+        actions: {},
+        properties: { agreement: always(() => true) },
+      })),
+      { nodes: node(2), observe: (_, at) => ({ log: [{ term: 1, command: at }] }) },
+    );
+  const { failure, warnings } = await check(
+    model({ name: "commands", about: "", bounds: {}, system: build }),
+  );
+  expect(failure?.message).toContain("both are no-ops");
+  expect(warnings).toEqual([expect.stringContaining("agreement is not checked")]);
+});
