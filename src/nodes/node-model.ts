@@ -153,6 +153,8 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     ...(plan && "recovers" in builtIn ? [recoveryAssumption(plan)] : []),
     ...(world.requests.length > 0 ? [REQUESTS_IN_ORDER] : []),
     ...(isAboutProgress(properties) ? [ALL_GOES_ON] : []),
+    ...(isAboutProgress(properties) && world.network === "messages" ? [REPEATED_FOR_EVER] : []),
+    ...quorumAssumptions(world, bounds.nodes!),
     ...(read.has(ANY_FIELD) || read.has("nodes") ? [NODES_AS_SHOWN] : []),
     ...(world.isEveryRequestSeen && world.requests.length > 0 ? [FIRST_RESULTS] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
@@ -190,6 +192,8 @@ const REQUESTS_IN_ORDER =
   "a node takes each request once, except by the fault resend, and before the next one is made: none is overtaken or lost";
 const ALL_GOES_ON =
   "for properties of progress and of the end, every message arrives, even across a crash, except by the fault lose; crashed nodes restart, jobs finish, and timers fire and requests come while their bounds last";
+const REPEATED_FOR_EVER =
+  "for these properties, the network repeats every message for ever, so a node that fails to send one again goes unnoticed: the network `bags` would show that";
 const NODES_AS_SHOWN =
   "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node may crash and restart in one step";
 const FIRST_RESULTS =
@@ -215,6 +219,16 @@ const OF_NETWORK = {
   messages: [],
 };
 const COMPARING_ENTRIES = ["agreement", "log-match", "committed-on-quorum", "refines-ado"];
+
+/** @throws TypeError unless the quorum is a number */
+function quorumAssumptions({ quorum }: World, nodes: number): string[] {
+  const size = quorum(nodes);
+  if (!Number.isFinite(size))
+    throw new TypeError(`quorum(${nodes}) is ${size}, and must say how many of these nodes are a quorum`);
+  return size < majorityOf(nodes)
+    ? [`it is enough that ${size} of ${nodes} nodes hold a committed entry`]
+    : [];
+}
 
 /** What is known before the search: the assumptions of the host, and the built-in properties whose names the model has taken. */
 interface Given {
@@ -327,8 +341,9 @@ function worldOf(
     isEveryStepCounted,
     quorum: options.quorum ?? majorityOf,
     reaccepts: options.reaccepts === true,
-    // A script sets the nodes apart.
-    isSymmetric: script.length === 0 && atBounds(options.symmetric, bounds) === true,
+    // A script sets the nodes apart. To a property of progress, a timer that is left out would look as if it could not fire.
+    isSymmetric:
+      script.length === 0 && !isAboutProgress(properties) && atBounds(options.symmetric, bounds) === true,
     types: {
       inbox: new InboxType(inputs, { capacity: MAX_VALUES, isSet: network === "messages" }),
       ado: observerType(MAX_VALUES),

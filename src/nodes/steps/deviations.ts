@@ -31,7 +31,7 @@ export function requireFreeNames(model: string, world: World): void {
 
 export function deviationsRemark(most: number, isSymmetric: boolean): string {
   const first = isSymmetric ? ", and whose first timer fires at n1" : "";
-  return `only runs that depart at most ${most === 1 ? "once" : `${most} times`} from delivering in order, with inputs when all is quiet${first}`;
+  return `only runs that depart at most ${most === 1 ? "once" : `${most} times`} from delivering in order, with inputs and delayed or repeated messages only when all is quiet${first}`;
 }
 
 /** What a step adds to what is due, and what becomes of the jobs there. */

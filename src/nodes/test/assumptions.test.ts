@@ -100,6 +100,11 @@ describe("the verdict names what observations lack", () => {
   const leader = { leads: true, log: [{ term: 1, value: "a" }] };
 
   test.for<[string, object[], string | undefined]>([
+    [
+      "if no quorum can be seen to hold the applied values",
+      [{}, { term: 1, leads: true, applied: ["a"], size: 1 }],
+      "log",
+    ],
     ["if they have other names", [{}, { epoch: 1, role: "leader", decided: "a" }], "term, leads, log"],
     [
       "if they stay blank beside others",
@@ -125,11 +130,6 @@ describe("the verdict names what observations lack", () => {
     ["if no commit is shown", [{}, leader], "committed"],
     ["if nothing is applied", [{}, { ...leader, committed: 1, applied: [] }], "the applied values"],
     ["but not for a mere election", [{}, { leads: true }], undefined],
-    [
-      "nor if applied values replace the log",
-      [{}, { term: 1, leads: true, applied: ["a"], size: 1 }],
-      undefined,
-    ],
   ])("%s", async ([, shown, names]) => {
     const host = plainHost({
       start: () => ({ ticks: 0 }),
@@ -354,5 +354,30 @@ describe("a liveness property, with a host that needs every history to begin wit
 
   test("is violated where a further timer would change nothing", async () => {
     expect(await verdictOf(false, 2)).toMatchObject({ verdict: "violated", failure: null });
+  });
+});
+
+describe("nodes that only count their ticks", () => {
+  const checkWith = (options: Partial<NodeOptions>) => {
+    const host = plainHost({
+      start: () => ({ ticks: 0 }),
+      step: (self) => self.ticks++,
+      observe: () => ({}),
+    });
+    return check(modelOf(host, { ...TICKS, ...options }));
+  };
+
+  test.for<[string, Partial<NodeOptions>]>([
+    ["enough that 1 of 2 nodes", { quorum: () => 1 }],
+    [
+      "repeats every message for ever",
+      { network: "messages", properties: ({ atEnd }) => ({ end: atEnd(() => true) }) },
+    ],
+  ])("get the remark %s", async ([text, options]) => {
+    expect((await checkWith(options)).remarks).toContainEqual(expect.stringContaining(text));
+  });
+
+  test("need a quorum that is a number", async () => {
+    await expect(checkWith({ quorum: () => true as never })).rejects.toThrow("quorum(2) is true");
   });
 });

@@ -86,8 +86,8 @@ test("the verdict says which runs it is about", async () => {
     properties: ["no-trap"],
   });
   expect(remarks?.filter((remark) => remark.startsWith("only runs"))).toEqual([
-    "only runs that depart at most once from delivering in order, with inputs when all is quiet",
-    "only runs that begin with send at n1, until all is quiet",
+    "only runs that depart at most once from delivering in order, with inputs and delayed or repeated messages only when all is quiet",
+    "only runs that begin with send at n1, until all is quiet, and in which no node meanwhile ignores a message that it would heed later",
   ]);
 });
 

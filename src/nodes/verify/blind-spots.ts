@@ -6,6 +6,8 @@ import type { Local } from "../calls/values.ts";
 
 const APPLIES_ITS_LOG =
   "a node applies just the committed entries of its log, and its snapshot holds what the others commit, even if it commits and compacts in one call: only a list as `applied` would show that";
+const SNAPSHOT_IS_WHOLE =
+  "a snapshot holds all the values that it replaces, although a node lists fewer as `applied` than it has compacted entries";
 const ANSWERS_EARLY =
   "where a node commits, answers and only then stores, a crash before that store undoes nothing that it has answered: only `object` and a later request would show that";
 const NO_SEND_FAILS =
@@ -30,6 +32,7 @@ export function blindSpots(
   const standIns = hasOwnProperties ? standInsOf(reached, all).join(", ") : "";
   return [
     ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),
+    ...(reached.some(listsFewerThanCompacted) ? [SNAPSHOT_IS_WHOLE] : []),
     ...(canCrash && all.filter(answersBeforeStore).some(commits) ? [ANSWERS_EARLY] : []),
     ...(!hasFailingSends && reached.some(awaitsFailure) ? [NO_SEND_FAILS] : []),
     ...(standIns === "" ? [] : [`${READS_STAND_INS}: ${standIns}`]),
@@ -46,6 +49,9 @@ const awaitsFailure = ({ _host: { open = [] } }: Local): boolean =>
   open.some(({ kind }) => kind === "sendFailed");
 
 const hidesApplied = (local: Local): boolean => !Array.isArray(local.applied) && progressOf(local) > 0;
+
+const listsFewerThanCompacted = ({ applied, compacted = 0 }: Local): boolean =>
+  Array.isArray(applied) && applied.length < compacted;
 
 /** The observer does not see the commit of a call that a crash interrupts. */
 function answersBeforeStore({ effects }: Call): boolean {

@@ -38,6 +38,7 @@ export function unobservedFields(calls: Calls, properties: readonly string[]): s
     { field: "term", property: "term-grows", isOpen: losesTerm || mayBeMissing("term") },
     { field: "leads", property: "one-leader", isOpen: mayBeMissing("leads") },
     { field: "log", property: "agreement", isOpen: lacksLog },
+    { field: "log", property: "committed-on-quorum", isOpen: !lacksLog && mayBeMissing("log") },
     { field: "committed", property: "agreement", isOpen: lacksCommits },
     { field: "the applied values", property: "agreement", isOpen: listsNothing },
     { field: "members.voters", property: "committed-on-quorum", isOpen: lacksMembers },

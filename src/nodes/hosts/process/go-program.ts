@@ -69,6 +69,8 @@ const ASSUMPTIONS_OF_GOROUTINES = [
   "closures, package variables, files and the omitted fields and capacities hold no state of a node, nor does which of two equal objects outside it a pointer leads to",
   "the locals of a blocked goroutine hold no state beyond where and for what it waits, and a call that the harness says no longer matters changes nothing",
   "the open calls of a node to one peer fail all together: none gets its reply after a later one has failed",
+  "calls fail only as often as the bound sendFailed allows, and never with `callsFail: false`",
+  "all goroutines block before a node's next input, so no input overtakes what an earlier one has started",
   "one order of goroutines, select cases and maps is explored within an input, without preemption, and other orders and random numbers lead to no other behaviour",
   "timers expire only when the harness fires them, each after a long time and while it is awaited, no time passes otherwise, a restart sets the clock back, and of a time it only matters whether it is past, now or future",
   "the timers of one Fire expire one by one, the shortest delay first, as if all were set at once, or in any one order after IgnoreDelays; no other order matters, nor a delay that only a timer keeps, nor an input or a new timer between two of them",
