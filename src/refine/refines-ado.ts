@@ -28,7 +28,7 @@ import { type AdoView, type Answered, requireAdoView, wrongCommit } from "./ado-
 
 /** Requirements on a protocol beyond the guards of the ADO. */
 export interface RefinesAdoOptions extends AdoROptions {
-  /** The result that a client receives when the last of `methods` is committed. Required if answers have results. */
+  /** The result that a client receives when the last of `methods` is committed. Without it, the results of answers are not checked. */
   readonly result?: (methods: readonly Method[]) => Method;
   /** Events that must occur besides `PullOk`, `InvokeOk` and `PushOk`. A trace to each is reported. */
   readonly events?: readonly string[];

@@ -1,6 +1,8 @@
 /** Finds what the calls of a search do where the properties cannot follow. The verdict assumes that it does not matter. */
 
+import { membersOf } from "../../refine/members.ts";
 import { committedCount } from "../../refine/observation.ts";
+import { isSameData } from "../../schema/plain/same.ts";
 import type { Call, Calls } from "../calls/calls.ts";
 import type { Local } from "../calls/values.ts";
 
@@ -8,6 +10,10 @@ const APPLIES_ITS_LOG =
   "a node applies just the committed entries of its log, and its snapshot holds what the others commit, even if it commits and compacts in one call: only a list as `applied` would show that";
 const SNAPSHOT_IS_WHOLE =
   "a snapshot holds all the values that it replaces, although a node lists fewer as `applied` than it has compacted entries";
+const COMMITS_NO_VALUE =
+  "no entry with a value is ever committed, as the observations say: `committed` must count entries, and is not an index from 0";
+const LEAVES_SAFELY =
+  "a change of members is safe if its leader steps down in the same call: Adore's rules are not tested there";
 const ANSWERS_EARLY =
   "where a node commits, answers and only then stores, a crash before that store undoes nothing that it has answered: only `object` and a later request would show that";
 const NO_SEND_FAILS =
@@ -29,10 +35,14 @@ export function blindSpots(
   const reached = [...new Set(all.map(({ next }) => next))].map((next) => locals.decode(next));
   const commits = ({ local, next }: Call): boolean =>
     progressOf(locals.decode(next)) > progressOf(locals.decode(local));
+  const leaves = ({ local, next }: Call): boolean =>
+    stepsDownWithChange(locals.decode(local), locals.decode(next));
   const standIns = hasOwnProperties ? standInsOf(reached, all).join(", ") : "";
   return [
     ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),
     ...(reached.some(listsFewerThanCompacted) ? [SNAPSHOT_IS_WHOLE] : []),
+    ...(commitsOnlyNoOps(reached) ? [COMMITS_NO_VALUE] : []),
+    ...(reached.some(membersOf) && all.some(leaves) ? [LEAVES_SAFELY] : []),
     ...(canCrash && all.filter(answersBeforeStore).some(commits) ? [ANSWERS_EARLY] : []),
     ...(!hasFailingSends && reached.some(awaitsFailure) ? [NO_SEND_FAILS] : []),
     ...(standIns === "" ? [] : [`${READS_STAND_INS}: ${standIns}`]),
@@ -52,6 +62,23 @@ const hidesApplied = (local: Local): boolean => !Array.isArray(local.applied) &&
 
 const listsFewerThanCompacted = ({ applied, compacted = 0 }: Local): boolean =>
   Array.isArray(applied) && applied.length < compacted;
+
+/** Whether nodes commit and hold values, but no commit reaches one. A snapshot might hide it. */
+function commitsOnlyNoOps(reached: readonly Local[]): boolean {
+  const firstValueOf = ({ log = [] }: Local): number => log.findIndex(({ value = null }) => value !== null);
+  const holders = reached.filter((one) => firstValueOf(one) >= 0);
+  return (
+    !reached.some(({ compacted }) => compacted) &&
+    holders.some((one) => committedCount(one) > 0) &&
+    holders.every((one) => committedCount(one) <= firstValueOf(one))
+  );
+}
+
+const stepsDownWithChange = (before: Local, after: Local): boolean =>
+  before.leads === true &&
+  !after.leads &&
+  before.term === after.term &&
+  !isSameData(membersOf(before), membersOf(after));
 
 /** The observer does not see the commit of a call that a crash interrupts. */
 function answersBeforeStore({ effects }: Call): boolean {

@@ -30,7 +30,9 @@ export function unobservedFields(calls: Calls, properties: readonly string[]): s
     all.some(({ log }) => log?.length) &&
     (isNever("committed") || mayBeMissing("committed")) &&
     isNever("applied");
-  const lacksMembers = own.some((name) => LIKE_MEMBERS.test(name)) && !all.some(membersOf);
+  const lacksMembers = all.some(membersOf)
+    ? !all.every(membersOf)
+    : own.some((name) => LIKE_MEMBERS.test(name));
   const lacksApplied = all.some(({ committed, applied }) => committed !== undefined && applied === undefined);
   const listsNothing =
     all.some(hasUnappliedValue) && !all.some(({ applied }) => Array.isArray(applied) && applied.length > 0);

@@ -85,7 +85,8 @@ const literalText = (node: SyntaxNode): string => String(node.regex ? node.raw :
 
 /** The specifier of an import, an export or a call of `require`, with the field that holds it. */
 function specifierIn(node: SyntaxNode): { readonly field: string; readonly text: string } | undefined {
-  const isRequire = (node.callee as SyntaxNode | undefined)?.name === "require";
+  const isRequire =
+    (node.callee as SyntaxNode | undefined)?.name === "require" && (node.arguments as unknown[]).length === 1;
   const literal = (isRequire ? (node.arguments as unknown[])[0] : node.source) as SyntaxNode | undefined;
   if (literal?.type !== "Literal") return undefined;
   return { field: isRequire ? "arguments" : "source", text: literalText(literal) };

@@ -1,6 +1,7 @@
 /** The functions that a harness imports from the module `muchado`. The headers in `harness/c` describe them. */
 
 import { Halt } from "../../../compiled/trap.ts";
+import { nearestTo } from "../../../schema/plain/suggestion.ts";
 import { lostInParsing, parseExactly } from "../exact-json.ts";
 import { type Effect, HostError, type Input, type Json, type Stored } from "../host.ts";
 import type { Call, Imports } from "./call.ts";
@@ -76,7 +77,13 @@ export const HARNESS_IMPORTS: Imports = {
   ...EFFECTS,
   ...OBSERVATIONS,
   load: (call, key) => lookUp(call, storedSoFar(call), key),
-  setting: (call, name) => lookUp(call, startOf(call, "reads a setting").settings, name),
+  setting(call, name) {
+    const [{ settings }, key] = [startOf(call, "reads a setting"), call.values.text(name)];
+    const meant = Object.hasOwn(settings, key) ? undefined : nearestTo(key, Object.keys(settings));
+    if (meant !== undefined)
+      call.lost.add(`the setting ${key}, which the harness asks for while the model gives ${meant}`);
+    return lookUp(call, settings, name);
+  },
   advance_clock(call, milliseconds) {
     if (!Number.isFinite(milliseconds) || milliseconds < 0)
       throw new HostError(`the harness advances the clock by ${milliseconds} ms: it can only go forward`);
