@@ -187,7 +187,15 @@ class CompiledNodeActions {
     const widths = built.findings
       ? sourceWarnings(built.findings, this.#largestInput(calls))
       : fieldWarnings(structs);
-    noteForeignWarnings(this.#node, [...warnings, ...widths]);
+    noteForeignWarnings(this.#node, [...warnings, ...widths, ...this.#lostBroadcasts()]);
+  }
+
+  #lostBroadcasts(): string[] {
+    const broadcasts = Object.keys(this.#messages).filter((type) => !("to" in this.#messages[type]!));
+    if (!this.#isTaken || broadcasts.length === 0) return [];
+    return [
+      `in \`bags\`, only one node gets a message without \`to\`: to broadcast ${broadcasts.join(", ")}, use \`messages\`, or send one to each node`,
+    ];
   }
 
   /** The largest number that the model gives the code in a field or an argument. */

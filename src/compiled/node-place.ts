@@ -28,13 +28,15 @@ export class NodePlace extends RecordPlace<object, unknown> {
       "bits",
       (name) => `class ${name} {
         constructor(words, masks) { this.words = words; this.masks = masks; }
-        load(into, from) {
+        load(into, from) { ${unit.beside("this.read(into, from);")} }
+        store(bits, from) { ${unit.beside("this.write(bits, from);")} }
+        read(into, from) {
           for (let i = 0; i < this.words.length; i++) {
             ${notes(unit.touch)}
             into[from + i] = w[this.words[i]] & this.masks[i];
           }
         }
-        store(bits, from) {
+        write(bits, from) {
           for (let i = 0; i < this.words.length; i++) {
             ${unit.writes({
               note: notes,

@@ -195,7 +195,7 @@ const ALL_GOES_ON =
 const REPEATED_FOR_EVER =
   "for these properties, the network repeats every message for ever, so a node that fails to send one again goes unnoticed: the network `bags` would show that";
 const NODES_AS_SHOWN =
-  "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node may crash and restart in one step";
+  "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node may crash and restart in one step, or be down in between, without fields";
 const FIRST_RESULTS =
   "the model's own properties need only the first two different results of a request, with sorted keys: an answer that comes twice is listed once";
 const NETWORK_UNREAD =

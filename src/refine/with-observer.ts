@@ -1,5 +1,6 @@
 /** Checks an ordinary model against the ADO by observing its nodes, as a harness does. */
 
+import { wrapped } from "../model/declared.ts";
 import { type Action, type System, type Vocabulary, vocabulary } from "../model/model.ts";
 import {
   ONE_OBJECT,
@@ -77,14 +78,15 @@ export function withObserver<D, Choices>(
     return isHeldByAll ? observe(before, sight, { reaccepts, isHeldByAll, quorum }) : after;
   }
 
-  const observing = <A extends Action<D>>(action: A): A => ({
-    ...action,
-    body(state: D & HasObserver, choice: never) {
+  const observing = <A extends Action<D>>(action: A): A => {
+    const body = (state: D & HasObserver, choice: never) => {
       const answer = action.body(state, choice);
       if (answer !== false) update(state);
       return answer;
-    },
-  });
+    };
+    wrapped.set(body, wrapped.get(action.body) ?? action.body);
+    return { ...action, body };
+  };
   const each = <A extends Action<D>>(actions: { readonly [name: string]: A } = {}) =>
     Object.fromEntries(Object.entries(actions).map(([name, action]) => [name, observing(action)]));
   const words = vocabulary as Vocabulary<D & HasObserver>;

@@ -5,6 +5,8 @@
 
 import { type Instance, internedTypes } from "../../model/instance.ts";
 import { type AccessPatterns, noAccessPatterns } from "../../schema/drafts/replaced.ts";
+import { Scalar } from "../../schema/drafts/type.ts";
+import { internedIn, typesIn } from "../../schema/parts.ts";
 import type { Dictionary } from "../../schema/types/interned.ts";
 import type { DeadValues } from "../dead/rules.ts";
 import { DiskControl } from "../kernel/disk.ts";
@@ -166,6 +168,9 @@ export function restore(
 ): SearchReport {
   const { control, disk } = memory;
   for (const [i, type] of internedTypes(instance).entries()) type.refill(...header.dictionaries[i]!);
+  // A type around an interned one may have decoded values by the numbers of an earlier run.
+  for (const type of typesIn(instance.root))
+    if (type instanceof Scalar && internedIn(type).length > 0) type.forget();
   // Discovering an access pattern again would restart the search. In the first release, bodies could replace records.
   Object.assign(instance.accessPatterns, header.habits ?? { replacesRecords: true });
   control[Control.states] = header.states;

@@ -109,7 +109,9 @@ export class RunCheckpoints {
     const to = this.#to;
     if (to === undefined) return undefined;
     if (snapshot === undefined) {
-      if (ending !== "fault" && (this.#hasWritten || this.#hasBegunAt(to))) removeOld(to);
+      // The tests of a library may be stopped after its search has ended.
+      const isUnfinished = ending === "fault" || ending === "time" || ending === "interrupted";
+      if (!isUnfinished && (this.#hasWritten || this.#hasBegunAt(to))) removeOld(to);
       return undefined;
     }
     try {
