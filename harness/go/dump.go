@@ -99,6 +99,9 @@ func (d *dump) structure(v reflect.Value) {
 	case t == builderType:
 		// Its spare capacity is not cleared, and nobody can read it.
 		d.value(reflect.ValueOf(string(v.FieldByName("buf").Bytes())))
+		first := v.FieldByName("addr").Pointer()
+		d.flag(first != 0)
+		d.copied(v, first)
 	case t == syncMapType && v.CanAddr():
 		// Its insides depend on a random seed.
 		entries := map[any]any{}
@@ -109,6 +112,7 @@ func (d *dump) structure(v reflect.Value) {
 	case t == condType && current != nil:
 		// The rest of it counts and lists the goroutines that wait.
 		d.value(v.FieldByName("L"))
+		d.copied(v, uintptr(v.FieldByName("checker").Uint()))
 	case isAtomicPointer(t):
 		d.value(reflect.NewAt(t.Field(0).Type.Elem().Elem(), v.FieldByName("v").UnsafePointer()))
 	default:
@@ -122,6 +126,13 @@ func (d *dump) structure(v reflect.Value) {
 			d.value(v.Field(one.index))
 			d.words.leave()
 		}
+	}
+}
+
+// copied writes whether a struct has left the address at which it was first used. Its methods then panic.
+func (d *dump) copied(v reflect.Value, first uintptr) {
+	if d.flag(first != 0 && (!v.CanAddr() || v.UnsafeAddr() != first)) {
+		d.words.say(" (copied)", true)
 	}
 }
 

@@ -71,6 +71,12 @@ func selfHolding() []any {
 	return made
 }
 
+func written(text string) *strings.Builder {
+	made := &strings.Builder{}
+	made.WriteString(text)
+	return made
+}
+
 func dumpOf(value any, omit ...string) string { return newLayouts(omit).digest(value) }
 
 func refusalOf(call func()) (text string) {
@@ -82,6 +88,7 @@ func refusalOf(call func()) (text string) {
 func TestEqualStatesHaveOneDump(t *testing.T) {
 	for name, pair := range map[string][2]any{
 		"cycles":          {ring(1, 2), ring(1, 2)},
+		"builders":        {written("a"), written("a")},
 		"maps":            {map[int]int{1: 1, 2: 2, 3: 3, 4: 4}, map[int]int{4: 4, 3: 3, 2: 2, 1: 1}},
 		"pointer keys":    {byCell(1, 2, 3, 4), byCell(4, 3, 2, 1)},
 		"overlaps":        {overlapping(1), overlapping(1)},
@@ -98,8 +105,10 @@ func TestEqualStatesHaveOneDump(t *testing.T) {
 }
 
 func TestDifferentStatesHaveDifferentDumps(t *testing.T) {
-	shared := &cell{}
+	shared, copied := &cell{}, *written("a")
 	for name, pair := range map[string][2]any{
+		"copied builders":   {written("a"), &copied},
+		"used builders":     {written(""), &strings.Builder{}},
 		"unexported fields": {cell{value: 1}, cell{value: 2}},
 		"cycles":            {ring(1), ring(1, 1)},
 		"shared pointers":   {[]*cell{shared, shared}, []*cell{{}, {}}},

@@ -10,6 +10,8 @@ import (
 	"fmt"
 	"maps"
 	"reflect"
+	"strconv"
+	"strings"
 	"sync/atomic"
 	"unicode/utf8"
 )
@@ -116,7 +118,11 @@ func (h *Host) Send(to int, message any) {
 }
 
 // Store writes all the values at once, durably. A nil value deletes its key.
-func (h *Host) Store(values Values) {
+func (h *Host) Store(given Values) {
+	values := make(Values, len(given))
+	for key, value := range given {
+		values[escapeKey(key)] = value
+	}
 	if !h.hasStarted {
 		h.remember(values)
 	}
@@ -126,6 +132,15 @@ func (h *Host) Store(values Values) {
 			h.lost.find(value, "a stored value", readBack)
 		}
 	}
+}
+
+// escapeKey quotes a key of any bytes, since JSON would replace those that are not UTF-8.
+func escapeKey(key string) string {
+	const mark = string(utf8.RuneError)
+	if utf8.ValidString(key) && !strings.HasPrefix(key, mark) {
+		return key
+	}
+	return mark + strconv.QuoteToASCII(key)
 }
 
 // remember lets Load see what a node has stored while it starts.
@@ -166,7 +181,7 @@ func (h *Host) Load(key string, into any) bool {
 	if h.hasStarted {
 		refuse("Load(%q) is called after the node has started: keep the value in a field", key)
 	}
-	text, isStored := h.stored[key]
+	text, isStored := h.stored[escapeKey(key)]
 	if isStored {
 		h.decode(text, into)
 		h.lost.findUntyped(into, "a stored value")

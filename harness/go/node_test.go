@@ -21,6 +21,19 @@ func TestALoadSeesTheStoresBeforeIt(t *testing.T) {
 	}
 }
 
+func TestKeysOfAnyBytesOutlastACrash(t *testing.T) {
+	keys := []string{"\xff", "\xfe", "\ufffd", "\ufffd\"\\xff\""}
+	before := &Host{isLast: true, hasStarted: true}
+	before.Store(Values{keys[0]: 0, keys[1]: 1, keys[2]: 2, keys[3]: 3})
+	after := &Host{}
+	after.decode(before.effects[0]["values"].(json.RawMessage), &after.stored)
+	for want, key := range keys {
+		if got := -1; !after.Load(key, &got) || got != want {
+			t.Errorf("%q has %d", key, got)
+		}
+	}
+}
+
 func TestAFieldThatTheNodesTypeLacksIsNamed(t *testing.T) {
 	host := &Host{settings: map[string]json.RawMessage{"config": encode(Values{"pre_vote": true})}, isLast: true}
 	type config struct{ PreVote bool }

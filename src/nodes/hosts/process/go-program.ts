@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { requireOptions } from "../../../schema/arguments.ts";
 import { cacheFolder, readCached, writeCached } from "../../../toolchain/cache.ts";
 import type { Replacement } from "../../../toolchain/sources.ts";
-import type { Host } from "../host.ts";
+import { DUMP_IS_WHOLE, type Host } from "../host.ts";
 import { type Executable, keep, keptPath } from "./executables.ts";
 import {
   digestOfPackage,
@@ -76,6 +76,7 @@ const ASSUMPTIONS_OF_GOROUTINES = [
   "the timers of one Fire expire one by one, the shortest delay first, as if all were set at once, or in any one order after IgnoreDelays; no other order matters, nor a delay that only a timer keeps, nor an input or a new timer between two of them",
   "it is no defect by itself if a method ends by runtime.Goexit, or if any goroutine but that of an input blocks for ever",
 ];
+const ASSUMPTION_OF_DUMP = `${DUMP_IS_WHOLE}: no string or pointer that is made with \`unsafe\` shares memory with other data, or reaches beyond its type`;
 const ASSUMPTION_OF_JSON =
   "it does no harm that values travel and are compared as JSON, in which 1 equals 1.0 and no two pointers lead to one object";
 const ASSUMPTION_OF_RUNTIME =
@@ -104,6 +105,7 @@ function built(options: GoProgramOptions): Built {
     files: [...new Set([...watched, ...libraries])],
     assumptions: [
       ...(goroutines ? ASSUMPTIONS_OF_GOROUTINES : ASSUMPTIONS),
+      ASSUMPTION_OF_DUMP,
       ASSUMPTION_OF_RUNTIME,
       ASSUMPTION_OF_JSON,
       ...(packages.some(usesC) ? [ASSUMPTION_OF_C] : []),
