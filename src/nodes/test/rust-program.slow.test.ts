@@ -155,6 +155,7 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       sliceOf([
         ["the profile", `[profile.dev]\n${OFF}`, undefined],
         ["the profile of a package", `[profile.dev.package.lib]\n${OFF}`, undefined],
+        ["a level of optimisation", "[profile.dev.package.lib]\nopt-level = 0", "-C opt-level=2"],
         ["RUSTFLAGS", "", "-C overflow-checks=off -Cdebug-assertions=no"],
       ] as const),
     )("has overflow checks and debug assertions whatever %s says", ([, profile, flags]) => {

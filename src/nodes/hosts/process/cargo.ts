@@ -14,7 +14,11 @@ export interface Artifact {
   readonly package_id: string;
   readonly manifest_path: string;
   readonly executable: string | null;
-  readonly profile: { readonly debug_assertions: boolean; readonly overflow_checks: boolean };
+  readonly profile: {
+    readonly opt_level: string;
+    readonly debug_assertions: boolean;
+    readonly overflow_checks: boolean;
+  };
 }
 
 /** What a build script asks of the linker: `static=grant`, `native=/a/folder`. */
@@ -48,15 +52,18 @@ const SETTINGS = {
   // The backtrace of a build script would push its message out of the lines that are shown.
   RUST_BACKTRACE: "0",
 };
-const CHECKS = ["overflow-checks", "debug-assertions"];
+const CHECKS = ["overflow-checks=true", "debug-assertions=true"];
 /** A flag of rustc, which overrides any profile. */
 const TURNS_OFF =
   /(?<=-C\s*|--codegen[\s=]|["'\p{Cc}])(overflow[-_]checks|debug[-_]assertions)=(no?|off|false)\b/gu;
+/** At level 0, Cargo counts on rustc to turn the checks on. With such a flag, rustc does not. */
+const OPTIMISES = /opt[-_]level=|-O\b/;
 
 export class Cargo {
   readonly target: string;
   readonly #folder: string;
   readonly #env: { [name: string]: string };
+  readonly #mayOptimise: boolean;
 
   /** @throws HostError if a configuration file turns a check off by a flag */
   constructor(folder: string, features: readonly string[]) {
@@ -73,7 +80,10 @@ export class Cargo {
       CARGO_BUILD_BUILD_DIR: this.target,
     };
     // These two take the place of the flags in all files.
-    if (!("RUSTFLAGS" in this.#env || "CARGO_ENCODED_RUSTFLAGS" in this.#env)) refuseUncheckedFlags(folder);
+    const hasOwnFlags = "RUSTFLAGS" in this.#env || "CARGO_ENCODED_RUSTFLAGS" in this.#env;
+    const configurations = hasOwnFlags ? [] : configurationsOf(folder);
+    for (const [file, text] of configurations) refuseUncheckedFlags(file, text);
+    this.#mayOptimise = [...flags, ...configurations].some(([, text]) => OPTIMISES.test(text!));
   }
 
   run(...words: string[]): string {
@@ -93,12 +103,15 @@ export class Cargo {
   build(words: readonly string[]): CargoBuild {
     const first = this.#build(words);
     // The profile of a single package overrides that of all.
-    const unchecked = new Set(first.artifacts.filter(isUnchecked).map((one) => specOf(one.package_id)));
-    if (unchecked.size === 0) return first;
-    const overrides = [...unchecked].flatMap((spec) =>
-      CHECKS.map((check) => `--config=profile.dev.package."${spec.split("@")[0]}".${check}=true`),
-    );
-    return this.#build([...words, ...new Set(overrides)]);
+    const overrides = first.artifacts.flatMap(({ package_id, profile }) => {
+      const [name] = specOf(package_id).split("@");
+      const settings = [
+        ...(profile.overflow_checks && profile.debug_assertions ? [] : CHECKS),
+        ...(profile.opt_level === "0" && this.#mayOptimise ? ["opt-level=1"] : []),
+      ];
+      return settings.map((setting) => `--config=profile.dev.package."${name}".${setting}`);
+    });
+    return overrides.length === 0 ? first : this.#build([...words, ...new Set(overrides)]);
   }
 
   #build(words: readonly string[]): CargoBuild {
@@ -137,16 +150,15 @@ export class Cargo {
   }
 }
 
-const isUnchecked = ({ profile }: Artifact): boolean => !profile.overflow_checks || !profile.debug_assertions;
-
 /** `name@1.2.3`, of the ids `name 1.2.3 (source)`, `source#name@1.2.3` and `source/name#1.2.3`. */
 function specOf(id: string): string {
   const parts = /^(\S+) (\S+) \(/.exec(id) ?? /#(.+)@(.+)$/.exec(id) ?? /([^/?]+)(?:\?.*)?#(.+)$/.exec(id)!;
   return `${parts[1]}@${parts[2]}`;
 }
 
-/** Flags from elsewhere would replace all that such a file has, and so build other code than the user's. */
-function refuseUncheckedFlags(folder: string): void {
+/** Cargo's configuration files for a folder, each with its text without comments. */
+function configurationsOf(folder: string): [file: string, text: string][] {
+  const found: [string, string][] = [];
   const folders = [process.env.CARGO_HOME || join(homedir(), ".cargo"), join(folder, ".cargo")];
   for (let at = folder; at !== dirname(at); at = dirname(at)) folders.push(join(dirname(at), ".cargo"));
   const files = new Set(folders.flatMap((one) => [join(one, "config"), join(one, "config.toml")]));
@@ -155,10 +167,16 @@ function refuseUncheckedFlags(folder: string): void {
     const text = readFileSync(file, "utf8").replaceAll(/^\s*#.*$/gm, "");
     for (const [, included] of text.matchAll(/["']([^"'\n]+\.toml)["']/g))
       files.add(resolve(dirname(file), included!));
-    const [flag] = text.replaceAll("\n", " ").match(TURNS_OFF) ?? [];
-    if (flag !== undefined)
-      throw new HostError(
-        `${file} has the flag ${flag}, which would hide failures: move it to a profile, or set RUSTFLAGS to the other flags`,
-      );
+    found.push([file, text]);
   }
+  return found;
+}
+
+/** Flags from elsewhere would replace all that such a file has, and so build other code than the user's. */
+function refuseUncheckedFlags(file: string, text: string): void {
+  const [flag] = text.replaceAll("\n", " ").match(TURNS_OFF) ?? [];
+  if (flag !== undefined)
+    throw new HostError(
+      `${file} has the flag ${flag}, which would hide failures: move it to a profile, or set RUSTFLAGS to the other flags`,
+    );
 }
