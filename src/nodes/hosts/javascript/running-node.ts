@@ -210,7 +210,7 @@ export class RunningNode {
     for (let turns = 0; ; turns++) {
       attempt(task).catch((thrown) => this.fail(thrown));
       await drained();
-      while (imports.size > 0) await Promise.allSettled(imports).then(drained);
+      while (imports.size > 0) await Promise.all(imports).then(drained);
       const timer = this.trouble === undefined ? clock.next() : undefined;
       if (timer === undefined) return;
       task = () => clock.fire(timer);

@@ -30,7 +30,7 @@ const HANDLERS: { readonly [kind: string]: string } = { job: "work", sendFailed:
 const ROUNDS_PER_HOST_CALL = 100;
 
 const NO_STALE_COPIES =
-  "a pointer that leads to omitted fields is not past the end of their array, nor to the head of a circular list, nor copied once they are freed, and they are given back with `free`, not to a pool";
+  "a pointer that leads to omitted fields is not past the end of their array, nor to the head of a circular list, nor copied once they are freed, their memory never holds data of another type, and they are given back with `free`, not to a pool";
 const NO_CONSTRUCTORS =
   "it does not matter whether constructors of static variables run once, never, or before each handler (link with --export=__wasm_call_ctors to run them once)";
 const ONE_CLOCK =

@@ -75,6 +75,15 @@ test.for([
   },
 );
 
+test("a node fails if it ignores the rejection of a slow import", () => {
+  const load = 'const load = () => void import(new URL("./codec.mjs", import.meta.url).href);';
+  const host = hostOf({
+    "harness.js": harnessOf(load, "load: () => (load(), 0)"),
+    "codec.mjs": 'throw new Error("no binary for this platform");',
+  });
+  expect(JSON.stringify(host.run([start(), message("load")]))).toContain("no binary for this platform");
+});
+
 describe("a dump tells apart, alike in every process, two", () => {
   const COMMON_SYMBOLS =
     "exports.A = Symbol(); exports.B = Symbol(); exports.pick = (i) => (i ? exports.A : exports.B);";
@@ -241,6 +250,7 @@ packages: () => cached() + typeof util.parseArgs,`,
       expect.stringMatching(/^nodes change no module-level or global object, and keep no state where/),
       expect.stringMatching(/random numbers, process ids and clock/),
       expect.stringMatching(/immediates .* which of these kinds comes first/),
+      expect.stringMatching(/^no time passes between two inputs/),
       expect.stringMatching(/^other timers/),
       expect.stringMatching(/in plain Node/),
       expect.stringMatching(/^storage that a node awaits/),

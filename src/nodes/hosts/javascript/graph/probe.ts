@@ -43,9 +43,11 @@ export function siteIn(source: string): Site | undefined {
 export const imports = new Set<Promise<unknown>>();
 
 function trackImport(module: Promise<unknown>): Promise<unknown> {
-  const tracked = module.finally(() => imports.delete(tracked));
-  imports.add(tracked);
-  return tracked;
+  const forget = (): boolean => imports.delete(settled);
+  const settled = module.then(forget, forget);
+  imports.add(settled);
+  // The host awaits another promise than the node gets, so that a rejection which the node ignores stays unhandled.
+  return module.then();
 }
 
 /** The id of a file, and the variables of its top level that its functions use. */
