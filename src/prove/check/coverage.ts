@@ -18,7 +18,7 @@ export interface Way {
   readonly key: string;
   readonly place: CodeLocation;
   readonly outcome: string;
-  readonly isOfLoop: boolean;
+  readonly of: Branch["of"];
   /** Some conditions under which it goes that way. They may have the variables of loops. */
   readonly visits: { readonly origin: Origin; readonly when: Term }[];
   /** How often a comparison has gone that way, without an error. */
@@ -42,7 +42,12 @@ type Watched =
   | { readonly when: Term; readonly way: Way }
   | { readonly when: Term; readonly loop: Loop; readonly inner: readonly Watched[] };
 
-export const isRareWay = ({ count, isFollowed = false }: Way): boolean => count < ENOUGH || isFollowed;
+const isWitnessedError = ({ of, isTakenInError }: Way): boolean => of === "error" && isTakenInError;
+
+export const isRareWay = (way: Way): boolean =>
+  (way.count < ENOUGH && !isWitnessedError(way)) || way.isFollowed === true;
+
+export const isMissed = (way: Way): boolean => way.count === 0 && !isWitnessedError(way);
 
 const isRare = (one: Watched): boolean => ("way" in one ? isRareWay(one.way) : one.inner.some(isRare));
 
@@ -70,12 +75,14 @@ export class Coverage {
     const prepare = (probe: Probe): Watched[] => {
       if (probe.kind === "extent" || probe.kind === "operands") return [];
       if (probe.kind === "loop") return [{ ...probe, inner: probe.probes.flatMap(prepare) }];
-      const [key, { place, outcome, isOfLoop }] = [keyOfWay(probe), probe];
+      // A hypothesis leaves out the states in which its claim throws, so each such error needs a witness. Goals must exclude the others.
+      if (probe.of === "error" && origin !== "state") return [];
+      const [key, { place, outcome, of }] = [keyOfWay(probe), probe];
       const way = entry(this.#ways, key, () => ({
         key,
         place,
         outcome,
-        isOfLoop,
+        of,
         visits: [],
         count: 0,
         isTakenInError: false,

@@ -15,7 +15,7 @@ import type { Store } from "../state/store.ts";
 import type { Obligation } from "../system/obligations.ts";
 import type { Formula } from "../system/symbolic-system.ts";
 import { type Extent, placed } from "../values/execution.ts";
-import { Coverage, extentsOfBounds, isRareWay, type Origin, type Way } from "./coverage.ts";
+import { Coverage, extentsOfBounds, isMissed, isRareWay, type Origin, type Way } from "./coverage.ts";
 import { Facts } from "./facts.ts";
 import { requireKnownFields } from "./mistakes.ts";
 import { cellsIn, requireOwnOrders, sameSystemAt, worldAt } from "./same-system.ts";
@@ -141,7 +141,7 @@ export class TranslationCheck {
 
   /** The ways of the model's own code that no comparison has taken, or only one that ended in an error. */
   get missed(): Way[] {
-    return this.#bench.coverage.ways.filter(({ count, place }) => count === 0 && place.isOfModel());
+    return this.#bench.coverage.ways.filter((way) => isMissed(way) && way.place.isOfModel());
   }
 
   /** Compares random states at one size.  @throws Difference */
@@ -207,8 +207,9 @@ export class TranslationCheck {
 
   get summary(): TranslationTest {
     const { coverage, counts } = this.#bench;
-    // A loop over a quorum cannot be empty, and nobody needs to be told.
-    const isWay = ({ isOfLoop, isImpossible }: Way): boolean => !(isOfLoop && isImpossible);
+    // A loop over a quorum cannot be empty, and nobody needs to be told. Nor of an error that did not happen.
+    const isWay = ({ of, isImpossible }: Way): boolean =>
+      of === "condition" || (of === "loop" && !isImpossible);
     const untaken = this.missed.filter((way) => !way.isTakenInError && isWay(way));
     return {
       sizes: [...this.#trials.values()].filter((trial) => trial !== undefined).length,

@@ -20,7 +20,8 @@ export function assignItem(list: List, position: Term, value: Value): void {
   const { length } = list.peek();
   const mayGrow = and(execution.path, atMost(length, position)) !== FALSE;
   hazard("limit", below(position, ZERO), LEAVES_HOLE);
-  if (list.journal === undefined) {
+  // A write to the state's own array throws. A journal would repeat that error without its condition.
+  if (list.journal === undefined || list.isStored) {
     hazard("limit", below(length, position), LEAVES_HOLE);
     list.patch((segments, when) => [
       ...assigned(segments, { at: and(when, equals(POSITION, position)), value }),

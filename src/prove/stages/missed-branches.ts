@@ -3,7 +3,7 @@
 import type { Assignments } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
 import { distinct, isSame } from "../../schema/plain/same.ts";
-import type { InState, Way } from "../check/coverage.ts";
+import { type InState, isMissed, type Way } from "../check/coverage.ts";
 import { attempt, isOfType } from "../check/plain-steps.ts";
 import type { TranslationCheck } from "../check/translation-check.ts";
 import type { Sample, Trial } from "../check/trial.ts";
@@ -41,10 +41,14 @@ export class MissedBranches {
   /** @param bounds those of the search.  @throws Difference */
   async seek(bounds: Assignments): Promise<void> {
     const [check, { pace }] = [this.#check, this.#setting];
-    const ways = check.missed.filter((way) => !way.isTakenInError || originsOf(way).length > 0);
-    // Mostly these are loops that cannot be empty, and one question settles them all.
-    const loops = ways.filter(({ isOfLoop }) => isOfLoop);
-    if (loops.length > 1) await this.#sizeFor(loops, bounds);
+    const ways = check.missed
+      .filter((way) => !way.isTakenInError || originsOf(way).length > 0)
+      .sort((one, other) => Number(one.of === "error") - Number(other.of === "error"));
+    // Mostly these are loops that cannot be empty and errors that cannot happen, and one question settles all of a kind.
+    for (const kind of ["loop", "error"]) {
+      const alike = ways.filter(({ of }) => of === kind);
+      if (alike.length > 1) await this.#sizeFor(alike, bounds);
+    }
     const sizes = await Promise.all(ways.slice(0, MOST.branches).map((way) => this.#sizeFor([way], bounds)));
     await this.#seekAt(bounds, ways);
     const tried = [bounds];
@@ -79,7 +83,7 @@ export class MissedBranches {
     const seekIn = async (size: SmallSize, origin: InState, mayFail: boolean): Promise<void> => {
       const isOpen = (way: Way): boolean =>
         isSought(way) &&
-        !(mayFail && way.isTakenInError) &&
+        (mayFail ? !way.isTakenInError : way.of !== "error") &&
         originsOf(way).some((one) => isSame(one, origin));
       for (let sought = ways.filter(isOpen); sought.length > 0; ) {
         const found = await size.seek(origin, {
@@ -98,7 +102,7 @@ export class MissedBranches {
   }
 }
 
-const isSought = ({ count, isImpossible }: Way): boolean => count === 0 && !isImpossible;
+const isSought = (way: Way): boolean => isMissed(way) && !way.isImpossible;
 
 /** Where a state for a branch is sought. The tests of a state also run after each action, which adds nothing. */
 function originsOf({ visits }: Way): InState[] {

@@ -96,6 +96,11 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
     ["values/built-in.js", "isSometimesUndefined(given[i])", "false"],
     /the step leads to a state that the next one leaves out/,
   ],
+  [
+    "a conjunct with a loop that never writes to an array of the state",
+    ["loops/item-writes.js", "|| list.isStored", ""],
+    /capped holds, and the formulas say the opposite/,
+  ],
 ];
 
 /** Proves a model in a process whose engine has a defect. */

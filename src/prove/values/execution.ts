@@ -82,13 +82,13 @@ export const seemsDefined = (hazards: readonly Hazard[]): Term =>
 /** Tells the check of the translation which way the code goes in a state, and with what. No obligation depends on it. */
 export type Probe = Branch | Operands | InLoop | Extent;
 
-/** One side of a condition, or one number of iterations. */
+/** One side of a condition, one number of iterations, or an error. */
 export interface Branch {
   readonly kind: "branch";
   readonly place: CodeLocation;
   /** What happens there, to end a sentence: "the condition is false". */
   readonly outcome: string;
-  readonly isOfLoop: boolean;
+  readonly of: "condition" | "loop" | "error";
   when(): Term;
 }
 
@@ -239,34 +239,28 @@ export function hazard(
   more: Pick<Hazard, "mayBeEndless" | "isOfValues" | "overflows"> = {},
 ): void {
   const when = and(execution.path, condition);
-  if (when !== FALSE)
-    execution.hazards.push({
-      kind,
-      happens: when,
-      when,
-      surely: when,
-      message,
-      place: execution.place,
-      ...more,
-    });
+  if (when === FALSE) return;
+  const { place } = execution;
+  execution.hazards.push({ kind, happens: when, when, surely: when, message, place, ...more });
+  if (kind === "throws") probe(message, () => condition, place, "error");
 }
 
 export function probe(
   outcome: string,
   condition: () => Term,
   place = execution.place,
-  isOfLoop = false,
+  of: Branch["of"] = "condition",
 ): void {
   const { path } = execution;
-  execution.probes.push({ kind: "branch", place, outcome, isOfLoop, when: () => and(path, condition()) });
+  execution.probes.push({ kind: "branch", place, outcome, of, when: () => and(path, condition()) });
 }
 
 /** Notes under which conditions a loop has no iteration, one, and several. */
 export function probeLoop(conditions: { readonly [count in "none" | "one" | "several"]: () => Term }): void {
   const { place } = execution;
-  probe("the loop does not run", conditions.none, place, true);
-  probe("the loop runs once", conditions.one, place, true);
-  probe("the loop runs several times", conditions.several, place, true);
+  probe("the loop does not run", conditions.none, place, "loop");
+  probe("the loop runs once", conditions.one, place, "loop");
+  probe("the loop runs several times", conditions.several, place, "loop");
 }
 
 /** The check of the translation leaves out sizes and states with longer arrays. */
