@@ -12,7 +12,7 @@ interface Path {
 export interface BlackBox {
   /** With 0, the faults that the network is known to have, but that exist only in runs that name them. */
   readonly unnamedFaults: { readonly [fault: string]: 0 };
-  /** Whether its bounds leave out runs, by deviations or a prepared start. */
+  /** Whether its bounds leave out runs, by deviations, a total of inputs or a prepared start. */
   readonly isRestricted: boolean;
   /** Its settings and queues, as a text. */
   readonly setup: string;

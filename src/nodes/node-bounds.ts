@@ -103,6 +103,13 @@ const RESTRICTIONS = {
     about:
       "how often a run departs from delivering in order, with inputs when all is quiet; 0 for any number",
   },
+  inputs: {
+    ...OFF,
+    isRestriction: true,
+    min: 0,
+    max: MAX_BUDGET,
+    about: "how many timers, requests and failed sends a run has in all; 0 for any number",
+  },
   prepared: {
     ...OFF,
     isRestriction: true,

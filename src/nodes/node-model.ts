@@ -40,7 +40,7 @@ import { recoveryAssumption } from "./recovery/plan.ts";
 import { RecoveryTest } from "./recovery/recovery-test.ts";
 import { planOf } from "./recovery-option.ts";
 import { RunningNodes } from "./running-nodes.ts";
-import type { World } from "./steps/cluster.ts";
+import { isRestricted, type World } from "./steps/cluster.ts";
 import { deviationsRemark, requireFreeNames } from "./steps/deviations.ts";
 import { NEVER_PREPARED, requireRoomFor, type Script, scriptRemark } from "./steps/preparation.ts";
 import { areLinearizable, requestsType } from "./steps/requests.ts";
@@ -77,11 +77,13 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
       const bounds = Object.fromEntries(Object.entries(all).filter(([name]) => !(name in restrictions)));
       const restriction = (name: string): number => (name in restrictions ? (all[name] ?? 0) : 0);
       const script = restriction("prepared") === 1 ? scriptOf(options) : [];
-      requireRoomFor(name, script, bounds);
+      const inputs = restriction("inputs");
+      requireRoomFor(name, script, bounds, inputs);
       const run = {
         bounds,
         budgets: { ...options.faults, ...budgets },
         deviations: restriction("deviations"),
+        inputs,
         script,
       };
       return nodeSystem(options, hostAt(bounds), run);
@@ -94,6 +96,7 @@ interface RunBounds {
   readonly bounds: Bounds;
   readonly budgets: Bounds;
   readonly deviations: number;
+  readonly inputs: number;
   readonly script: Script;
 }
 
@@ -120,9 +123,9 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
   const world = worldOf(options, { ...run, properties, read }, inputs);
   if (deviations > 0) requireFreeNames(options.name, world);
   // A step that is left out would look as if it were not enabled.
-  if ((deviations > 0 || run.script.length > 0) && isAboutProgress(properties))
+  if (isRestricted(world) && isAboutProgress(properties))
     throw new BoundsError(
-      `${options.name}: properties of progress and of the end need all runs: leave out deviations and prepared`,
+      `${options.name}: properties of progress and of the end need all runs: leave out deviations, inputs and prepared`,
     );
   const canSendsFail = world.hasFailingSends && bounds.sendFailed! > 0;
   if (canSendsFail && Object.values(properties).some((one) => one?.kind === "atEnd"))
@@ -230,6 +233,9 @@ function quorumAssumptions({ quorum }: World, nodes: number): string[] {
     : [];
 }
 
+const inputsRemark = (most: number): string =>
+  `only runs with at most ${most} of all timers, requests and failed sends together`;
+
 /** What is known before the search: the assumptions of the host, and the built-in properties whose names the model has taken. */
 interface Given {
   readonly assumptions: readonly string[];
@@ -268,6 +274,7 @@ function accountOf(nodes: RunningNodes, world: World, given: Given): Account {
       ...(world.deviations === 0
         ? []
         : [deviationsRemark(world.deviations, world.isSymmetric && !asymmetry)]),
+      ...(world.inputs === 0 ? [] : [inputsRemark(world.inputs)]),
       ...(world.script.length === 0 ? [] : [scriptRemark(world.script)]),
       ...nodes.failureRemarks(),
       ...replaced.map(
@@ -330,6 +337,7 @@ function worldOf(
     }),
     canCrash: (run.budgets.crash ?? 0) > 0,
     deviations,
+    inputs: run.inputs,
     script,
     isEveryMessageDue:
       deviations > 0 ||

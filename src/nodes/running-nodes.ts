@@ -15,7 +15,7 @@ import { variedFields } from "./calls/varied-fields.ts";
 import { HostError } from "./hosts/host.ts";
 import { ClusterStepper } from "./random/cluster-stepper.ts";
 import { Actions } from "./steps/actions.ts";
-import { Cluster, type World } from "./steps/cluster.ts";
+import { Cluster, isRestricted, type World } from "./steps/cluster.ts";
 import { DeviatingSteps } from "./steps/deviating-steps.ts";
 import { downAfter, type NodeMove } from "./steps/moves.ts";
 import { generateSteps } from "./steps/packed-steps.ts";
@@ -83,7 +83,7 @@ export class RunningNodes implements BlackBox {
   }
 
   get isRestricted(): boolean {
-    return this.#world.deviations > 0 || this.#world.script.length > 0;
+    return isRestricted(this.#world);
   }
 
   get unnamedFaults(): BlackBox["unnamedFaults"] {

@@ -33,6 +33,8 @@ export interface World extends ObserverRules {
   readonly canCrash: boolean;
   /** How often a run may depart from the calm schedule of `deviations.ts`; 0 if it need not keep to that. */
   readonly deviations: number;
+  /** How many inputs with a budget a run may have in all; 0 for any number. */
+  readonly inputs: number;
   /** The inputs with which all runs begin; empty without a prepared start. */
   readonly script: Script;
   /**
@@ -52,6 +54,10 @@ export interface World extends ObserverRules {
     readonly schedule?: ScheduleType;
   };
 }
+
+/** Whether its bounds leave out runs that its budgets allow. */
+export const isRestricted = ({ deviations, inputs, script }: World): boolean =>
+  deviations > 0 || inputs > 0 || script.length > 0;
 
 /** The kinds of input that have no budget; a crash between two calls counts as a restart. The others are indices into {@link World.budgets}. */
 export const [RECEIVE, RESTART] = [-1, -2];
@@ -164,6 +170,8 @@ export class Cluster {
         input: 0,
         move: { ...move, sight: at === this.nodes - 1 ? sight : NO_SIGHT },
       });
+    const early = moves.findIndex(({ answers }) => answers !== NO_ANSWERS);
+    if (early >= 0) this.state[ADO] = this.withStrayAnswer(this.state[ADO]!, early);
     return moves;
   }
 
@@ -171,11 +179,10 @@ export class Cluster {
   enter(isPrepared: boolean): void {
     this.phase = FREE;
     if (isPrepared) return;
-    const used = this.state.subarray(this.used, this.schedule).reduce((sum, one) => sum + one, 0);
     const kinds = kindsOf(this.world).filter(([, kind]) => kind < 0);
     const isBusy = (at: number): boolean =>
       kinds.some(([, kind]) => this.offers(at, kind).some((input) => this.#changesState(at, kind, input)));
-    this.phase = phaseOf(this.world.script, used, ![...this.locals.keys()].some(isBusy));
+    this.phase = phaseOf(this.world.script, this.#usedInAll(), ![...this.locals.keys()].some(isBusy));
     if (this.phase === FREE) this.calls.notePrepared();
   }
 
@@ -185,7 +192,7 @@ export class Cluster {
     if (!this.moves.isUp(local)) return kind === RESTART ? this.#restartOf(local) : NONE;
     if (kind < RESTART) return this.#openInputs(local, [this.world.queues.at(kind - RESTART)!]);
     if (kind < 0) return kind === RECEIVE ? this.arrivals(at) : NONE;
-    if (!this.#hasTurn(at, kind)) return NONE;
+    if (!this.#hasTurn(at, kind) || !this.#isInputLeft()) return NONE;
     const offers = this.#offers[kind]![this.state[this.used + kind]!];
     if (offers === undefined) return NONE;
     return kind === this.#sendFailed ? this.#openInputs(local, [...this.locals.keys()]) : offers;
@@ -231,7 +238,7 @@ export class Cluster {
     let left = 2 * (state[used + this.#request] ?? 0) + Number(this.#hasTimerFired());
     for (let timer = 0; timer < this.#request; timer++)
       left = 2 * left + Number(state[used + timer]! < this.#offers[timer]!.length);
-    return (this.world.script.length - FREE) * left + this.phase - FREE;
+    return (this.world.script.length - FREE) * (this.#isInputLeft() ? left + 1 : 0) + this.phase - FREE;
   }
 
   /** Lets a node consume an offered input, and make a move that begins with it.  @returns true: only `Deviations` refuse a step */
@@ -342,6 +349,16 @@ export class Cluster {
       return at === 0 || kind >= this.#request || !this.#isSymmetric || this.#hasTimerFired();
     const [name, node] = this.world.script[this.phase] ?? [];
     return node === at && name === this.world.budgets[kind]![0];
+  }
+
+  #isInputLeft(): boolean {
+    return this.world.inputs === 0 || this.#usedInAll() < this.world.inputs;
+  }
+
+  #usedInAll(): number {
+    let sum = 0;
+    for (let slot = this.used; slot < this.schedule; slot++) sum += this.state[slot]!;
+    return sum;
   }
 
   #hasTimerFired(): boolean {

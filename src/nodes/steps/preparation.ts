@@ -24,16 +24,20 @@ export const scriptRemark = (script: Script): string =>
 export const NEVER_PREPARED =
   "no run gets through the script of prepared=1, because the nodes never get quiet or its node is down: leave out prepared";
 
-/** @throws BoundsError if the bounds leave no room for the script */
+/** @param inputs the total of a run, or 0  @throws BoundsError if the bounds leave no room for the script */
 export function requireRoomFor(
   model: string,
   script: Script,
   bounds: { readonly [name: string]: number },
+  inputs: number,
 ): void {
+  const refuse = (lacking: string): never => {
+    throw new BoundsError(`${model}: the script of prepared=1 needs at least ${lacking}`);
+  };
+  if (inputs > 0 && inputs < script.length) refuse(`inputs=${script.length}`);
   for (const [input, node] of script) {
     const times = script.filter(([other]) => other === input).length;
-    const lacking =
-      (bounds[input] ?? 0) < times ? `${input}=${times}` : node >= bounds.nodes! && `nodes=${node + 1}`;
-    if (lacking) throw new BoundsError(`${model}: the script of prepared=1 needs at least ${lacking}`);
+    if ((bounds[input] ?? 0) < times) refuse(`${input}=${times}`);
+    if (node >= bounds.nodes!) refuse(`nodes=${node + 1}`);
   }
 }

@@ -42,6 +42,15 @@ test("an answer to a request that nobody has made is a failure of the node", asy
   expect((await check(model)).counterexample?.why).toBe("n1 answers a request that no client has made");
 });
 
+test.for([0, 2])("so is an answer of node %i at its first start", async (early) => {
+  const start: PlainNode<object>["start"] = ({ node }, effects) => {
+    if (node === early) effects.push({ kind: "answer", id: 1, result: 0 });
+    return {};
+  };
+  const { counterexample } = await check(single({ start }, { nodes: 3 }));
+  expect(counterexample?.why).toBe(`n${early + 1} answers a request that no client has made`);
+});
+
 test.for([0, 1])(
   "such an answer hides neither the request nor the other answers: %i deviations",
   async (deviations) => {

@@ -1,4 +1,4 @@
-/** The bounds `deviations` and `prepared` leave out runs, and add none. */
+/** The bounds `deviations`, `inputs` and `prepared` leave out runs, and add none. */
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -11,7 +11,7 @@ import { nodeModel } from "../node-model.ts";
 import type { NodeOptions } from "../node-options.ts";
 import { plainHost } from "./fixtures/plain-host.ts";
 import { randomNodes } from "./fixtures/random-nodes.ts";
-import { searchWhole, sightsIn } from "./fixtures/searches.ts";
+import { searchDropping, searchWhole, sightsIn } from "./fixtures/searches.ts";
 import { smallRaft } from "./fixtures/small-raft.ts";
 
 /** The local states of all nodes together, in each reachable state. */
@@ -34,6 +34,23 @@ test("each restriction reaches only what a weaker one reaches, on random nodes",
     ] as const)
       expect([...part].filter((nodes) => !whole.has(nodes))).toEqual([]);
     fewer += Number(Math.min(one!.size, prepared!.size) < all!.size);
+  });
+  fc.assert(law, { numRuns: sliced(120, 10), seed: 1 });
+  expect(fewer).toBeGreaterThan(0);
+});
+
+test("a total of inputs leaves just the states with no more of them, on random nodes", () => {
+  let fewer = 0;
+  const budgets = { tick: 2, request: 1 };
+  const law = fc.property(randomNodes, fc.integer({ min: 1, max: 2 }), (model, inputs) => {
+    const [limited, whole] = [instantiate(model, { ...budgets, inputs }), instantiate(model, budgets)];
+    const all = [...sightsIn(whole, searchWhole(whole))];
+    const within = all.filter((sight) => {
+      const [{ used }] = JSON.parse(sight);
+      return used.tick + used.request <= inputs;
+    });
+    expect(sightsIn(limited, searchDropping(limited))).toEqual(new Set(within));
+    fewer += Number(within.length < all.length);
   });
   fc.assert(law, { numRuns: sliced(120, 10), seed: 1 });
   expect(fewer).toBeGreaterThan(0);
@@ -82,11 +99,12 @@ test("no deviation reorders a channel", async () => {
 
 test("the verdict says which runs it is about", async () => {
   const { remarks } = await check(letters(""), {
-    bounds: { deviations: 1, prepared: 1 },
+    bounds: { deviations: 1, inputs: 2, prepared: 1 },
     properties: ["no-trap"],
   });
   expect(remarks?.filter((remark) => remark.startsWith("only runs"))).toEqual([
     "only runs that depart at most once from delivering in order, with inputs and delayed or repeated messages only when all is quiet",
+    "only runs with at most 2 of all timers, requests and failed sends together",
     "only runs that begin with send at n1, until all is quiet, and in which no node meanwhile ignores a message that it would heed later",
   ]);
 });
@@ -112,6 +130,9 @@ test("what does not fit is refused", () => {
   const waiting = letters("", { properties: ({ eventually }) => ({ ends: eventually(() => true) }) });
   expect(() => instantiate(waiting, { deviations: 1 })).toThrow("properties of progress");
   expect(() => instantiate(waiting, { prepared: 1 })).toThrow("properties of progress");
+  expect(() => instantiate(waiting, { inputs: 1 })).toThrow("properties of progress");
+  const twice = letters("", { timers: { send: 2 }, script: [0, 1].map((at) => ["send", at]) });
+  expect(() => instantiate(twice, { prepared: 1, inputs: 1 })).toThrow("needs at least inputs=2");
   expect(() => instantiate(letters(""), { prepared: 1, send: 0 })).toThrow("needs at least send=1");
   expect(() => letters("", { script: [["sent", 0]] })).toThrow("script must list timers");
 });

@@ -9,8 +9,8 @@ import { randomNodes } from "./fixtures/random-nodes.ts";
 import { searchDropping, searchWhole, sightsIn } from "./fixtures/searches.ts";
 import { smallRaft } from "./fixtures/small-raft.ts";
 
-function expectSameSteps(model: Model, prepared = 0, deviations = 0): void {
-  const instance = instantiate(model, { prepared, deviations });
+function expectSameSteps(model: Model, prepared = 0, inputs = 0, deviations = 0): void {
+  const instance = instantiate(model, { prepared, inputs, deviations });
   const [packed, plain] = [searchWhole(instance), searchPlainly(instance)];
   expect(new Set(statesIn(instance, packed.memory))).toEqual(
     new Set(plain.states.map(({ state }) => JSON.stringify(state))),
@@ -20,12 +20,12 @@ function expectSameSteps(model: Model, prepared = 0, deviations = 0): void {
   );
 }
 
-testForAll([randomNodes, fc.nat(1)], { numRuns: sliced(100, 10) })(
+testForAll([randomNodes, fc.nat(1), fc.nat(1)], { numRuns: sliced(100, 10) })(
   "the packed steps of random nodes are those of their actions",
   expectSameSteps,
 );
 
-testForAll([randomNodes, fc.nat(1), fc.integer({ min: 1, max: 2 })], { numRuns: sliced(100, 6) })(
+testForAll([randomNodes, fc.nat(1), fc.nat(1), fc.integer({ min: 1, max: 2 })], { numRuns: sliced(100, 6) })(
   "so are their steps with deviations",
   expectSameSteps,
 );
