@@ -14,10 +14,22 @@ export interface Axis {
    * - `restriction`: 0 allows all runs. From 1 on it is a budget.
    */
   readonly kind: "budget" | "feature" | "size" | "variant" | "restriction";
+  /** Whether it is the restriction on the total of a library's inputs. Only surveys switch it on. */
+  readonly isTotal?: boolean;
   readonly min: number;
   readonly max: number;
   /** The value that a check takes by default. */
   readonly usual: number;
+}
+
+/** The features of a target, by what they change. */
+export interface Switches {
+  /** They only allow more inputs. Each run picks among those, so all can be on at once. */
+  readonly inputs: readonly Axis[];
+  /** They make the nodes behave differently. */
+  readonly options: readonly Axis[];
+  /** They add a property, which may be off because it is costly. */
+  readonly properties: readonly Axis[];
 }
 
 /** A value for each axis. */

@@ -208,7 +208,7 @@ export class Frontier {
     if (guess.seconds <= COSTLY_SECONDS) return;
     const less = { states: guess.states / RESTRICTION_SAVING, seconds: guess.seconds / RESTRICTION_SAVING };
     for (const [i, axis] of this.#axes.entries()) {
-      if (axis.kind !== "restriction" || choice[i] !== 0) continue;
+      if (axis.kind !== "restriction" || axis.isTotal || choice[i] !== 0) continue;
       const restricted = choice.with(i, 1);
       if (!this.#known.has(restricted.join())) this.#offer(restricted, less, dullness);
     }

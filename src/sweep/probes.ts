@@ -88,7 +88,8 @@ export class Probes {
   /** Offers a choice with each set of restrictions, the empty one too. */
   #offerRestricted(choice: Choice, oddness = 1, from = 0): void {
     const i = this.#axes.findIndex(
-      ({ kind, max }, j) => j >= from && kind === "restriction" && choice[j] === 0 && max > 0,
+      ({ kind, isTotal, max }, j) =>
+        j >= from && kind === "restriction" && !isTotal && choice[j] === 0 && max > 0,
     );
     if (i < 0) this.#offer(choice, oddness);
     else {

@@ -2,18 +2,8 @@
 
 import type { Random } from "../explore/steps/random.ts";
 import type { Assignments } from "../model/assignments.ts";
-import { type Axis, type Choice, isInUse } from "./axes.ts";
+import { type Axis, type Choice, isInUse, type Switches } from "./axes.ts";
 import { MIN_SHARE_SECONDS, type Turn } from "./turn.ts";
-
-/** The features of a target, by what they change. */
-export interface Switches {
-  /** They only allow more inputs. Each run picks among those, so all can be on at once. */
-  readonly inputs: readonly Axis[];
-  /** They make the nodes behave differently. */
-  readonly options: readonly Axis[];
-  /** They add a property, which may be off because it is costly. */
-  readonly properties: readonly Axis[];
-}
 
 const MORE_BUDGET = 4;
 /** The budget of a feature that is switched on. */

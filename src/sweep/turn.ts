@@ -14,6 +14,10 @@ export interface Turn {
 export interface Report extends Cost {
   /** `vacuous` is complete too. The model `refuses` bounds that do not fit together. A search is `cut` at its share. */
   readonly ending: "complete" | "vacuous" | "refused" | "cut" | "failed";
+  /** The actions and faults that have happened in a scout's complete search. */
+  readonly happened?: readonly string[];
+  /** Whether it is vacuous only for the lack of others. */
+  readonly lacksOnlyActions?: boolean;
 }
 
 export const MIN_SHARE_SECONDS = 2;

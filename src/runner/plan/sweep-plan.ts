@@ -36,14 +36,9 @@ export function firstValues({ bounds }: Model, sweeping: Sweeping): Values {
 /** @param instance the model at its {@link firstValues} */
 export function axesOf(instance: Instance, sweeping: Sweeping): Axis[] {
   const ofBounds = Object.entries(instance.model.bounds).map(([name, { min, max }]): Axis => {
-    return {
-      name,
-      isFault: false,
-      kind: kindOf(instance, name),
-      min,
-      max,
-      usual: instance.bounds[name] ?? 0,
-    };
+    const kind = kindOf(instance, name);
+    const isTotal = kind === "restriction" && name === "inputs" && blackBoxOf(instance) !== undefined;
+    return { name, isFault: false, kind, isTotal, min, max, usual: instance.bounds[name] ?? 0 };
   });
   const budgets = { ...blackBoxOf(instance)?.unnamedFaults, ...instance.budgets };
   const ofFaults = Object.entries(budgets).map(([name, usual]): Axis => {

@@ -13,6 +13,7 @@ import type { SimulationOptions } from "../../simulate/simulation.ts";
 import { defaultStrategy } from "../../simulate/strategy.ts";
 import type { Report } from "../../sweep/turn.ts";
 import { judge } from "../../verdict/judge.ts";
+import { missing } from "../../verdict/vacuity.ts";
 import { releaseMemory } from "../process/release-memory.ts";
 
 export interface ScoutTask {
@@ -94,5 +95,10 @@ async function search(task: ScoutTask): Promise<Report | "suspect"> {
   if (exploration.ending !== "complete") return report("cut");
   const run = judge(instance, exploration, { target: "", repeat: "", workers: 1, seconds: 0, properties });
   if (run.verdict === "violated" || run.failure !== null) return "suspect";
-  return report(run.vacuous.length === 0 ? "complete" : "vacuous");
+  const counts = { ...run.coverage.actions, ...run.coverage.faults };
+  const happened = Object.keys(counts).filter((name) => counts[name]! > 0);
+  if (run.vacuous.length === 0) return { ...report("complete"), happened };
+  const ofActions = Object.keys(counts).flatMap((name) => [missing.action(name), missing.fault(name)]);
+  const lacksOnlyActions = run.vacuous.every((lack) => ofActions.includes(lack));
+  return { ...report("vacuous"), happened, lacksOnlyActions };
 }

@@ -6,10 +6,11 @@ import { blackBoxOf } from "../../model/black-box.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { isOfProgress } from "../../model/property.ts";
 import { MAX_SEED } from "../../simulate/shared.ts";
-import { assignmentsOf, type Choice, isFeature, isRestricted } from "../../sweep/axes.ts";
+import { assignmentsOf, type Choice, isFeature, isRestricted, type Switches } from "../../sweep/axes.ts";
 import { Frontier } from "../../sweep/frontier.ts";
 import { fittedTo, randomTurns } from "../../sweep/random-choices.ts";
-import { MIN_SHARE_SECONDS, type Turn } from "../../sweep/turn.ts";
+import { hasSurveys, Surveys, withoutIdle } from "../../sweep/surveys.ts";
+import { MIN_SHARE_SECONDS, type Report, type Turn } from "../../sweep/turn.ts";
 import { blankRun, type Circumstances } from "../../verdict/blank-run.ts";
 import { brokenRun } from "../../verdict/broken-run.ts";
 import { holdsFully, type Run } from "../../verdict/run.ts";
@@ -21,15 +22,12 @@ import { startClock } from "../run/clock.ts";
 import type { Resources, RunSettings } from "../run/run-context.ts";
 import { type Entry, KeptResults, type Result } from "./kept-results.ts";
 import { Searches } from "./searches.ts";
+import { Shares } from "./shares.ts";
 import { switchesOf } from "./switches.ts";
 import { type CheckCost, type Scouted, Table } from "./table.ts";
 
-/** The part of the time for checks of what scouts have finished. */
-const CHECKED_PART = 0.2;
 /** While other searches wait, a check must be worth this part of the table's largest row. */
 const MIN_WORTH = 1 / 20;
-/** The part for random runs, which find more in a library. They begin when the least choices have had their time. */
-const [RANDOM_PARTS, RANDOM_DELAY_SECONDS] = [{ library: 0.5, model: 0.25 }, 3];
 /** The time for a search of a violation that a random run has found. */
 const FITTED_SECONDS = 4;
 /** With a longer share, a model gets a check at once. That is then as quick as a scout, and quicker with reductions. */
@@ -75,11 +73,12 @@ class Sweeper {
   #refusal: string | undefined;
   /** The choices that have been searched to their end. */
   readonly #searched = new Set<string>();
-  #checkSeconds = 0;
-  /** Planning a choice may build a harness, which takes minutes. Checks and random runs get no part of that time. */
-  #planningSeconds = 0;
+  readonly #shares: Shares;
   readonly #randomTurns = this.#drawRandomTurns();
-  readonly #random = { seconds: 0, runs: 0 };
+  #randomRuns = 0;
+  /** These two are made on first use, since that may build a harness. */
+  #knownSwitches: Switches | undefined;
+  #surveys: Surveys | undefined;
 
   constructor(plan: PlannedRun, means: Means) {
     this.#plan = plan;
@@ -89,7 +88,9 @@ class Sweeper {
       isOfProgress(one),
     );
     this.#frontier = new Frontier(this.#sweep.axes, !isAboutProgress);
-    this.#table = new Table(this.#sweep.axes, blackBoxOf(plan.instance) ? LIBRARY_CHECK : MODEL_CHECK);
+    const isLibrary = blackBoxOf(plan.instance) !== undefined;
+    this.#table = new Table(this.#sweep.axes, isLibrary ? LIBRARY_CHECK : MODEL_CHECK);
+    this.#shares = new Shares(means.settings.workers, isLibrary ? "library" : "model", () => this.#seconds);
     this.#searches = new Searches(means.settings, means.resources);
     this.#clock = startClock(means.settings.limits);
     this.#cancel = AbortSignal.any([means.resources.signal, this.#answered.signal]);
@@ -130,27 +131,45 @@ class Sweeper {
 
   /** Starts a search, if there is one to start. */
   #nextTask(isIdle: boolean): Promise<void> | undefined {
-    const { workers, limits } = this.#means.settings;
-    const left = (limits.maxSeconds ?? Infinity) - this.#seconds;
-    const spent = this.#seconds - this.#planningSeconds;
-    const saved = CHECKED_PART * workers * spent - this.#checkSeconds;
-    const allowed = this.#table.isEmpty ? left : saved + CHECKED_PART * workers * left;
+    const [shares, { hasCandidates }] = [this.#shares, this.#frontier];
+    const left = (this.#means.settings.limits.maxSeconds ?? Infinity) - this.#seconds;
+    const allowed = this.#table.isEmpty ? left : shares.savedForChecks(left);
     const best = this.#table.bestScouted(Math.min(left, allowed), MIN_WORTH);
     // A check waits until its time is saved up, unless it would then be too late.
-    if (best !== undefined && (best.seconds <= saved || 2 * best.seconds >= left)) return this.#confirm(best);
-    const part = RANDOM_PARTS[blackBoxOf(this.#plan.instance) ? "library" : "model"];
-    const isRandomDue = this.#random.seconds < part * workers * (spent - RANDOM_DELAY_SECONDS);
-    if (isRandomDue && this.#frontier.hasCandidates)
-      return this.#runAtRandom(this.#randomTurns.next().value, left);
+    if (best !== undefined && (best.seconds <= shares.savedForChecks() || 2 * best.seconds >= left))
+      return this.#confirm(best);
+    const survey = hasCandidates ? this.#dueSurvey() : undefined;
+    if (survey !== undefined) return this.#survey(survey);
+    if (hasCandidates && shares.isRandomDue) return this.#runAtRandom(this.#randomTurns.next().value, left);
     const turn = this.#frontier.next();
-    if (turn !== undefined) return this.#take(turn);
+    if (turn !== undefined) return this.#take(turn).then((result) => this.#frontier.settle(turn, result));
     const last = isIdle ? this.#table.bestScouted(Infinity) : undefined;
     return last && this.#confirm(last);
   }
 
-  async #take(turn: Turn): Promise<void> {
+  get #switches(): Switches {
+    this.#knownSwitches ??= switchesOf(this.#sweep.axes, (choice) => this.#planAt(choice, "simulate"));
+    return this.#knownSwitches;
+  }
+
+  #dueSurvey(): Turn | undefined {
+    const { axes } = this.#sweep;
+    const countSwitches = (): number => Object.values(this.#switches).flat().length;
+    if (!hasSurveys(axes) || !this.#shares.isSurveyDue(countSwitches)) return undefined;
+    this.#surveys ??= new Surveys(axes, this.#switches);
+    return this.#surveys.next();
+  }
+
+  async #survey(turn: Turn): Promise<void> {
+    const result = await this.#shares.during("surveys", turn.seconds, () => this.#take(turn));
+    this.#surveys!.settle(turn, result);
+    if (result.lacksOnlyActions)
+      this.#table.addScouted(withoutIdle(this.#sweep.axes, turn.choice, result.happened!), result);
+  }
+
+  async #take(turn: Turn): Promise<Report> {
     const plan = this.#planAt(turn.choice);
-    if (plan === undefined) return this.#frontier.settle(turn, { ending: "refused", states: 0, seconds: 0 });
+    if (plan === undefined) return { ending: "refused", states: 0, seconds: 0 };
     const entry = await this.#means.kept?.entryFor(plan);
     const earlier = entry?.result;
     const isKnown = earlier !== undefined && (earlier.ending !== "cut" || earlier.seconds >= turn.seconds);
@@ -159,28 +178,22 @@ class Sweeper {
     if (result.row !== undefined) this.#table.add(turn.choice, result.row);
     else if (result.ending === "complete" && !result.isChecked) this.#table.addScouted(turn.choice, result);
     if (!isKnown) this.#keep(entry, result);
-    this.#frontier.settle(turn, result);
+    return result;
   }
 
   *#drawRandomTurns(): Generator<Turn, never> {
-    const switches = switchesOf(this.#sweep.axes, (choice) => this.#planAt(choice, "simulate"));
-    return yield* randomTurns(this.#sweep.axes, switches, new Random(randomInt(MAX_SEED)));
+    return yield* randomTurns(this.#sweep.axes, this.#switches, new Random(randomInt(MAX_SEED)));
   }
 
   /** @param left the seconds until the sweep ends */
   async #runAtRandom({ choice, seconds }: Turn, left: number): Promise<void> {
     const plan = this.#planAt(choice, "simulate");
     // A refusal takes no time, and must not be drawn without end.
-    this.#random.seconds += plan === undefined ? seconds / 10 : seconds;
-    if (plan === undefined) return;
-    const start = this.#seconds;
-    const { runs, repeat } = await this.#searches.runAtRandom(
-      plan,
-      Math.min(seconds, 0.9 * left),
-      this.#ending,
+    if (plan === undefined) return this.#shares.charge("random", seconds / 10);
+    const { runs, repeat } = await this.#shares.during("random", seconds, () =>
+      this.#searches.runAtRandom(plan, Math.min(seconds, 0.9 * left), this.#ending),
     );
-    this.#random.seconds += Math.max(0, this.#seconds - start - seconds);
-    this.#random.runs += runs;
+    this.#randomRuns += runs;
     if (repeat === undefined) return;
     this.#suspects++;
     const run = await repeat(this.#cancel);
@@ -204,9 +217,9 @@ class Sweeper {
     const { choice, seconds } = scouted;
     this.#table.dropScouted(scouted);
     const plan = this.#planAt(choice)!;
-    this.#checkSeconds += seconds;
-    const result = await this.#check(plan, Infinity, this.#ending);
-    this.#checkSeconds += result.seconds - seconds;
+    const result = await this.#shares.during("checks", seconds, () =>
+      this.#check(plan, Infinity, this.#ending),
+    );
     if (result.row !== undefined) this.#table.add(choice, result.row);
     // A later sweep must guess from the scout's cost, as this one has.
     const entry = await this.#means.kept?.entryFor(plan);
@@ -221,9 +234,9 @@ class Sweeper {
 
   /** `undefined` if the model refuses these bounds. */
   #planAt(choice: Choice, command?: "simulate"): PlannedRun | undefined {
-    const start = this.#seconds;
     try {
-      return this.#sweep.planAt(choice, command);
+      // It may build a harness, which takes minutes.
+      return this.#shares.excluding(() => this.#sweep.planAt(choice, command));
     } catch (error) {
       // A harness that cannot be built is no refusal.
       if (!(error instanceof UsageError) || error instanceof ProgramError) throw error;
@@ -235,8 +248,6 @@ class Sweeper {
         this.#fail({ ...broken, ...assignmentsOf(this.#sweep.axes, choice) });
       } else if (!isRestricted(this.#sweep.axes, choice)) this.#refusal ??= error.message;
       return undefined;
-    } finally {
-      this.#planningSeconds += this.#seconds - start;
     }
   }
 
@@ -301,7 +312,7 @@ class Sweeper {
     const sweep = {
       held: rows.map(({ assumptions: _, ...held }) => held),
       searched,
-      randomRuns: this.#random.runs,
+      randomRuns: this.#randomRuns,
       seconds,
       ...(refusal && { refusal }),
     };

@@ -1,8 +1,7 @@
 /** Finds out what each feature of a target changes, by building the target with that feature alone. */
 
 import { blackBoxOf } from "../../model/black-box.ts";
-import { type Axis, type Choice, isFeature } from "../../sweep/axes.ts";
-import type { Switches } from "../../sweep/random-choices.ts";
+import { type Axis, type Choice, isFeature, type Switches } from "../../sweep/axes.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
 type Built = Pick<PlannedRun, "instance" | "properties">;

@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import { Shares } from "../../sweep/shares.ts";
+
+/** The parts of a long sweep in turns of a second, on one worker. */
+async function partsWith(switches: number): Promise<number[]> {
+  const seconds = { surveys: 0, random: 0, checks: 0, frontier: 0 };
+  let now = 0;
+  const shares = new Shares(1, "library", () => now);
+  // A harness is built.
+  shares.excluding(() => (now += 500));
+  for (let turn = 0; turn < 1000; turn++) {
+    const due = { checks: shares.savedForChecks() >= 1, surveys: shares.isSurveyDue(() => switches) };
+    const use = due.checks ? "checks" : due.surveys ? "surveys" : shares.isRandomDue ? "random" : undefined;
+    if (use === undefined) now++;
+    else await shares.during(use, 3, async () => now++);
+    seconds[use ?? "frontier"]++;
+  }
+  return Object.values(seconds).map((one) => one / 10);
+}
+
+test.for([
+  [0, [0, 17, 20, 63]],
+  [4, [20, 13, 16, 51]],
+  [20, [40, 10, 12, 38]],
+] as const)(
+  "with %i features, and random runs that end early, the percentages are %j",
+  async ([switches, parts]) => {
+    expect(await partsWith(switches)).toEqual(parts.map((part) => expect.closeTo(part, -0.3)));
+  },
+);

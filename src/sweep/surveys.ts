@@ -1,0 +1,185 @@
+/**
+ * A *survey* allows every kind of input of a library at once, and limits their total. Many defects need only three or four inputs, but
+ * of kinds that nobody would guess. One survey tries all such sequences, and shares the work on their beginnings.
+ *
+ * Surveys go deeper by one input at a time, and wider by one option or fault at a time. Like probes, they need not end.
+ */
+
+import type { Axis, Choice, Switches } from "./axes.ts";
+import type { Report, Turn } from "./turn.ts";
+
+interface Survey {
+  readonly choice: Choice;
+  /** It gets this many times less time than the likeliest survey, apart from its options. */
+  readonly oddness: number;
+  /** Whether it adds options when it has had its turn. Those that only differ in a restriction do not. */
+  readonly widens: boolean;
+  /** Those of the complete survey that it adds to. With no more of them, it is a dead end. */
+  readonly statesBefore?: number | undefined;
+  /** A guess of the time that its next turn takes. */
+  seconds: number;
+  share: number;
+}
+
+/** The first surveys, by their distance from the usual size. Small systems have edges such as a single voter. */
+const STARTS = [
+  { sizeStep: -1, total: 3, oddness: 1 },
+  { sizeStep: 0, total: 3, oddness: 1 },
+  { sizeStep: -2, total: 4, oddness: 2 },
+  { sizeStep: 1, total: 3, oddness: 8 },
+];
+/** Surveys with an election and one more input show what each option changes. */
+const TRIAL = { sizeStep: -1, total: 2, oddness: 1 / 8 };
+/** How much less likely a defect is to need an option that lets a new action happen, one that only changes states, or neither. */
+const OPTION_ODDNESS = { lively: 2, changing: 4, dull: 10 };
+/** The same for one more input, and for another restriction. */
+const [DEEPER_ODDNESS, RESTRICTION_ODDNESS] = [3, 3];
+/** By how much one more input, and one more option or a restriction less, are taken to multiply the time. */
+const [INPUT_GROWTH, OPTION_GROWTH] = [10, 3];
+/** Shorter turns count as equally cheap. */
+const CHEAP_SECONDS = 1;
+const FIRST_SHARE_SECONDS = 3;
+
+export const hasSurveys = (axes: readonly Axis[]): boolean =>
+  axes.some(({ isTotal, max }) => isTotal && max > 0);
+
+export class Surveys {
+  readonly #axes: readonly Axis[];
+  /** The indices of the total, of the axes that it limits, of the other restrictions, and of options and faults. */
+  readonly #total: number;
+  readonly #budgets: readonly number[];
+  readonly #restrictions: readonly number[];
+  readonly #options: readonly number[];
+  /** Every input and property is on, and every option and fault is off. */
+  readonly #plain: Choice;
+  readonly #known = new Map<string, Survey>();
+  readonly #waiting = new Set<Survey>();
+  /** What has happened in the trial without an option, and by the other trials, the oddness of each option. */
+  #baseline: Report["happened"];
+  readonly #oddness = new Map<number, number>();
+
+  constructor(axes: readonly Axis[], { inputs, options, properties }: Switches) {
+    const indices = (test: (axis: Axis) => boolean): number[] =>
+      axes.flatMap((axis, i) => (test(axis) ? i : []));
+    this.#axes = axes;
+    this.#total = axes.findIndex(({ isTotal }) => isTotal);
+    this.#budgets = indices(
+      (axis) =>
+        !axis.isFault && (axis.kind === "budget" || (axis.kind === "feature" && inputs.includes(axis))),
+    );
+    this.#restrictions = indices(({ kind, isTotal }) => kind === "restriction" && !isTotal);
+    this.#options = indices((axis) => axis.isFault || options.includes(axis));
+    this.#plain = axes.map((axis) => {
+      // A restriction that is merely on or off loses few defects.
+      if (axis.kind === "restriction" && axis.max === 1) return 1;
+      return axis.isFault
+        ? axis.min
+        : axis.usual + Number(inputs.includes(axis) || properties.includes(axis));
+    });
+    for (const { sizeStep, total, oddness } of [TRIAL, ...STARTS]) {
+      const sized = this.#plain.map((value, i) => (axes[i]!.kind === "size" ? value + sizeStep : value));
+      this.#offer({ choice: this.#withTotal(sized, total), oddness, widens: true, seconds: CHEAP_SECONDS });
+    }
+  }
+
+  next(): Turn | undefined {
+    let [best, least]: [Survey | undefined, number] = [undefined, Infinity];
+    for (const survey of this.#waiting) {
+      const rank = this.#rankOf(survey);
+      if (rank < least) [best, least] = [survey, rank];
+    }
+    if (best === undefined) return undefined;
+    this.#waiting.delete(best);
+    return { choice: best.choice, seconds: best.share };
+  }
+
+  settle({ choice }: Turn, report: Report): void {
+    if (report.ending === "refused" || report.ending === "failed") return;
+    const survey = this.#known.get(choice.join())!;
+    if (survey.oddness === TRIAL.oddness) this.#learnFromTrial(survey, report);
+    else if (report.ending === "cut") this.#setAside(survey, report);
+    else if (report.states !== survey.statesBefore) this.#goBeyond(survey, report);
+  }
+
+  #learnFromTrial(trial: Survey, report: Report): void {
+    const [option] = this.#optionsIn(trial.choice);
+    if (option === undefined) {
+      this.#baseline = report.happened;
+      this.#widen(trial, report);
+    } else if (report.happened !== undefined) {
+      const isLively = report.happened.some((action) => !this.#baseline?.includes(action));
+      const effect = isLively ? "lively" : report.states === trial.statesBefore ? "dull" : "changing";
+      this.#oddness.set(option, Math.min(OPTION_ODDNESS[effect], this.#oddness.get(option) ?? Infinity));
+    }
+  }
+
+  /** A survey that was cut gets twice the time at its next turn, and is tried with each further restriction. */
+  #setAside(survey: Survey, report: Report): void {
+    this.#widen(survey, report);
+    this.#switchRestrictions(survey, 1);
+    survey.share *= 2;
+    survey.seconds = survey.share;
+    this.#waiting.add(survey);
+  }
+
+  /** One that has ended is tried with one more input, and without each of its restrictions. */
+  #goBeyond(survey: Survey, report: Report): void {
+    this.#widen(survey, report);
+    this.#switchRestrictions(survey, 0);
+    this.#offer({
+      choice: this.#withTotal(survey.choice, survey.choice[this.#total]! + 1),
+      oddness: DEEPER_ODDNESS * survey.oddness,
+      widens: survey.widens,
+      statesBefore: report.states,
+      seconds: INPUT_GROWTH * report.seconds,
+    });
+  }
+
+  #switchRestrictions({ choice, oddness, seconds }: Survey, to: 0 | 1): void {
+    const other = { oddness: RESTRICTION_ODDNESS * oddness, widens: false, seconds: OPTION_GROWTH * seconds };
+    for (const i of this.#restrictions) this.#offer({ ...other, choice: choice.with(i, to) });
+  }
+
+  /** Adds each option in turn. The second value of a variant may matter too, such as two nodes outside the cluster. */
+  #widen({ choice, oddness, widens }: Survey, { ending, states, seconds }: Report): void {
+    if (!widens) return;
+    const statesBefore = ending === "cut" ? undefined : states;
+    const wider = { oddness, widens, statesBefore, seconds: OPTION_GROWTH * seconds };
+    for (const i of this.#options.filter((option) => choice[option] === this.#plain[option]))
+      for (const step of this.#axes[i]!.kind === "variant" ? [1, 2] : [1])
+        this.#offer({ ...wider, choice: choice.with(i, choice[i]! + step) });
+  }
+
+  #rankOf({ choice, oddness, seconds, share }: Survey): number {
+    const ofOptions = this.#optionsIn(choice).map((i) => this.#oddness.get(i) ?? OPTION_ODDNESS.lively);
+    return ofOptions.reduce(
+      (rank, one) => rank * one,
+      oddness * Math.max(CHEAP_SECONDS, Math.min(seconds, share)),
+    );
+  }
+
+  #optionsIn(choice: Choice): number[] {
+    return this.#options.filter((i) => choice[i] !== this.#plain[i]);
+  }
+
+  #withTotal(choice: Choice, total: number): Choice {
+    return this.#axes.map(({ min, max }, i) =>
+      i === this.#total || this.#budgets.includes(i) ? Math.max(min, Math.min(max, total)) : choice[i]!,
+    );
+  }
+
+  #offer(offered: Omit<Survey, "share">): void {
+    const { choice } = offered;
+    const isInRange = this.#axes.every(({ min, max }, i) => min <= choice[i]! && choice[i]! <= max);
+    if (!isInRange || this.#known.has(choice.join())) return;
+    const survey = { ...offered, share: FIRST_SHARE_SECONDS };
+    this.#known.set(choice.join(), survey);
+    this.#waiting.add(survey);
+  }
+}
+
+/** A choice without the budgets of the actions and faults that have not happened. A check of it is not vacuous for their lack. */
+export const withoutIdle = (axes: readonly Axis[], choice: Choice, happened: readonly string[]): Choice =>
+  axes.map(({ name, kind, min }, i) =>
+    (kind === "budget" || kind === "feature") && !happened.includes(name) ? min : choice[i]!,
+  );
