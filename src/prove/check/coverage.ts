@@ -49,7 +49,11 @@ export const isRareWay = (way: Way): boolean =>
 
 export const isMissed = (way: Way): boolean => way.count === 0 && !isWitnessedError(way);
 
-const isRare = (one: Watched): boolean => ("way" in one ? isRareWay(one.way) : one.inner.some(isRare));
+/** Whether code may go a rare way there. */
+const isRare = (one: Watched, isInError: boolean): boolean =>
+  "way" in one
+    ? isRareWay(one.way) && (isInError || one.way.of !== "error")
+    : one.inner.some((inner) => isRare(inner, isInError));
 
 /** Whether the comparisons that `code` makes go some way. */
 export function goes(way: Way, code: () => void): boolean {
@@ -99,7 +103,7 @@ export class Coverage {
   note(world: Interpretation, probes: readonly Probe[], isInError: boolean): boolean {
     const taken = new Set<Way>();
     const visit = (one: Watched): void => {
-      if (!isRare(one) || ("way" in one && taken.has(one.way)) || !world.holds(one.when)) return;
+      if (!isRare(one, isInError) || ("way" in one && taken.has(one.way)) || !world.holds(one.when)) return;
       if ("way" in one) taken.add(one.way);
       else
         for (const data of one.loop.run(world).iterations)

@@ -14,6 +14,7 @@ import { execution, hazard, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { interval, type Segment, single } from "../values/segment.ts";
+import { refuseAsRecord } from "../values/shapes.ts";
 import { branch, contentsOf, distribute, integer, is, NEVER, type Value } from "../values/value.ts";
 import { Draft, type Position } from "./draft.ts";
 import type { StatePart } from "./layout.ts";
@@ -107,6 +108,7 @@ class RecordDraft extends Draft {
   fill(contents: Value): void {
     const { children, path } = this.position.part;
     distribute(contents, (one) => {
+      refuseAsRecord(one);
       if (!(one instanceof Fields) || one.names.some((name) => name !== "type" && !children.has(name)))
         return void hazard("throws", TRUE, `${path} gets a value that is no record with its fields`);
       for (const name of children.keys()) fill(this.child(name), one.get(name));

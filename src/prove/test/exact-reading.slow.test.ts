@@ -141,6 +141,16 @@ test("a message whose type is a joined text is refused", async () => {
   );
 });
 
+test.for(["record({ term: bit })", "option(record({ term: bit }))"])(
+  "an instance of a class as a %s is refused",
+  async (type) => {
+    const outside = "const FIRST = new (class Lease { term = 1; })();";
+    await expect(stepsCompared(`lease: ${type}`, "s.lease = FIRST;", outside)).rejects.toThrow(
+      "cannot store an instance of Lease as a record",
+    );
+  },
+);
+
 test("a getter that counts is refused", async () => {
   const outside = "const own = { count: 0, get next() { return this.count++ % 2; } };";
   await expect(stepsCompared("bit", "s.bit = own.next;", outside)).rejects.toThrow("cannot assign count");

@@ -14,6 +14,7 @@ import {
   holdsOf,
   is,
   kindOf,
+  Opaque,
   type Single,
   Thing,
   termsOf,
@@ -126,6 +127,12 @@ interface RecordOrigin extends Origin {
   readonly onAbsence?: OnAbsence | undefined;
 }
 
+/** A search takes any object with the right fields for a record.  @throws Unprovable if the proof does not know the fields */
+export function refuseAsRecord(value: Single): void {
+  if (value instanceof Opaque && value.type === "object")
+    refuse(`a proof cannot store ${value.noun} as a record: copy its fields into a plain object`);
+}
+
 export class RecordShape extends Shape {
   readonly sorts: readonly Sort[];
   readonly key: string;
@@ -161,8 +168,9 @@ export class RecordShape extends Shape {
   }
 
   protected fitsSingle(value: Single): Term {
-    if (!(value instanceof Fields)) return FALSE;
     const { tag, isDeclared } = this.#origin;
+    if (isDeclared) refuseAsRecord(value);
+    if (!(value instanceof Fields)) return FALSE;
     // A shape that is not declared keeps the order of the fields.
     if (!isDeclared && value.kind !== JSON.stringify([...this.#fields.keys()])) return FALSE;
     const names = value.names.filter((name) => !(isDeclared && name === "type" && !this.#fields.has(name)));
