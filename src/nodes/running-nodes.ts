@@ -165,9 +165,11 @@ export class RunningNodes implements BlackBox {
       ({ next }) => this.#nodes.locals.decode(next)._host.failure,
     );
     const [first] = failures.filter((failure) => failure !== undefined).sort();
-    return first === undefined
-      ? []
-      : [`some runs end early for a node, because it fails (see no-trap): ${first}`];
+    if (first === undefined) return [];
+    return [
+      `some runs end early for a node, because it fails (see no-trap): ${first}`,
+      "assumed: what a call has sent, stored or answered before it fails does not matter",
+    ];
   }
 
   #successorsOf(local: number): number[] {
