@@ -30,8 +30,11 @@ const STARTS = [
 ];
 /** Surveys with an election and one more input show what each option changes. */
 const TRIAL = { sizeStep: -1, total: 2, oddness: 1 / 8 };
-/** How much less likely a defect is to need an option that lets a new action happen, one that only changes states, or neither. */
-const OPTION_ODDNESS = { lively: 2, changing: 4, dull: 10 };
+/**
+ * How much less likely a defect is to need an option: one without which some input has no effect, one that brings an action of its own,
+ * one that only changes states, and one that does not even do that.
+ */
+const OPTION_ODDNESS = { needed: 1, lively: 2, changing: 4, dull: 10 };
 /** The same for one more input, and for another restriction. */
 const [DEEPER_ODDNESS, RESTRICTION_ODDNESS] = [3, 3];
 /** By how much one more input, and one more option or a restriction less, are taken to multiply the time. */
@@ -107,10 +110,16 @@ export class Surveys {
       this.#baseline = report.happened;
       this.#widen(trial, report);
     } else if (report.happened !== undefined) {
-      const isLively = report.happened.some((action) => !this.#baseline?.includes(action));
-      const effect = isLively ? "lively" : report.states === trial.statesBefore ? "dull" : "changing";
-      this.#oddness.set(option, Math.min(OPTION_ODDNESS[effect], this.#oddness.get(option) ?? Infinity));
+      const oddness = OPTION_ODDNESS[this.#effectIn(report.happened, report.states !== trial.statesBefore)];
+      this.#oddness.set(option, Math.min(oddness, this.#oddness.get(option) ?? Infinity));
     }
+  }
+
+  #effectIn(happened: readonly string[], hasOtherStates: boolean): keyof typeof OPTION_ODDNESS {
+    const added = happened.filter((action) => !this.#baseline?.includes(action));
+    if (this.#budgets.some((i) => added.includes(this.#axes[i]!.name))) return "needed";
+    if (added.length > 0) return "lively";
+    return hasOtherStates ? "changing" : "dull";
   }
 
   /** A survey that was cut gets twice the time at its next turn, and is tried with each further restriction. */
