@@ -42,6 +42,8 @@ const [INPUT_GROWTH, OPTION_GROWTH] = [10, 3];
 /** Shorter turns count as equally cheap. */
 const CHEAP_SECONDS = 1;
 const FIRST_SHARE_SECONDS = 3;
+/** A later turn counts as shorter than it is. It gets further, since the calls of the earlier ones are remembered. */
+const NEW_PART = 2 / 3;
 
 export const hasSurveys = (axes: readonly Axis[]): boolean =>
   axes.some(({ isTotal, max }) => isTotal && max > 0);
@@ -127,7 +129,7 @@ export class Surveys {
     this.#widen(survey, report);
     this.#switchRestrictions(survey, 1);
     survey.share *= 2;
-    survey.seconds = survey.share;
+    survey.seconds = NEW_PART * survey.share;
     this.#waiting.add(survey);
   }
 
