@@ -70,3 +70,18 @@ export function assignmentsOf(
     );
   return { bounds: valuesOf(false), faults: valuesOf(true) };
 }
+
+/** How many inputs and faults of each kind a run has had, as far as its last state tells that. */
+export interface Usage {
+  readonly used?: Assignments | undefined;
+  readonly spent?: Assignments | undefined;
+}
+
+/** A choice with no more of each budget than a run has used. It then needs no limit on their total. */
+export function fittedTo(axes: readonly Axis[], choice: Choice, { used, spent }: Usage): Choice {
+  return axes.map(({ name, kind, isFault, isTotal, min, usual }, i) => {
+    if (isTotal) return usual;
+    const count = kind === "budget" || kind === "feature" ? (isFault ? spent : used)?.[name] : undefined;
+    return count !== undefined && count < choice[i]! ? Math.max(min, count) : choice[i]!;
+  });
+}

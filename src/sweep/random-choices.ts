@@ -1,7 +1,6 @@
 /** The choices at which a sweep makes random runs. Their budgets are generous, since each run uses only what it draws. */
 
 import type { Random } from "../explore/steps/random.ts";
-import type { Assignments } from "../model/assignments.ts";
 import { type Axis, type Choice, isInUse, type Switches } from "./axes.ts";
 import { MIN_SHARE_SECONDS, type Turn } from "./turn.ts";
 
@@ -74,17 +73,4 @@ function* featureSets({ inputs, options, properties }: Switches, random: Random)
         yield [...inputs, ...properties, ...options.filter(() => random.oneIn(2))];
     }
   }
-}
-
-/** A choice with no more of each budget than a run has used, as far as its last state tells that. */
-export function fittedTo(
-  axes: readonly Axis[],
-  choice: Choice,
-  last: { used?: Assignments; spent?: Assignments },
-): Choice {
-  return axes.map(({ name, kind, isFault, min }, i) => {
-    const count =
-      kind === "budget" || kind === "feature" ? (isFault ? last.spent : last.used)?.[name] : undefined;
-    return count !== undefined && count < choice[i]! ? Math.max(min, count) : choice[i]!;
-  });
 }

@@ -1,6 +1,6 @@
 /** A thread that scouts one choice of bounds after another. It keeps a library's harness running, and remembers its calls. */
 
-import { explore } from "../../explore/explore.ts";
+import { type Exploration, explore } from "../../explore/explore.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { prepareLibraries } from "../../model/audit/audit.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
@@ -11,6 +11,7 @@ import { MAX_RUNS } from "../../simulate/shared.ts";
 import { simulate } from "../../simulate/simulate.ts";
 import type { SimulationOptions } from "../../simulate/simulation.ts";
 import { defaultStrategy } from "../../simulate/strategy.ts";
+import type { Usage } from "../../sweep/axes.ts";
 import type { Report } from "../../sweep/turn.ts";
 import { judge } from "../../verdict/judge.ts";
 import { missing } from "../../verdict/vacuity.ts";
@@ -36,6 +37,13 @@ export interface RandomReport {
   readonly violating: number | undefined;
 }
 
+/** A search has met a violation or a fault, which only a check can report. */
+export interface Suspect {
+  readonly ending: "suspect";
+  /** That of a library's violating run. */
+  readonly usage?: Usage;
+}
+
 /** How much memory finished turns may keep. With a library's calls on the heap, a collection takes longer than most turns. */
 const MAX_LEFT_BYTES = 2 ** 28;
 /** The garbage that a turn leaves, besides its states. */
@@ -43,7 +51,7 @@ const BYTES_PER_SECOND = 2 ** 22;
 
 let leftBytes = 0;
 
-export default function scout(task: ScoutTask): Promise<Report | "suspect" | RandomReport> {
+export default function scout(task: ScoutTask): Promise<Report | Suspect | RandomReport> {
   return task.random === undefined ? search(task) : runAtRandom(task, task.random);
 }
 
@@ -79,8 +87,7 @@ async function runAtRandom(task: ScoutTask, random: RandomRuns): Promise<RandomR
   return { runs, violating: violation?.run };
 }
 
-/** @returns `suspect` if the search has met a violation or a fault, which only a check can report */
-async function search(task: ScoutTask): Promise<Report | "suspect"> {
+async function search(task: ScoutTask): Promise<Report | Suspect> {
   const { properties, maxBytes } = task;
   const instance = await instanceFor(task);
   blackBoxOf(instance)?.dropIgnored();
@@ -91,14 +98,21 @@ async function search(task: ScoutTask): Promise<Report | "suspect"> {
   const report = (ending: Report["ending"]): Report => {
     return { ending, states: exploration.states, seconds: (performance.now() - start) / 1000 };
   };
-  if (exploration.ending === "violation" || exploration.ending === "fault") return "suspect";
+  if (exploration.ending === "violation" || exploration.ending === "fault")
+    return suspectIn(instance, exploration);
   if (exploration.ending !== "complete") return report("cut");
   const run = judge(instance, exploration, { target: "", repeat: "", workers: 1, seconds: 0, properties });
-  if (run.verdict === "violated" || run.failure !== null) return "suspect";
+  if (run.verdict === "violated" || run.failure !== null) return { ending: "suspect" };
   const counts = { ...run.coverage.actions, ...run.coverage.faults };
   const happened = Object.keys(counts).filter((name) => counts[name]! > 0);
   if (run.vacuous.length === 0) return { ...report("complete"), happened };
   const ofActions = Object.keys(counts).flatMap((name) => [missing.action(name), missing.fault(name)]);
   const lacksOnlyActions = run.vacuous.every((lack) => ofActions.includes(lack));
   return { ...report("vacuous"), happened, lacksOnlyActions };
+}
+
+function suspectIn(instance: Instance, { violations: [first] }: Exploration): Suspect {
+  if (first === undefined || blackBoxOf(instance) === undefined) return { ending: "suspect" };
+  const { used, spent } = instance.root.load(first.step?.after ?? first.state, instance.address) as Usage;
+  return { ending: "suspect", usage: { used, spent } };
 }

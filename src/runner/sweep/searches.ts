@@ -15,7 +15,7 @@ import { carryOut } from "../run/carry-out.ts";
 import { NO_PROGRESS } from "../run/progress.ts";
 import { type Resources, type RunSettings, wholeMachine } from "../run/run-context.ts";
 import { simulateOne } from "../run/simulate-one.ts";
-import type { RandomReport, ScoutTask } from "./scout-worker.ts";
+import type { RandomReport, ScoutTask, Suspect } from "./scout-worker.ts";
 
 /** No search fills more memory in a second. */
 const BYTES_PER_SECOND = 2 ** 27;
@@ -48,14 +48,14 @@ export class Searches {
     return run;
   }
 
-  /** @returns a word if the choice needs a check: the scout has met a violation or a fault, or has broken or hung */
+  /** A choice needs a check if it is suspect, or if the scout has broken or hung. */
   async scout(
     plan: PlannedRun,
     seconds: number,
     signal: AbortSignal,
-  ): Promise<Report | "suspect" | "broken"> {
-    const report = await this.#ask<Report | "suspect">(plan, { seconds }, signal);
-    return report ?? (signal.aborted ? { ending: "cut", states: 0, seconds: 0 } : "broken");
+  ): Promise<Report | Suspect | { readonly ending: "broken" }> {
+    const report = await this.#ask<Report | Suspect>(plan, { seconds }, signal);
+    return report ?? (signal.aborted ? { ending: "cut", states: 0, seconds: 0 } : { ending: "broken" });
   }
 
   /** Has a scout make random runs. If one violates a property, `repeat` judges and shrinks it as `simulate` does. */

@@ -5,10 +5,19 @@ import { Random } from "../../explore/steps/random.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { isOfProgress } from "../../model/property.ts";
+import { isSame } from "../../schema/plain/same.ts";
 import { MAX_SEED } from "../../simulate/shared.ts";
-import { assignmentsOf, type Choice, isFeature, isRestricted, type Switches } from "../../sweep/axes.ts";
+import {
+  assignmentsOf,
+  type Choice,
+  fittedTo,
+  isFeature,
+  isRestricted,
+  type Switches,
+  type Usage,
+} from "../../sweep/axes.ts";
 import { Frontier } from "../../sweep/frontier.ts";
-import { fittedTo, randomTurns } from "../../sweep/random-choices.ts";
+import { randomTurns } from "../../sweep/random-choices.ts";
 import { hasSurveys, Surveys, withoutIdle } from "../../sweep/surveys.ts";
 import { MIN_SHARE_SECONDS, type Report, type Turn } from "../../sweep/turn.ts";
 import { blankRun, type Circumstances } from "../../verdict/blank-run.ts";
@@ -207,9 +216,14 @@ class Sweeper {
     const steps = properties.find(({ verdict }) => verdict === "violated")?.trace?.steps;
     if (steps === undefined) return;
     const choice = fittedTo(this.#sweep.axes, generous, steps.at(-1)?.state ?? {});
-    const plan = this.#planAt(choice);
-    if (plan && (await this.#searches.scout(plan, FITTED_SECONDS, this.#ending)) === "suspect")
-      await this.#checkSuspect(plan, choice, FITTED_SECONDS);
+    if (await this.#isSuspect(choice, FITTED_SECONDS)) await this.#checkSuspect(choice, FITTED_SECONDS);
+  }
+
+  async #isSuspect(choice: Choice, seconds: number): Promise<boolean> {
+    const plan = this.#ending.aborted ? undefined : this.#planAt(choice);
+    return (
+      plan !== undefined && (await this.#searches.scout(plan, seconds, this.#ending)).ending === "suspect"
+    );
   }
 
   /** Checks a choice that a scout has finished. */
@@ -256,29 +270,32 @@ class Sweeper {
       return this.#check(plan, seconds, this.#ending);
     const start = this.#seconds;
     const report = await this.#searches.scout(plan, seconds, this.#ending);
-    if (typeof report === "object") return { ...report, isChecked: false };
     // The check has the time to find an endless step.
-    if (report === "broken")
+    if (report.ending === "broken")
       return this.#check(plan, seconds + 2 * this.#means.settings.stepSeconds, this.#cancel);
+    if (report.ending !== "suspect") return { ...report, isChecked: false };
     const patience = Math.max(MIN_SHARE_SECONDS, 2 * (this.#seconds - start));
     this.#suspects++;
-    return this.#checkSuspect(plan, choice, patience).finally(() => this.#suspects--);
+    return this.#checkSuspect(choice, patience, report.usage).finally(() => this.#suspects--);
   }
 
   /**
-   * Checks what a scout has found, even if the time runs out meanwhile. Features that it does not need are switched off first.
+   * Checks what a scout has found, even if the time runs out meanwhile. Budgets and features that it does not need are left out first.
    * @param seconds the time for each further scout
    */
-  async #checkSuspect(plan: PlannedRun, suspect: Choice, seconds: number): Promise<Result> {
-    let [least, choice] = [plan, suspect];
-    for (const [i, axis] of this.#sweep.axes.entries()) {
-      const smaller = isFeature(axis, choice[i]!) ? this.#planAt(choice.with(i, axis.usual)) : undefined;
-      if (smaller === undefined || this.#ending.aborted) continue;
-      const report = await this.#searches.scout(smaller, seconds, this.#ending);
-      if (report === "suspect") [least, choice] = [smaller, choice.with(i, axis.usual)];
-    }
-    const result = await this.#check(least, Infinity, this.#cancel);
-    return least === plan || result.ending === "failed" ? result : this.#check(plan, Infinity, this.#cancel);
+  async #checkSuspect(suspect: Choice, seconds: number, usage?: Usage): Promise<Result> {
+    const { axes } = this.#sweep;
+    let least = suspect;
+    const tryWith = async (smaller: Choice): Promise<void> => {
+      if (!isSame(smaller, least) && (await this.#isSuspect(smaller, seconds))) least = smaller;
+    };
+    if (usage !== undefined) await tryWith(fittedTo(axes, suspect, usage));
+    for (const [i, axis] of axes.entries())
+      if (isFeature(axis, least[i]!)) await tryWith(least.with(i, axis.usual));
+    const checkAt = (choice: Choice): Promise<Result> =>
+      this.#check(this.#planAt(choice)!, Infinity, this.#cancel);
+    const result = await checkAt(least);
+    return least === suspect || result.ending === "failed" ? result : checkAt(suspect);
   }
 
   async #check(plan: PlannedRun, share: number, signal: AbortSignal): Promise<Result> {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Random } from "../../explore/steps/random.ts";
-import type { Axis } from "../axes.ts";
-import { fittedTo, randomTurns } from "../random-choices.ts";
+import { type Axis, fittedTo } from "../axes.ts";
+import { randomTurns } from "../random-choices.ts";
 
 const axes: Axis[] = [
   { name: "nodes", kind: "size", isFault: false, min: 2, max: 4, usual: 3 },
