@@ -25,8 +25,14 @@ class Storage implements RaftStore {
     var stored = host.load("entries", LogEntry[].class);
     if (stored != null) entries.addAll(List.of(stored));
     snapshot = host.load("snapshot", SnapshotChunk.class);
+    // A precaution: MicroRaft flushes a snapshot that it receives before it drops the entries that contradict it.
+    if (snapshot != null && entries.stream().anyMatch(this::contradictsSnapshot)) entries.clear();
     var endpoint = host.load("endpoint", RaftEndpointPersistentState.class);
     return Optional.of(new RestoredRaftState(endpoint, members, term, snapshotEntry(), entries));
+  }
+
+  private boolean contradictsSnapshot(LogEntry entry) {
+    return entry.getIndex() == snapshot.getIndex() && entry.getTerm() != snapshot.getTerm();
   }
 
   private SnapshotEntry snapshotEntry() {

@@ -104,6 +104,7 @@ describe.skipIf(lacksMaven || !isLong)("MicroRaft, at length,", () => {
     const printed = runTool({ command: [jdk.java, "-cp", classPath, "Findings"], folder: root });
     const confirmed = printed.replaceAll("confirmed: ", "microraft/").trim().split("\n");
     const shown = findings.filter(({ expected }) => expected === "violated").map(({ name }) => name);
-    expect(confirmed.sort()).toEqual(shown.sort());
+    // No search has reached this one, so it has no target.
+    expect(confirmed.sort()).toEqual([...shown, "microraft/stale-after-snapshot"].sort());
   });
 });

@@ -1,5 +1,7 @@
 import io.microraft.*;
 import io.microraft.model.message.RaftMessage;
+import io.microraft.persistence.NopRaftStore;
+import io.microraft.persistence.RaftStore;
 import io.microraft.report.RaftLogStats;
 import io.microraft.statemachine.StateMachine;
 import io.microraft.transport.Transport;
@@ -30,12 +32,18 @@ class Cluster implements AutoCloseable {
   /** Whether a message reaches the node with a number. */
   volatile BiPredicate<RaftMessage, Integer> arrives = (message, to) -> false;
 
-  Cluster(int voters, int learners) {
+  Cluster(int voters, int learners) { this(voters, learners, new NopRaftStore()); }
+
+  Cluster(int voters, int learners, RaftStore storeOfFirst) {
     List<RaftEndpoint> members = IntStream.range(0, voters + learners).<RaftEndpoint>mapToObj(Endpoint::new).toList();
-    nodes = members.stream().map(member -> RaftNode.newBuilder().setGroupId("test").setConfig(CONFIG)
-        .setLocalEndpoint(member).setInitialGroupMembers(members, members.subList(0, voters))
-        .setTransport(new Network()).setStateMachine(new Nothing()).build()).toList();
+    nodes = members.stream().map(member -> builder().setLocalEndpoint(member)
+        .setInitialGroupMembers(members, members.subList(0, voters))
+        .setStore(member == members.get(0) ? storeOfFirst : new NopRaftStore()).build()).toList();
     nodes.forEach(node -> node.start().join());
+  }
+
+  RaftNode.RaftNodeBuilder builder() {
+    return RaftNode.newBuilder().setGroupId("test").setConfig(CONFIG).setTransport(new Network()).setStateMachine(new Nothing());
   }
 
   static int senderOf(RaftMessage message) { return (int) message.getSender().getId(); }

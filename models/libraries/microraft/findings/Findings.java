@@ -15,6 +15,8 @@ public class Findings {
     confirm("send-to-nobody", new Cluster(3, 0), Findings::sendToNobody);
     confirm("removed-counts-itself", new Cluster(4, 0), Findings::removedCountsItself);
     confirm("learner-keeps-leader", new Cluster(3, 1), Findings::learnerKeepsLeader);
+    Disk disk = new Disk();
+    confirm("stale-after-snapshot", new Cluster(3, 0, disk), cluster -> staleAfterSnapshot(cluster, disk));
   }
 
   interface Test {
@@ -129,6 +131,29 @@ public class Findings {
 
     cluster.node(3).terminate().join();
     cluster.await("node 1 leads once the learner is gone", () -> cluster.leads(1));
+  }
+
+  static void staleAfterSnapshot(Cluster cluster, Disk diskOfFirst) throws InterruptedException {
+    // Node 0 wins a term, and its two entries reach nobody.
+    cluster.arrives = (message, to) -> isOfCampaign(0, message, to);
+    cluster.await("node 0 leads", () -> cluster.leads(0));
+    cluster.node(0).replicate("write");
+    cluster.await("node 0 has two entries", () -> cluster.logOf(0).getLastLogOrSnapshotIndex() == 2);
+
+    // The others commit another first entry, and take a snapshot. Node 0 gets it, and crashes once it is flushed.
+    cluster.arrives = (message, to) -> to != 0 && Cluster.senderOf(message) != 0 && (isOfCampaign(1, message, to) || !isOfElection(message));
+    cluster.await("node 1 has committed", () -> cluster.logOf(1).getCommitIndex() > 0);
+    cluster.node(1).takeSnapshot().join();
+    cluster.arrives = (message, to) -> !isOfElection(message);
+    cluster.await("node 0 has flushed the snapshot", () -> diskOfFirst.withFirstSnapshot != null);
+    cluster.arrives = (message, to) -> false;
+
+    RaftNode restarted = cluster.builder().setRestoredState(diskOfFirst.withFirstSnapshot).build();
+    restarted.start().join();
+    var log = restarted.getReport().join().getResult().getLog();
+    restarted.terminate().join();
+    if (log.getLastLogOrSnapshotIndex() != 2 || log.getLastLogOrSnapshotTerm() >= log.getLastSnapshotTerm())
+      throw new AssertionError("no entry of an earlier term follows the snapshot");
   }
 
   /** From then on, only the campaigns of other nodes are lost. */
