@@ -173,7 +173,7 @@ function typeOfClass(real: object, inner: (real: unknown) => Value): Value {
   if (real instanceof EnumerationType) return valueType(namesScalar(List.of(real.names.map(inner))));
   if (real instanceof FlagType) return valueType(flagScalar);
   if (real instanceof OptionType) return option(inner(real.some));
-  if (real instanceof SequenceType) return sequence(inner(real.item), literal(real.max));
+  if (real instanceof SequenceType) return sequence(inner(real.item), literal(Math.floor(real.max)));
   if (real instanceof SubsetType) return subset(inner(real.of), literal(real.atLeast), literal(real.atMost));
   if (real instanceof WideType) return inner(real.of);
   if (real instanceof InternedType) return refuse(INTERNED);

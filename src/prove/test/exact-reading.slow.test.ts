@@ -151,6 +151,11 @@ test.for(["record({ term: bit })", "option(record({ term: bit }))"])(
   },
 );
 
+test("a list from outside system may have a fraction as its max", async () => {
+  const body = "if (s.log.length < 2) s.log.push(x);";
+  expect(await stepsCompared("log", body, "const log = list(bit, 2.5);")).toBeGreaterThan(0);
+});
+
 test("a getter that counts is refused", async () => {
   const outside = "const own = { count: 0, get next() { return this.count++ % 2; } };";
   await expect(stepsCompared("bit", "s.bit = own.next;", outside)).rejects.toThrow("cannot assign count");
