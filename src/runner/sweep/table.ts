@@ -60,7 +60,7 @@ export class Table {
 
   /**
    * The scouted choice that would add most to the table, among those whose check fits into the time: that with the most states,
-   * but a value above all rows counts too.
+   * but each value above all rows counts too.
    * @param minWorth leaves out those that are worth less than this part of the largest row
    */
   bestScouted(seconds: number, minWorth = 0): Scouted | undefined {
@@ -68,7 +68,7 @@ export class Table {
       this.#rows.reduce((most, { choice }) => Math.max(most, choice[i]!), 0),
     );
     const worthOf = ({ choice, states }: Scouted): number =>
-      choice.some((value, i) => value > highest[i]!) ? NEW_VALUE_WORTH * states : states;
+      states * Math.max(1, NEW_VALUE_WORTH * choice.filter((value, i) => value > highest[i]!).length);
     let best: Scouted | undefined;
     for (const one of this.#scouted)
       if (one.seconds <= seconds && (!best || worthOf(one) > worthOf(best))) best = one;
