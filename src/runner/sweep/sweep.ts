@@ -230,7 +230,9 @@ class Sweeper {
   async #confirm(scouted: Scouted): Promise<void> {
     const { choice, seconds } = scouted;
     this.#table.dropScouted(scouted);
-    const plan = this.#planAt(choice)!;
+    const plan = this.#planAt(choice);
+    // The model may refuse a survey without its idle inputs.
+    if (plan === undefined) return;
     const result = await this.#shares.during("checks", seconds, () =>
       this.#check(plan, Infinity, this.#ending),
     );
