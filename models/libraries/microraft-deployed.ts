@@ -12,6 +12,7 @@ const PRECAUTIONS = {
   awaitsTransfer: true,
   countsOnlyVoters: true,
   needsVotersToLead: true,
+  restoresRoleOfSnapshot: true,
 };
 
 export type Precaution = keyof typeof PRECAUTIONS;

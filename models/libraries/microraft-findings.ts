@@ -30,6 +30,11 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
     lacks: "countsOnlyVoters",
     needs: { nodes: 2, removeLeader: 1, startVote: 1, crash: 1 },
   },
+  "promoted-by-snapshot": {
+    about: "a node that crashes after it has stored the snapshot that promotes it cannot start again",
+    lacks: "restoresRoleOfSnapshot",
+    needs: { nodes: 3, outside: 1, addVoter: 1, snapshot: 1, crash: 1, prepared: 1 },
+  },
   "learner-keeps-leader": {
     about:
       "a deposed leader that hears only a learner never steps down, and refuses a pre-vote that is needed",

@@ -5,6 +5,7 @@ import io.microraft.impl.log.RaftLog;
 import io.microraft.impl.state.RaftState;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.message.RaftMessage;
+import io.microraft.persistence.RestoredRaftState;
 import io.microraft.transport.Transport;
 import java.time.Duration;
 import java.util.*;
@@ -52,13 +53,17 @@ class Server implements Node<RaftMessage, String[]>, Transport, RaftNodeExecutor
     var builder = RaftNode.newBuilder().setGroupId("register").setConfig(CONFIG).setStateMachine(new Register())
         .setStore(storage).setTransport(this).setExecutor(this).setClock(host.clock()).setRandom(host.random());
     var members = IntStream.range(0, voters).<RaftEndpoint>mapToObj(Endpoint::new).toList();
-    storage.restore().ifPresentOrElse(builder::setRestoredState,
+    storage.restore().map(this::beforeRestoring).ifPresentOrElse(builder::setRestoredState,
         () -> builder.setLocalEndpoint(new Endpoint(host.id())).setInitialGroupMembers(members));
     raft = builder.build();
     isConnected = startsConnected;
     raft.start();
     scheduler.drain();
     isConnected = true;
+  }
+
+  RestoredRaftState beforeRestoring(RestoredRaftState stored) {
+    return stored;
   }
 
   public void receive(int from, RaftMessage message) {

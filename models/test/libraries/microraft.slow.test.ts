@@ -75,12 +75,13 @@ describe.skipIf(lacksMaven || !isLong)("MicroRaft, at length,", () => {
     ["added-again", /^no-trap, \d+ steps: .*on termination/],
     ["removed-counts-itself", /^one-leader, \d+ steps/],
     ["learner-keeps-leader", /^recovers, 36 steps/],
+    ["promoted-by-snapshot", /^no-trap, 20 steps: .*Promotion to voting member failed/],
     ["send-to-nobody", /^no-trap, 14 steps: .*"to" is null/],
   ] as const)("has the defect %s", ([name, violation]) => {
     expect(outcomeOf(name)).toMatch(violation);
   });
 
-  test.for(["transfer-to-removed", "added-again", "removed-counts-itself"])(
+  test.for(["transfer-to-removed", "added-again", "removed-counts-itself", "promoted-by-snapshot"])(
     "holds with the precaution against %s",
     (name) => {
       expect(outcomeOf(`${name}-avoided`)).toEqual(expect.any(Array));

@@ -2,6 +2,7 @@ import io.microraft.RaftEndpoint;
 import io.microraft.impl.state.FollowerState;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.message.RaftMessage;
+import io.microraft.persistence.RestoredRaftState;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.stream.IntStream;
@@ -33,6 +34,11 @@ class DeployedServer extends Server {
     precautions().beforeReceiving(this, message);
     super.receive(from, message);
     noteSilent();
+  }
+
+  @Override
+  RestoredRaftState beforeRestoring(RestoredRaftState stored) {
+    return precautions().beforeRestoring(stored);
   }
 
   @Override

@@ -5,16 +5,30 @@ import io.microraft.impl.log.RaftLog;
 import io.microraft.impl.state.CandidateState;
 import io.microraft.impl.state.RaftState;
 import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
+import io.microraft.model.impl.DefaultRaftModelFactory;
+import io.microraft.model.log.SnapshotEntry;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteResponse;
+import io.microraft.persistence.RestoredRaftState;
 import java.lang.reflect.Field;
 import java.util.Set;
 
 /** How the harness avoids the defects in docs/findings.md. A target that shows one goes without its precaution. */
 record Precautions(
     boolean learnsTermFromPreVote, boolean dropsSendsToNobody, boolean addsOnlyNewNodes, boolean awaitsTransfer,
-    boolean countsOnlyVoters, boolean needsVotersToLead) {
+    boolean countsOnlyVoters, boolean needsVotersToLead, boolean restoresRoleOfSnapshot) {
+  /** A node cannot be built if its stored role differs from that in its snapshot. Later entries change the role as it starts. */
+  RestoredRaftState beforeRestoring(RestoredRaftState stored) {
+    SnapshotEntry snapshot = stored.getSnapshotEntry();
+    if (!restoresRoleOfSnapshot || snapshot == null) return stored;
+    RaftEndpoint local = stored.getLocalEndpointPersistentState().getLocalEndpoint();
+    var endpoint = new DefaultRaftModelFactory().createRaftEndpointPersistentStateBuilder().setLocalEndpoint(local)
+        .setVoting(snapshot.getGroupMembersView().getVotingMembers().contains(local)).build();
+    return new RestoredRaftState(
+        endpoint, stored.getInitialGroupMembers(), stored.getTermPersistentState(), snapshot, stored.getLogEntries());
+  }
+
   void beforeReceiving(Server server, RaftMessage message) {
     if (learnsTermFromPreVote) learnTerm(server, message);
     if (countsOnlyVoters && message instanceof VoteResponse) discountOwnVote(server.state());

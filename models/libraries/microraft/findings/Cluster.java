@@ -6,6 +6,7 @@ import io.microraft.report.RaftLogStats;
 import io.microraft.statemachine.StateMachine;
 import io.microraft.transport.Transport;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
@@ -32,13 +33,13 @@ class Cluster implements AutoCloseable {
   /** Whether a message reaches the node with a number. */
   volatile BiPredicate<RaftMessage, Integer> arrives = (message, to) -> false;
 
-  Cluster(int voters, int learners) { this(voters, learners, new NopRaftStore()); }
+  Cluster(int voters, int learners) { this(voters, learners, Map.of()); }
 
-  Cluster(int voters, int learners, RaftStore storeOfFirst) {
+  Cluster(int voters, int learners, Map<Integer, RaftStore> stores) {
     List<RaftEndpoint> members = IntStream.range(0, voters + learners).<RaftEndpoint>mapToObj(Endpoint::new).toList();
     nodes = members.stream().map(member -> builder().setLocalEndpoint(member)
         .setInitialGroupMembers(members, members.subList(0, voters))
-        .setStore(member == members.get(0) ? storeOfFirst : new NopRaftStore()).build()).toList();
+        .setStore(stores.getOrDefault(member.getId(), new NopRaftStore())).build()).toList();
     nodes.forEach(node -> node.start().join());
   }
 

@@ -1,6 +1,7 @@
 import io.microraft.*;
 import io.microraft.exception.CannotReplicateException;
 import io.microraft.model.message.*;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.logging.LogManager;
@@ -15,8 +16,9 @@ public class Findings {
     confirm("send-to-nobody", new Cluster(3, 0), Findings::sendToNobody);
     confirm("removed-counts-itself", new Cluster(4, 0), Findings::removedCountsItself);
     confirm("learner-keeps-leader", new Cluster(3, 1), Findings::learnerKeepsLeader);
-    Disk disk = new Disk();
-    confirm("stale-after-snapshot", new Cluster(3, 0, disk), cluster -> staleAfterSnapshot(cluster, disk));
+    Disk first = new Disk(), learner = new Disk();
+    confirm("stale-after-snapshot", new Cluster(3, 0, Map.of(0, first)), cluster -> staleAfterSnapshot(cluster, first));
+    confirm("promoted-by-snapshot", new Cluster(2, 1, Map.of(2, learner)), cluster -> promotedBySnapshot(cluster, learner));
   }
 
   interface Test {
@@ -154,6 +156,25 @@ public class Findings {
     restarted.terminate().join();
     if (log.getLastLogOrSnapshotIndex() != 2 || log.getLastLogOrSnapshotTerm() >= log.getLastSnapshotTerm())
       throw new AssertionError("no entry of an earlier term follows the snapshot");
+  }
+
+  static void promotedBySnapshot(Cluster cluster, Disk diskOfLearner) throws InterruptedException {
+    // The voters promote the learner, node 2, while it hears nothing. Then the leader takes a snapshot.
+    cluster.arrives = (message, to) -> to != 2 && (isOfCampaign(0, message, to) || !isOfElection(message));
+    cluster.await("node 0 has committed", () -> cluster.logOf(0).getCommitIndex() > 0);
+    cluster.node(0).changeMembership(cluster.node(2).getLocalEndpoint(), MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER, 0).join();
+    cluster.node(0).takeSnapshot().join();
+
+    // Node 2 gets the snapshot, and crashes once it is flushed.
+    cluster.arrives = (message, to) -> !isOfElection(message);
+    cluster.await("node 2 has flushed the snapshot", () -> diskOfLearner.withFirstSnapshot != null);
+    try {
+      cluster.builder().setRestoredState(diskOfLearner.withFirstSnapshot).build();
+    } catch (RuntimeException thrown) {
+      if (thrown.getCause() instanceof NullPointerException) return;
+      throw thrown;
+    }
+    throw new AssertionError("node 2 can be built again");
   }
 
   /** From then on, only the campaigns of other nodes are lost. */
