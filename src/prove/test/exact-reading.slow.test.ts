@@ -151,6 +151,13 @@ test.for(["record({ term: bit })", "option(record({ term: bit }))"])(
   },
 );
 
+test("a set has all shifted items of an inner loop that determines its outer one", async () => {
+  const body = `const found = [];
+    for (let i = 0; i < nodes; i++) for (let j = 0; j < i; j++) if (s.cells[j] === i) found.push(j);
+    s.count = new Set(found.toSorted((a, b) => a - b).map((j) => j + 1)).size;`;
+  expect(await stepsCompared("cells: array(id, id), count: range(0, nodes)", body)).toBeGreaterThan(0);
+});
+
 test("a list from outside system may have a fraction as its max", async () => {
   const body = "if (s.log.length < 2) s.log.push(x);";
   expect(await stepsCompared("log", body, "const log = list(bit, 2.5);")).toBeGreaterThan(0);

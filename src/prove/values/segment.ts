@@ -148,8 +148,10 @@ function aligned(segment: Segment): Segment {
     item.sort === "Int" &&
     minus(item, binder.variable).literal;
   if (!offset || segment.order[0] !== binder.variable) return segment;
-  const { variable: own, span } = binder;
+  const own = binder.variable;
   const moved = replacedIn(segment, substitution([own], [shifted(own, -offset)]));
+  // A span mentions its own binder if an outer one was solved for, so its ends must be moved too.
+  const { span } = moved.binders[0]!;
   const [low, high] = [span!.low, span!.high].map((end) => shifted(end, offset as number));
   return {
     ...moved,
