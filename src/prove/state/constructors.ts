@@ -190,7 +190,7 @@ function typeOfClass(real: object, inner: (real: unknown) => Value): Value {
     );
   if (real instanceof CellsPlace) return array(inner(real.index), inner(real.item));
   if (real instanceof RowsPlace) return array(inner(real.index), inner(real.row));
-  if (real instanceof ListPlace) return list(scalarOf(real.item), literal(real.max));
+  if (real instanceof ListPlace) return list(scalarOf(real.item), literal(Math.floor(real.max)));
   if (!(real instanceof SetPlace)) return undefined;
   const item = real.item instanceof WideType ? real.item.of : real.item;
   const capacity = real.isBag || real.capacity < item.size ? numberValue(real.capacity) : undefined;

@@ -1,10 +1,12 @@
 /** Code whose formulas need more than each built-in function by itself: the check of the translation must find no difference. */
 
 import { describe, expect, test } from "vitest";
+import { prove } from "../../index.ts";
 import { instantiate } from "../../model/instance.ts";
 import { checked } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
+import { OPTIONS } from "./fixtures/solver.ts";
 
 /** Checks a model whose one action runs `body` with two bits, `x` and `y`.  @param outside statements before the model */
 async function stepsCompared(state: string, body: string, outside = ""): Promise<number> {
@@ -161,6 +163,13 @@ test("a set has all shifted items of an inner loop that determines its outer one
 test("a list from outside system may have a fraction as its max", async () => {
   const body = "if (s.log.length < 2) s.log.push(x);";
   expect(await stepsCompared("log", body, "const log = list(bit, 2.5);")).toBeGreaterThan(0);
+  const model = sourceOf({
+    state: "owner: id, log",
+    parts: `actions: { add: action({}, (s) => s.log.length < 2 && void s.log.push(true)) },
+      properties: { short: always((s) => s.log.length <= 2) }`,
+  });
+  const source = `(() => { const log = list(flag(), 2.5); return ${model}; })()`;
+  expect(await prove(modelFrom(source), OPTIONS)).toMatchObject({ verdict: "proved", failure: null });
 });
 
 test("a getter that counts is refused", async () => {
