@@ -118,20 +118,24 @@ func (h *Host) Send(to int, message any) {
 }
 
 // Store writes all the values at once, durably. A nil value deletes its key.
-func (h *Host) Store(given Values) {
-	values := make(Values, len(given))
-	for key, value := range given {
-		values[escapeKey(key)] = value
-	}
+func (h *Host) Store(values Values) {
 	if !h.hasStarted {
-		h.remember(values)
+		h.remember(withEscapedKeys(values))
 	}
 	if h.records("Store") && len(values) > 0 {
-		h.effects = append(h.effects, effect{"kind": "store", "values": encode(values)})
+		h.effects = append(h.effects, effect{"kind": "store", "values": encode(withEscapedKeys(values))})
 		for _, value := range values {
 			h.lost.find(value, "a stored value", readBack)
 		}
 	}
+}
+
+func withEscapedKeys(values Values) Values {
+	escaped := make(Values, len(values))
+	for key, value := range values {
+		escaped[escapeKey(key)] = value
+	}
+	return escaped
 }
 
 // escapeKey quotes a key of any bytes, since JSON would replace those that are not UTF-8.
