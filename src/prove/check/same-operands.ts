@@ -14,8 +14,17 @@ import type { Scene } from "./scene.ts";
 import type { Translation } from "./translation.ts";
 import { keyOfOperand, WatchedCode } from "./watched-code.ts";
 
-/** In more steps, only the operands that were met until then are compared. */
-const MAX_STEPS = 10_000;
+/** The steps for going through all iterations of some code, and through a sample of them. Later operands are not compared. */
+const MAX_STEPS = { all: 10_000, sample: 200_000 };
+
+type Thinning = <T>(iterations: readonly T[]) => readonly T[];
+
+const ALL: Thinning = (iterations) => iterations;
+/** The first, the last, and one that changes with `turn`. */
+const sampleFor =
+  (turn: number): Thinning =>
+  (iterations) =>
+    iterations.filter((_, i, { length }) => i === 0 || i === length - 1 || i === (turn * turn) % length);
 
 /** The plain implementation, with copies of the model's functions. */
 interface Watched {
@@ -55,12 +64,18 @@ export class SameOperands {
     this.#runs.set(probes, runs);
     if (!this.#scene.isRare && !Number.isInteger(Math.log2(runs))) return;
     this.#operands.clear();
-    withinSteps(MAX_STEPS, () => this.#evaluate(probes));
+    const isWhole = withinSteps(MAX_STEPS.all, () => {
+      this.#evaluate(probes, ALL);
+      return true;
+    });
+    // A branch may need a large size, where a loop would use up the steps for all code after it.
+    if (!isWhole && this.#scene.isRare)
+      withinSteps(MAX_STEPS.sample, () => this.#evaluate(probes, sampleFor(runs)));
     if (this.#operands.size === 0) return;
     attempt(() => run(this.#watched));
     if (this.#mismatch() === undefined) return;
     // The real value may be among those that took too many steps.
-    this.#evaluate(probes);
+    this.#evaluate(probes, ALL);
     const mismatch = this.#mismatch();
     if (mismatch !== undefined) this.#scene.differ(mismatch.place, mismatch.what);
   }
@@ -76,12 +91,12 @@ export class SameOperands {
     return undefined;
   }
 
-  #evaluate(probes: readonly Probe[]): void {
+  #evaluate(probes: readonly Probe[], thinned: Thinning): void {
     const { world } = this.#scene;
     for (const probe of probes) {
       if (probe.kind === "loop" && world.holds(probe.when))
-        for (const data of probe.loop.run(world).iterations)
-          world.with(probe.loop.variables, data, () => this.#evaluate(probe.probes));
+        for (const data of thinned(probe.loop.run(world).iterations))
+          world.with(probe.loop.variables, data, () => this.#evaluate(probe.probes, thinned));
       if (probe.kind !== "operands" || !world.holds(probe.when)) continue;
       const { place } = probe;
       for (const [side, data] of probe.valuesIn(world).entries()) {

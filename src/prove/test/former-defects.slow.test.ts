@@ -152,3 +152,19 @@ test("a defect that makes an array endless in some states does not hide those fr
     refusal: expect.stringContaining("infinitely many values"),
   });
 });
+
+test.for([64, 200])("the check finds a defect after a loop in a branch that needs %i nodes", (least) => {
+  const source = sourceOf({
+    state: "cells: array(id, id), isLost: flag()",
+    parts: `properties: { kept: always((s) => !s.isLost) }, actions: {
+      point: action({ at: id, to: id }, (s, { at, to }) => s.cells.set(at, to)),
+      count: action({}, (s) => {
+        if (nodes < ${least}) return;
+        const found = [];
+        for (let i = 0; i < nodes; i++) for (let j = 0; j < i; j++) if (s.cells[j] === i) found.push(j);
+        s.isLost = new Set(found.toSorted((a, b) => a - b).map((j) => j + 1)).size < 0;
+      }) }`,
+  });
+  const defect = ["values/segment.js", "= moved.binders[0];", "= binder;"] as const;
+  expect(provedWith(defect, source).failure?.message).toMatch(/this uses \d+, and in the formulas \d+/);
+});
