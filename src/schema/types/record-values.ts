@@ -179,9 +179,7 @@ export class RecordValueType<V extends object> extends Scalar<V> {
       this.fields,
       "isMisnamed",
       (name) => `function ${name}(value) {
-        let names = 0;
-        for (const name in value) names++;
-        return names !== ${this.fields.length}${ofType} && ${unit.bind(this, "type")}.misnamed(value, "") !== undefined;
+        return Object.keys(value).length !== ${this.fields.length}${ofType} && ${unit.bind(this, "type")}.misnamed(value, "") !== undefined;
       }`,
     );
     return `if (typeof value !== "object" || value === null) return -1;
