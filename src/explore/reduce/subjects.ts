@@ -178,6 +178,8 @@ export class PropertySubject implements Subject {
     this.kind = property.kind === "step" || (property.kind === "refines" && !isFirst) ? "step" : "state";
     if (property.kind === "refines" && !isFirst)
       [this.#answer, this.#isMemoized] = [this.#ofViews(property), true];
+    else if (property.kind === "always" && property.parts !== 1)
+      [this.#answer, this.#isMemoized] = [this.#ofParts(property), true];
     else if (property.kind === "step")
       this.#answer = this.#asking(([before, after]) => isFine(property.test(before!.draft, after!.draft)));
     else this.#answer = this.#asking(([view]) => holdsIn(property, view!.draft));
@@ -221,6 +223,24 @@ export class PropertySubject implements Subject {
     };
   }
 
+  /** Each part reads few bits, and so has far fewer cases than the whole. */
+  #ofParts(property: Extract<Property<unknown>, { kind: "always" }>): () => Outcome {
+    const shown = viewsOf(this.#instance).one;
+    const memos = Array.from({ length: property.parts }, (_, part) => {
+      const ask = (draft: unknown): Outcome => {
+        const outcome = this.#ask(() => isFine(property.test(draft, part)), PROPERTY_WORK / property.parts);
+        this.#proof?.ofProperty(shown);
+        return outcome;
+      };
+      return new StateMemo(this.#instance, ask, [this.reads], MEMO_BYTES / property.parts);
+    });
+    return () => {
+      // The search asks every part, so one that throws counts even after one that fails.
+      const outcomes = memos.map((memo) => memo.answer(this.#before));
+      return outcomes.includes(THROWS) ? THROWS : !outcomes.includes(false);
+    };
+  }
+
   /** Many states have the same abstract view, so views are kept as text, and the specification explains each pair once. */
   #ofViews(property: Refines<unknown, unknown>): () => Outcome {
     const verdicts = new Map<Outcome, Map<Outcome, Outcome>>();
@@ -256,12 +276,8 @@ const [MEMO_BYTES, MAX_VIEWS] = [2 ** 22, 2 ** 14];
 /** Liveness properties do not get here, since they rule out the reduction. */
 function holdsIn(property: Exclude<Property<unknown>, { kind: "step" }>, draft: unknown): boolean {
   switch (property.kind) {
-    case "always": {
-      let holds = true;
-      // The search asks every part, so one that throws counts even after one that fails.
-      for (let part = 0; part < property.parts; part++) holds = isFine(property.test(draft, part)) && holds;
-      return holds;
-    }
+    case "always":
+      return isFine(property.test(draft, 0));
     case "sometimes":
       return isWitness(property, draft);
     case "refines":
