@@ -14,6 +14,8 @@ export interface BlackBox {
   readonly unnamedFaults: { readonly [fault: string]: 0 };
   /** Whether its bounds leave out runs, by deviations, a total of inputs or a prepared start. */
   readonly isRestricted: boolean;
+  /** Whether the model adds properties to the built-in ones. */
+  readonly hasOwnProperties: boolean;
   /** Its settings and queues, as a text. */
   readonly setup: string;
   /** From now on, calls may take their outcomes from other instances on this thread. Such a search can give no verdict. */

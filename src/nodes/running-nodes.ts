@@ -86,6 +86,10 @@ export class RunningNodes implements BlackBox {
     return isRestricted(this.#world);
   }
 
+  get hasOwnProperties(): boolean {
+    return this.#satisfiedBy !== undefined;
+  }
+
   get unnamedFaults(): BlackBox["unnamedFaults"] {
     return this.#world.network === "bags" ? { duplicate: 0 } : {};
   }
