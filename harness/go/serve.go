@@ -182,7 +182,7 @@ func (s *server[Message, Request]) give(in *input) {
 	case "job":
 		s.worker().Work(in.Queue, Job{in.Job, s.host})
 	case "sendFailed":
-		if current != nil {
+		if current != nil && current.canFail {
 			current.fail(in.Peer)
 		}
 		if in.envelope == nil {

@@ -68,7 +68,8 @@ const ASSUMPTIONS = [
 const ASSUMPTIONS_OF_GOROUTINES = [
   "closures, package variables, files and the omitted fields and capacities hold no state of a node, nor does which of two equal objects outside it a pointer leads to",
   "the locals of a blocked goroutine hold no state beyond where and for what it waits, and a call that the harness says no longer matters changes nothing",
-  "the open calls of a node to one peer fail all together: none gets its reply after a later one has failed",
+  "the open calls of a node to one peer fail all together: none gets its reply after a later call or a `TrySend` to that peer has failed",
+  "a reply finds its call by the contents of the request, so after a duplicate or a crash it does not matter that a call may get the reply to an earlier equal one, and not its own",
   "calls fail only as often as the bound sendFailed allows, and never with `callsFail: false`",
   "all goroutines block before a node's next input, so no input overtakes what an earlier one has started",
   "one order of goroutines, select cases and maps is explored within an input, without preemption, and other orders and random numbers lead to no other behaviour",

@@ -163,6 +163,7 @@ describe.skipIf(lacksGo)("a call", () => {
     expect(sent(call).canFail).toBe(true);
     expect(answers(call, call, failure())).toEqual(["the call has failed ", "the call has failed "]);
     expect(sent(startWith({ callsFail: false }), call).canFail).toBeUndefined();
+    expect(answers(startWith({ callsFail: false }), call, failure())).toEqual([]);
   });
 
   test("does not take the late reply to an equal one that has failed", () => {
