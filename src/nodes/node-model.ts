@@ -192,7 +192,7 @@ const SYMMETRIC =
 const SAME_TWICE =
   "a node does the same whenever it gets the same inputs: no order of a hash map, clock, random number or thread has a say";
 const REQUESTS_IN_ORDER =
-  "a node takes each request once, except by the fault resend, and before the next one is made: none is overtaken or lost";
+  "a node takes each request once, except by the fault resend, and before the next one is made: none is overtaken or lost, not even by a crash before its first effect";
 const ALL_GOES_ON =
   "for properties of progress and of the end, every message arrives, even across a crash, except by the fault lose; crashed nodes restart, jobs finish, and timers fire and requests come while their bounds last";
 const REPEATED_FOR_EVER =

@@ -316,18 +316,27 @@ export class Cluster {
     );
   }
 
-  /** The network `messages` keeps a message that has arrived. */
+  /** The network `messages` keeps a message that has arrived, and a node may answer each copy alike. */
   #changesState(at: number, kind: number, input: number): boolean {
     if (kind !== RECEIVE || this.world.network !== "messages")
       return this.moveFor(at, kind, input) !== undefined;
-    return !this.moves.of(this.state[LOCALS + at]!, input).isIgnored;
+    const { local, sends, answers } = this.moves.of(this.locals[at]!, input).whole;
+    return (
+      local !== this.locals[at] ||
+      this.requestsAfter(kind, input, answers) !== this.state[REQUESTS] ||
+      sends.some(
+        ({ to, message }) =>
+          !this.arrivals(to).includes(message) && !this.#ignores(this.locals[to]!, message),
+      )
+    );
+  }
+
+  #ignores(local: number, message: number): boolean {
+    return this.moves.isUp(local) && this.moves.of(local, message).isIgnored;
   }
 
   #isDropped(local: number, message: number): boolean {
-    const { moves, calls } = this;
-    return (
-      this.#drops && moves.isUp(local) && moves.of(local, message).isIgnored && !calls.isKept(local, message)
-    );
+    return this.#drops && this.#ignores(local, message) && !this.calls.isKept(local, message);
   }
 
   /** The first open input of each line. */

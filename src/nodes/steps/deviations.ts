@@ -30,7 +30,7 @@ export function requireFreeNames(model: string, world: World): void {
 }
 
 export function deviationsRemark(most: number, isSymmetric: boolean): string {
-  const first = isSymmetric ? ", and whose first timer fires at n1" : "";
+  const first = isSymmetric ? ", and whose first timer or failed send is at n1" : "";
   return `only runs that depart at most ${most === 1 ? "once" : `${most} times`} from delivering in order, with inputs and delayed or repeated messages only when all is quiet${first}`;
 }
 
@@ -65,6 +65,15 @@ export class Deviations {
     const before = this.#decode(schedule);
     return this.#type.numberOfNumbered({ ...before, isolated: at, deviations: before.deviations + 1 });
   });
+  readonly #delaying = new MemoTable((schedule, delayed) => {
+    const before = this.#decode(schedule);
+    return this.#type.numberOfNumbered({
+      ...before,
+      due: without(before.due, [delayed]),
+      blocking: this.#isInLine(delayed) ? this.#inOrder([...before.blocking, delayed]) : before.blocking,
+      deviations: before.deviations + 1,
+    });
+  });
   #schedule!: Schedule<number>;
   /** The first of what is due that can arrive now. */
   #next = NOTHING;
@@ -78,7 +87,9 @@ export class Deviations {
   enter(): void {
     const { state, schedule } = this.#cluster;
     this.#schedule = this.#decode(state[schedule]!);
-    this.#next = this.#schedule.due.find((one) => !this.#isCutOff(one) && this.#isOffered(one)) ?? NOTHING;
+    const { due, blocking } = this.#schedule;
+    this.#next =
+      due.find((one) => !blocking.includes(one) && !this.#isCutOff(one) && this.#isOffered(one)) ?? NOTHING;
   }
 
   /** Makes due what the nodes send as they start. */
@@ -113,7 +124,10 @@ export class Deviations {
   }
 
   delay(): boolean {
-    return this.#mayDeviate && this.#next !== NOTHING && this.#change(NO_CHANGE, this.#next, 1);
+    if (!this.#mayDeviate || this.#next === NOTHING) return false;
+    const { state, schedule } = this.#cluster;
+    state[schedule] = this.#delaying.at(state[schedule]!, this.#next);
+    return true;
   }
 
   isolate(at: number): boolean {
@@ -160,6 +174,18 @@ export class Deviations {
     return offers.some((job) => this.#placed.at(input.to!, job) === pending);
   }
 
+  /** Whether nothing can overtake it in its channel or queue. */
+  #isInLine(pending: number): boolean {
+    const { calls, world } = this.#cluster;
+    return world.network === "channels" || calls.nodes.inputs.decode(pending).kind === "job";
+  }
+
+  /** By their texts, since their numbers depend on which worker came first. */
+  #inOrder(pending: readonly number[]): number[] {
+    const { dictionary } = this.#cluster.calls.nodes.inputs;
+    return pending.toSorted((a, b) => (dictionary.textOf(a) < dictionary.textOf(b) ? -1 : 1));
+  }
+
   #isCutOff(pending: number): boolean {
     const input = this.#cluster.calls.nodes.inputs.decode(pending);
     const { isolated } = this.#schedule;
@@ -179,13 +205,15 @@ export class Deviations {
   #scheduleAfter(schedule: number, { caused, jobs }: Change, taken: number, price: number): number {
     const { inputs } = this.#cluster.calls.nodes;
     const before = this.#decode(schedule);
-    const due = [...without(before.due, [taken]), ...caused];
+    const blocking = without(before.blocking, [taken]);
+    const due = [...(before.blocking.includes(taken) ? before.due : without(before.due, [taken])), ...caused];
     const isOwnJob = (one: number): boolean =>
       inputs.decode(one).kind === "job" && inputs.decode(one).to === jobs?.at;
-    const forgotten = without(due.filter(isOwnJob), jobs?.open ?? []);
+    const forgotten = without([...blocking, ...due].filter(isOwnJob), jobs?.open ?? []);
     return this.#type.numberOfNumbered({
       ...before,
-      due: without(due, forgotten),
+      due: without(due, without(forgotten, blocking)),
+      blocking: without(blocking, forgotten),
       deviations: before.deviations + price,
     });
   }

@@ -8,6 +8,8 @@ import { type Delivery, MAX_VALUES } from "../calls/values.ts";
 export interface Schedule<Input = Delivery> {
   /** Messages and jobs in the order of sending, each with its node as `to`. What waits and is not listed here is *held back*. */
   readonly due: readonly Input[];
+  /** The delayed heads of channels and queues. An equal item behind one is due, but cannot arrive. */
+  readonly blocking: readonly Input[];
   /** The node that is cut off, if any. */
   readonly isolated: number | null;
   readonly deviations: number;
@@ -21,7 +23,7 @@ export class ScheduleType extends InternedType<Schedule> {
   readonly #inputs: InternedType<Delivery>;
 
   constructor(inputs: InternedType<Delivery>) {
-    super({ deviations: 0, due: [], isolated: null }, MAX_VALUES, print);
+    super({ deviations: 0, due: [], blocking: [], isolated: null }, MAX_VALUES, print);
     this.#inputs = inputs;
   }
 
@@ -33,12 +35,13 @@ export class ScheduleType extends InternedType<Schedule> {
     return this.numberOfNumbered({
       ...schedule,
       due: schedule.due.map((one) => this.#inputs.encode(one, "due")),
+      blocking: schedule.blocking.map((one) => this.#inputs.encode(one, "blocking")),
     });
   }
 
   /** @throws DictionaryFull */
-  numberOfNumbered({ deviations, due, isolated }: Schedule<number>): number {
-    const number = this.dictionary.numberOf(JSON.stringify({ deviations, due, isolated }));
+  numberOfNumbered({ deviations, due, blocking, isolated }: Schedule<number>): number {
+    const number = this.dictionary.numberOf(JSON.stringify({ deviations, due, blocking, isolated }));
     if (number === undefined) throw new DictionaryFull("there is no room for more schedules");
     return number;
   }
@@ -48,7 +51,8 @@ export class ScheduleType extends InternedType<Schedule> {
   }
 
   protected override make(schedule: number): Schedule {
-    const { due, ...others } = this.numbered(schedule);
-    return Object.freeze({ ...others, due: Object.freeze(due.map((one) => this.#inputs.decode(one))) });
+    const { due, blocking, ...others } = this.numbered(schedule);
+    const decoded = (list: readonly number[]) => Object.freeze(list.map((one) => this.#inputs.decode(one)));
+    return Object.freeze({ ...others, due: decoded(due), blocking: decoded(blocking) });
   }
 }

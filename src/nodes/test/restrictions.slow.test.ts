@@ -97,6 +97,27 @@ test("no deviation reorders a channel", async () => {
   expect((await check(model, { bounds: { deviations: 3 } })).verdict).toBe("holds");
 });
 
+test.for([
+  { kind: "send", to: 1, message: "sync" },
+  { kind: "job", queue: "disk", job: "sync" },
+] as const)("one delay holds back a $kind although an equal one follows it", async (effect) => {
+  const model = letters("!", {
+    network: "channels",
+    queues: effect.kind === "job" ? ["disk"] : [],
+    host: plainHost({
+      start: ({ node }) => ({ node, got: "" }),
+      step(s, input, effects) {
+        if (input.kind === "timer") {
+          if (s.node === 1) effects.push(effect, effect, { kind: "send", to: 0, message: "!" });
+        } else if (s.node === 0) effects.push({ kind: "send", to: 1, message: "!" });
+        else s.got += input.kind === "message" && input.from === 0 ? "!" : "s";
+      },
+      observe: ({ got }) => ({ got }) as object,
+    }),
+  });
+  expect(labelsOf(await check(model, { bounds: { deviations: 1 } }))).toContain("delay()");
+});
+
 test("the verdict says which runs it is about", async () => {
   const { remarks } = await check(letters(""), {
     bounds: { deviations: 1, inputs: 2, prepared: 1 },
@@ -105,7 +126,7 @@ test("the verdict says which runs it is about", async () => {
   expect(remarks?.filter((remark) => remark.startsWith("only runs"))).toEqual([
     "only runs that depart at most once from delivering in order, with inputs and delayed or repeated messages only when all is quiet",
     "only runs with at most 2 of all timers, requests and failed sends together",
-    "only runs that begin with send at n1, until all is quiet, and in which no node meanwhile ignores a message that it would heed later",
+    "only runs that begin with send at n1, with no fault or deviation until all is quiet, and in which no node meanwhile ignores a message that it would heed later",
   ]);
 });
 
@@ -119,6 +140,27 @@ test("a prepared start saves states, and its steps begin the trace", async () =>
   const [first, ...others] = labelsOf(prepared);
   expect(first).toBe("election(at: n1)");
   expect(others.slice(0, 3).every((label) => label.startsWith("receive"))).toBe(true);
+});
+
+test("nodes that answer every copy of a message get quiet", async () => {
+  const model = letters("ab", {
+    network: "messages",
+    timers: { send: 2 },
+    host: plainHost({
+      start: ({ node }) => ({ node, got: "" }),
+      step(s, input, effects) {
+        if (s.node === 0) {
+          if (input.kind === "timer") effects.push({ kind: "send", to: 1, message: "a" });
+        } else if (input.kind === "timer") s.got += "b";
+        else {
+          s.got ||= "a";
+          effects.push({ kind: "send", to: 0, message: "ack" });
+        }
+      },
+      observe: ({ got }) => ({ got }) as object,
+    }),
+  });
+  expect((await check(model, { bounds: { prepared: 1 } })).verdict).toBe("violated");
 });
 
 test("a defect that needs a crash is found with two deviations", async () => {

@@ -14,6 +14,8 @@ const COMMITS_NO_VALUE =
   "no entry with a value is ever committed, as the observations say: `committed` must count entries, and is not an index from 0";
 const LEAVES_SAFELY =
   "a change of members is safe if its leader steps down in the same call: Adore's rules are not tested there";
+const CHANGE_COMES_FIRST =
+  "where a leader changes its members and appends several entries in one call, the change is the first of them: otherwise Adore's R2 may be missed";
 const ANSWERS_EARLY =
   "where a node commits, answers and only then stores, a crash before that store undoes nothing that it has answered: only `object` and a later request would show that";
 const NO_SEND_FAILS =
@@ -35,14 +37,16 @@ export function blindSpots(
   const reached = [...new Set(all.map(({ next }) => next))].map((next) => locals.decode(next));
   const commits = ({ local, next }: Call): boolean =>
     progressOf(locals.decode(next)) > progressOf(locals.decode(local));
-  const leaves = ({ local, next }: Call): boolean =>
-    stepsDownWithChange(locals.decode(local), locals.decode(next));
+  const changes = (reached.some(membersOf) ? all : [])
+    .map(({ local, next }): Change => [locals.decode(local), locals.decode(next)])
+    .filter(([before, after]) => !isSameData(membersOf(before), membersOf(after)));
   const standIns = hasOwnProperties ? standInsOf(reached, all).join(", ") : "";
   return [
     ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),
     ...(reached.some(listsFewerThanCompacted) ? [SNAPSHOT_IS_WHOLE] : []),
     ...(commitsOnlyNoOps(reached) ? [COMMITS_NO_VALUE] : []),
-    ...(reached.some(membersOf) && all.some(leaves) ? [LEAVES_SAFELY] : []),
+    ...(changes.some(stepsDown) ? [LEAVES_SAFELY] : []),
+    ...(changes.some(appendsSeveral) ? [CHANGE_COMES_FIRST] : []),
     ...(canCrash && all.filter(answersBeforeStore).some(commits) ? [ANSWERS_EARLY] : []),
     ...(!hasFailingSends && reached.some(awaitsFailure) ? [NO_SEND_FAILS] : []),
     ...(standIns === "" ? [] : [`${READS_STAND_INS}: ${standIns}`]),
@@ -74,11 +78,16 @@ function commitsOnlyNoOps(reached: readonly Local[]): boolean {
   );
 }
 
-const stepsDownWithChange = (before: Local, after: Local): boolean =>
-  before.leads === true &&
-  !after.leads &&
-  before.term === after.term &&
-  !isSameData(membersOf(before), membersOf(after));
+/** A node before and after a call that changes its members. */
+type Change = readonly [before: Local, after: Local];
+
+const stepsDown = ([before, after]: Change): boolean =>
+  before.leads === true && !after.leads && before.term === after.term;
+
+const lengthOf = ({ compacted = 0, log = [] }: Local): number => compacted + log.length;
+
+const appendsSeveral = ([before, after]: Change): boolean =>
+  after.leads === true && lengthOf(after) > lengthOf(before) + 1;
 
 /** The observer does not see the commit of a call that a crash interrupts. */
 function answersBeforeStore({ effects }: Call): boolean {
