@@ -104,6 +104,7 @@ function channels(from: Value, to: Value, types: Value, capacity: Value): Type {
   const variants = entriesIn(types).map(([tag, fields]) =>
     recordScalar(recordType(entriesIn(fields)).fieldScalars!, { tag, isVolatile: false }),
   );
+  if (variants.length === 0) refuse("these channels can carry nothing: give them a type of message");
   return array(from, array(to, list(choiceScalar(variants), capacity)));
 }
 
