@@ -33,6 +33,7 @@ export interface Options {
 
 /** What decides where a crash is worth trying, as in the `World` of a cluster. */
 interface CutRules {
+  readonly deviations: number;
   readonly isEveryMessageDue: boolean;
   readonly isEveryRequestSeen: boolean;
 }
@@ -87,10 +88,11 @@ export class Moves {
    * before a send is like one after it, and only the points before stores count, and those before answers if a property may miss one.
    */
   cutsOf({ local, effects }: Call): number[] {
-    const { isEveryMessageDue, isEveryRequestSeen } = this.#rules;
+    const { deviations, isEveryMessageDue, isEveryRequestSeen } = this.#rules;
     return effects.flatMap((effect, i) => {
       const kind = typeof effect === "number" ? "send" : effect.kind;
-      if (kind === "job") return [];
+      // A crash after the call forgets a job too, but is a deviation while that is due.
+      if (kind === "job" && deviations === 0) return [];
       if (isEveryMessageDue || (isEveryRequestSeen && kind === "answer"))
         return i > 0 || this.isUp(local) ? i : [];
       return i > 0 && kind === "store" ? i : [];

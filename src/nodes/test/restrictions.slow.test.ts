@@ -118,6 +118,25 @@ test.for([
   expect(labelsOf(await check(model, { bounds: { deviations: 1 } }))).toContain("delay()");
 });
 
+test("a crash before the job that ends a call is no deviation", async () => {
+  const model = letters("ba", {
+    timers: { send: 2 },
+    queues: ["disk"],
+    faults: { crash: 1 },
+    host: plainHost({
+      start: ({ stored }) => ({ isDirty: "dirty" in stored, got: "" }),
+      step(s, input, effects) {
+        if (input.kind === "message") s.got += input.message;
+        else if (input.kind === "job") effects.push({ kind: "store", values: { dirty: null } });
+        else if (s.isDirty) for (const message of "ab") effects.push({ kind: "send", to: 1, message });
+        else effects.push({ kind: "store", values: { dirty: 1 } }, { kind: "job", queue: "disk", job: 1 });
+      },
+      observe: ({ got }) => ({ got }) as object,
+    }),
+  });
+  expect((await check(model, { bounds: { deviations: 1 } })).verdict).toBe("violated");
+});
+
 test("the verdict says which runs it is about", async () => {
   const { remarks } = await check(letters(""), {
     bounds: { deviations: 1, inputs: 2, prepared: 1 },
