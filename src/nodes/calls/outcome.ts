@@ -1,7 +1,7 @@
 /** What a node does in one call, as values. */
 
 import { isSame } from "../../schema/plain/same.ts";
-import type { Effect, Input, Json, Stored, TimerUses } from "../hosts/host.ts";
+import type { Effect, Input, Stored, TimerUses } from "../hosts/host.ts";
 import { type Result, sha256Of } from "./checked-run.ts";
 import { openAfter } from "./open-inputs.ts";
 import type { Delivery, Local } from "./values.ts";
@@ -50,8 +50,7 @@ export function storedAfter(stored: Stored, effects: readonly (Effect | number)[
     typeof effect !== "number" && effect.kind === "store" ? [effect.values] : [],
   );
   if (writes.length === 0) return stored;
-  const all = Object.entries<Json>(Object.assign({}, stored, ...writes)).filter(
-    ([, value]) => value !== null,
-  );
+  const latest = new Map([stored, ...writes].flatMap((values) => Object.entries(values)));
+  const all = [...latest].filter(([, value]) => value !== null);
   return Object.fromEntries(all.sort(([a], [b]) => (a < b ? -1 : 1)));
 }

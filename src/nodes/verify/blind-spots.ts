@@ -39,7 +39,7 @@ export function blindSpots(
     progressOf(locals.decode(next)) > progressOf(locals.decode(local));
   const changes = (reached.some(membersOf) ? all : [])
     .map(({ local, next }): Change => [locals.decode(local), locals.decode(next)])
-    .filter(([before, after]) => !isSameData(membersOf(before), membersOf(after)));
+    .filter(([before, after]) => membersOf(before) && !isSameData(membersOf(before), membersOf(after)));
   const standIns = hasOwnProperties ? standInsOf(reached, all).join(", ") : "";
   return [
     ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),

@@ -54,7 +54,7 @@ export class NodeEnv {
 
   constructor({ node, nodes, stored, settings }: Start, around: NodeContext) {
     this.#around = around;
-    this.#stored = { ...stored };
+    this.#stored = Object.assign(Object.create(null), stored);
     this.#earlierStarts = startsIn(stored);
     const peers = Array.from({ length: nodes }, (_, id) => id).filter((id) => id !== node);
     this.#first = { peers, settings };
@@ -189,7 +189,9 @@ export class NodeEnv {
     if (envelope === undefined || Object.keys(json!).length > 1)
       await harness.receive(node, wire.decode(json), from, this.env);
     else if ("request" in envelope) {
-      const reply = await harness.receive(node, wire.decode(envelope.request), from, this.env);
+      const result: unknown = harness.receive(node, wire.decode(envelope.request), from, this.env);
+      // Awaiting a plain value would let a later store overtake the reply.
+      const reply = typeof Object(result).then === "function" ? await result : result;
       const message = { $rpc: { call: envelope.call, reply: this.#encode(reply, "reply") } };
       const text = `reply ${envelope.call} ${JSON.stringify(wire.display(reply, "reply"))}`;
       this.#around.emit({ kind: "send", to: from, message, text });

@@ -201,6 +201,21 @@ function ownClassOf(value: object): string | undefined {
 function lostFields(value: object, isForDisplay: boolean): string[] {
   if (value instanceof Promise) return [];
   const keys = Reflect.ownKeys(value);
+  if (isPlainData(value, keys)) return [];
+  const privates = stampsOn(value).flatMap((stamp) =>
+    stamp(value).map((read) => /#[^#]*$/.exec(String(read))![0]),
+  );
+  // Compilers keep private fields in weak maps for older targets.
+  const isInWeakMap = ownClassOf(value) !== undefined && [...holdersOf(value)].some(types.isWeakMap);
+  return [
+    ...lostProperties(value, keys, isForDisplay),
+    ...privates,
+    ...(isInWeakMap ? ["(fields in weak maps)"] : []),
+    ...(isForDisplay ? inheritedBy(value) : []),
+  ];
+}
+
+function lostProperties(value: object, keys: readonly PropertyKey[], isForDisplay: boolean): string[] {
   if (Array.isArray(value)) {
     const items = keys.indexOf("length");
     return [
@@ -209,7 +224,6 @@ function lostFields(value: object, isForDisplay: boolean): string[] {
       ...(isForDisplay && value.includes(undefined) ? ["(undefined items)"] : []),
     ];
   }
-  if (isPlainData(value, keys)) return [];
   if (types.isTypedArray(value)) return keys.slice(value.length).map(String);
   if (types.isMap(value) || types.isSet(value) || types.isDate(value) || types.isArrayBuffer(value))
     return keys.map(String);
@@ -217,20 +231,12 @@ function lostFields(value: object, isForDisplay: boolean): string[] {
     value instanceof Error ? [...Object.keys(value), "name", "message", "stack"] : Object.keys(value);
   const hidden =
     keys.length === Object.keys(value).length ? [] : keys.filter((key) => !kept.includes(key as string));
-  const privates = stampsOn(value).flatMap((stamp) =>
-    stamp(value).map((read) => /#[^#]*$/.exec(String(read))![0]),
-  );
-  // Compilers keep private fields in weak maps for older targets.
-  const isInWeakMap = ownClassOf(value) !== undefined && [...holdersOf(value)].some(types.isWeakMap);
   const unset = isForDisplay ? [] : Object.entries(value).filter(([, item]) => item === undefined);
   return [
     ...hidden.map(String),
-    ...privates,
     ...(!isForDisplay && Object.getPrototypeOf(value) === null ? ["(null prototype)"] : []),
-    ...(isInWeakMap ? ["(fields in weak maps)"] : []),
     ...unset.map(([name]) => `${name} if undefined`),
     ...(hasInnerContents(value) ? ["(contents)"] : []),
-    ...(isForDisplay ? inheritedFrom(Object.getPrototypeOf(value)) : []),
   ];
 }
 
@@ -246,13 +252,14 @@ const hasInnerContents = (value: object): boolean =>
   types.isBoxedPrimitive(value) || (Symbol.iterator in value && Object.keys(value).length === 0);
 
 /** Getters, and the fields of an object that `Object.create` has taken. Those of a class are the same for all its instances. */
-function inheritedFrom(prototype: object | null): string[] {
-  if (prototype === null || prototype === Object.prototype) return [];
+function inheritedBy(value: object): string[] {
+  if (ownClassOf(value) === undefined) return [];
+  const prototype: object = Object.getPrototypeOf(value);
   const members = Object.entries(Object.getOwnPropertyDescriptors(prototype));
   const isOfClass = Object.hasOwn(prototype, "constructor");
   return [
     ...members.flatMap(([name, { get, enumerable }]) => (get || (enumerable && !isOfClass) ? name : [])),
-    ...inheritedFrom(Object.getPrototypeOf(prototype)),
+    ...inheritedBy(prototype),
   ];
 }
 

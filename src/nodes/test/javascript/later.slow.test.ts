@@ -100,3 +100,18 @@ test("a harness is told which handler it lacks, and a copy of its env has only t
     "id nodes peers settings stored send call store answer fire advance",
   );
 });
+
+test("a reply that is returned at once goes out before a store that nobody awaits", () => {
+  const host = hostOf({
+    "harness.js": `export const node = {
+  start: () => ({}),
+  receive(node, request, from, env) {
+    Promise.resolve().then(() => env.store({ hasVoted: true }));
+    return true;
+  },
+  observe: () => ({}),
+};`,
+  });
+  const outcome = host.run([start(), message({ $rpc: { call: "1.1", request: "vote" } })]);
+  expect(outcome).toMatchObject({ effects: [{ kind: "send" }, { kind: "store" }] });
+});

@@ -58,6 +58,17 @@ test("so are classes of one name, and the properties of a buffer", () => {
   expect([...plain.lost]).toEqual(["the class Command", "Buffer.term"]);
 });
 
+test("a subclass of a collection loses its own getters", () => {
+  class Writes extends Map {
+    get client(): number {
+      return 1;
+    }
+  }
+  const plain = new Wire();
+  plain.display([new Writes(), new Map(), Buffer.of(1)], "it");
+  expect([...plain.lost]).toEqual(["Writes.client"]);
+});
+
 test("values that are only shown lose their classes", () => {
   expect(wire.display([new Ask(), undefined], "it")).toEqual([{ terms: { $Set: [1] } }, null]);
 });
