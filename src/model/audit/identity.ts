@@ -148,7 +148,7 @@ export class Sharing {
     const stored = this.#stored.length === 0 ? [] : [...ownObjectsIn(this.#stored)].slice(1);
     const constant =
       stored.findLast((own) => this.#constants.lend(own, content)) ?? this.#constants.withContent(content);
-    if (constant === undefined) return undefined;
+    if (constant === undefined || hasTwins(constant)) return undefined;
     if (this.#identities !== "own") this.#constants.lock(constant);
     const group = this.#begin(constant, constant, content);
     group.size++;
@@ -171,6 +171,12 @@ export class Sharing {
   #shown({ shown }: Group, view: object): object {
     return this.#identities === "own" ? view : shown;
   }
+}
+
+/** Whether two items of an array are equal but not one object. It cannot stand for a sequence, in which they would be. */
+function hasTwins(constant: object): boolean {
+  if (!Array.isArray(constant)) return false;
+  return new Set(constant.map((item) => contentOf(item))).size < new Set(constant).size;
 }
 
 /** Whether one path is the other, or leads to a part of it. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { equal } from "../../../schema/equal.ts";
-import { array, flag, list, range, record, set } from "../../../schema/schema.ts";
+import { array, flag, list, range, record, sequence, set } from "../../../schema/schema.ts";
 import { auditStates } from "../../audit/audit.ts";
 import { instantiate } from "../../instance.ts";
 import { model, type State, system } from "../../model.ts";
@@ -116,4 +116,20 @@ test("Code is not told off for what a stored object lacks, or for the order of i
 
 test("sets of different types with as many values are not taken for each other", () => {
   expect(told((s) => !s.peers[0]!.seen.has(0) && !s.terms.has(4))).toBeUndefined();
+});
+
+test("A sequence can be searched for its own last item after it is stored", () => {
+  const bit = range(0, 1);
+  const build = () =>
+    system({ log: sequence(record({ term: bit }), 2), at: bit }, ({ action }) => ({
+      actions: {
+        fill: action({}, (s) => {
+          s.log = [{ term: 1 }, { term: 1 }];
+          s.at = s.log.indexOf(s.log.at(-1)!);
+        }),
+      },
+      properties: {},
+    }));
+  const instance = instantiate(model({ name: "fill", about: "equal entries", bounds: {}, system: build }));
+  expect(() => auditStates(instance, [instance.root.initial], [])).not.toThrow();
 });
