@@ -34,6 +34,8 @@ type Settings = RunSettings &
   Omit<SimulationSettings, keyof CheckSettings | "queue"> & {
     /** Whether a trace is written out however long that takes after the time limit. */
     readonly awaitsTrace?: boolean;
+    /** Whether to skip shrinking. */
+    readonly isRaw?: boolean;
   };
 
 /** Never throws: what breaks is the run's failure. */
@@ -77,6 +79,7 @@ export async function simulateOne(
         workers,
         reference,
         stepSeconds,
+        isRaw: settings.isRaw === true,
         signal: ending,
         onProgress: ({ runs }) => show(runs),
       });

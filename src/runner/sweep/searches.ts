@@ -69,14 +69,14 @@ export class Searches {
     if (violating === undefined) return { runs };
     const seeded = { ...plan, repeat: `${plan.repeat} --seed ${random.seed} --steps ${random.steps}` };
     const one = { from: violating, to: violating + 1, budget: `--path ${violating}`, hasDefaultRuns: false };
-    const settings = {
-      ...this.#settingsFor(SHRINKING_SECONDS),
-      ...random,
-      ...one,
-      strategy: undefined,
-      awaitsTrace: true,
+    const repeat = async (signal: AbortSignal, isRaw = false): Promise<Run> => {
+      const limited = this.#settingsFor(isRaw ? Infinity : SHRINKING_SECONDS);
+      const settings = { ...limited, ...random, ...one, strategy: undefined, awaitsTrace: true, isRaw };
+      const run = await simulateOne(seeded, settings, silently(signal));
+      // The run itself may take longer than its shrinking may.
+      return run.limit === "time" && run.verdict !== "violated" && !isRaw ? repeat(signal, true) : run;
     };
-    return { runs, repeat: (signal) => simulateOne(seeded, settings, silently(signal)) };
+    return { runs, repeat };
   }
 
   /** `undefined` if the scout has broken, hung or been stopped. */

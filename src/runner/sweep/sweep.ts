@@ -302,6 +302,11 @@ class Sweeper {
 
   async #check(plan: PlannedRun, share: number, signal: AbortSignal): Promise<Result> {
     const run = await this.#searches.check(plan, share, signal);
+    const lacksTrace = run.properties.some(({ verdict, trace }) => verdict === "violated" && trace === null);
+    if (lacksTrace && run.limit === "time") {
+      const whole = await this.#searches.check(plan, Infinity, this.#cancel);
+      if (whole.verdict === "violated") this.#fail(whole);
+    }
     const { bounds, faults, states, seconds, repeat, assumptions = [] } = run;
     const cost = { states, seconds, isChecked: true };
     if (run.failure !== null || run.verdict === "violated") {
