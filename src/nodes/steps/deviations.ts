@@ -66,13 +66,17 @@ export class Deviations {
     return this.#type.numberOfNumbered({ ...before, isolated: at, deviations: before.deviations + 1 });
   });
   readonly #delaying = new MemoTable((schedule, delayed) => {
-    const before = this.#decode(schedule);
+    const before = this.#without(this.#decode(schedule), delayed);
     return this.#type.numberOfNumbered({
       ...before,
-      due: without(before.due, [delayed]),
       blocking: this.#isInLine(delayed) ? this.#inOrder([...before.blocking, delayed]) : before.blocking,
       deviations: before.deviations + 1,
     });
+  });
+  readonly #copying = new MemoTable((schedule, copy) => {
+    const before = this.#decode(schedule);
+    const list = before.blocking.includes(copy) ? "blocking" : "copies";
+    return this.#type.numberOfNumbered({ ...before, [list]: this.#inOrder([...before[list], copy]) });
   });
   #schedule!: Schedule<number>;
   /** The first of what is due that can arrive now. */
@@ -112,12 +116,14 @@ export class Deviations {
   }
 
   disturb(fault: NetworkFault, at: number, message: number): boolean {
-    const { state, inboxes } = this.#cluster;
+    const { state, inboxes, schedule } = this.#cluster;
     const price = this.#priceOf(fault === "resend" ? NOTHING : message, false, false);
     if (!this.#canPay(price)) return false;
     const before = state[inboxes + at];
     this.#cluster.disturb(fault, at, message);
     // A copy is held back.
+    if (fault === "duplicate" && this.#isInLine(message))
+      state[schedule] = this.#copying.at(state[schedule]!, message);
     if (fault !== "resend") return fault === "duplicate" || this.#change(NO_CHANGE, message, price);
     const caused = state[inboxes + at] === before ? [] : [message];
     return this.#change(this.#numberOf({ caused }), NOTHING, price);
@@ -202,11 +208,24 @@ export class Deviations {
     return true;
   }
 
+  /** A schedule without the first message or job of this number. */
+  #without(before: Schedule<number>, taken: number): Schedule<number> {
+    const { due, blocking, copies } = before;
+    if (blocking.includes(taken)) return { ...before, blocking: without(blocking, [taken]) };
+    const own = copies.filter((one) => one === taken);
+    return {
+      ...before,
+      due: without(due, [taken]),
+      blocking: this.#inOrder([...blocking, ...own]),
+      copies: without(copies, own),
+    };
+  }
+
   #scheduleAfter(schedule: number, { caused, jobs }: Change, taken: number, price: number): number {
     const { inputs } = this.#cluster.calls.nodes;
-    const before = this.#decode(schedule);
-    const blocking = without(before.blocking, [taken]);
-    const due = [...(before.blocking.includes(taken) ? before.due : without(before.due, [taken])), ...caused];
+    const before = this.#without(this.#decode(schedule), taken);
+    const { blocking } = before;
+    const due = [...before.due, ...caused];
     const isOwnJob = (one: number): boolean =>
       inputs.decode(one).kind === "job" && inputs.decode(one).to === jobs?.at;
     const forgotten = without([...blocking, ...due].filter(isOwnJob), jobs?.open ?? []);

@@ -8,11 +8,20 @@ import { type Delivery, MAX_VALUES } from "../calls/values.ts";
 export interface Schedule<Input = Delivery> {
   /** Messages and jobs in the order of sending, each with its node as `to`. What waits and is not listed here is *held back*. */
   readonly due: readonly Input[];
-  /** The delayed heads of channels and queues. An equal item behind one is due, but cannot arrive. */
+  /** What is held back at the heads of channels and queues. An equal item behind one may be due, but cannot arrive. */
   readonly blocking: readonly Input[];
+  /** Copies in channels whose originals are still due. */
+  readonly copies: readonly Input[];
   /** The node that is cut off, if any. */
   readonly isolated: number | null;
   readonly deviations: number;
+}
+
+/** The same schedule with its inputs in another form. */
+function mapped<From, To>(schedule: Schedule<From>, change: (input: From) => To): Schedule<To> {
+  const { due, blocking, copies } = schedule;
+  const all = (inputs: readonly From[]) => Object.freeze(inputs.map(change));
+  return Object.freeze({ ...schedule, due: all(due), blocking: all(blocking), copies: all(copies) });
 }
 
 const print = ({ isolated, deviations }: Schedule): string =>
@@ -23,7 +32,7 @@ export class ScheduleType extends InternedType<Schedule> {
   readonly #inputs: InternedType<Delivery>;
 
   constructor(inputs: InternedType<Delivery>) {
-    super({ deviations: 0, due: [], blocking: [], isolated: null }, MAX_VALUES, print);
+    super({ blocking: [], copies: [], deviations: 0, due: [], isolated: null }, MAX_VALUES, print);
     this.#inputs = inputs;
   }
 
@@ -32,16 +41,12 @@ export class ScheduleType extends InternedType<Schedule> {
   }
 
   override numberOf(schedule: Schedule): number {
-    return this.numberOfNumbered({
-      ...schedule,
-      due: schedule.due.map((one) => this.#inputs.encode(one, "due")),
-      blocking: schedule.blocking.map((one) => this.#inputs.encode(one, "blocking")),
-    });
+    return this.numberOfNumbered(mapped(schedule, (one) => this.#inputs.encode(one, "schedule")));
   }
 
   /** @throws DictionaryFull */
-  numberOfNumbered({ deviations, due, blocking, isolated }: Schedule<number>): number {
-    const number = this.dictionary.numberOf(JSON.stringify({ deviations, due, blocking, isolated }));
+  numberOfNumbered({ blocking, copies, deviations, due, isolated }: Schedule<number>): number {
+    const number = this.dictionary.numberOf(JSON.stringify({ blocking, copies, deviations, due, isolated }));
     if (number === undefined) throw new DictionaryFull("there is no room for more schedules");
     return number;
   }
@@ -51,8 +56,6 @@ export class ScheduleType extends InternedType<Schedule> {
   }
 
   protected override make(schedule: number): Schedule {
-    const { due, blocking, ...others } = this.numbered(schedule);
-    const decoded = (list: readonly number[]) => Object.freeze(list.map((one) => this.#inputs.decode(one)));
-    return Object.freeze({ ...others, due: decoded(due), blocking: decoded(blocking) });
+    return mapped(this.numbered(schedule), (one) => this.#inputs.decode(one));
   }
 }

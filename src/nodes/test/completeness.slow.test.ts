@@ -1,0 +1,78 @@
+/** The shortcuts of a search lose no run that the manual promises. */
+
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { instantiate } from "../../model/instance.ts";
+import { sliced } from "../../test/fixtures/length.ts";
+import { type Effect, nodeModel } from "../nodes.ts";
+import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
+import { ReferenceCluster, type Rules } from "./fixtures/reference-cluster.ts";
+import { searchDropping, sightsIn } from "./fixtures/searches.ts";
+
+const [MAX_INPUTS, MAX_STATES] = [3, 5000];
+
+/** Messages and jobs are often equal. */
+const anyEffect: fc.Arbitrary<Effect> = fc.oneof(
+  { weight: 3, arbitrary: fc.record({ kind: fc.constant("send"), to: fc.nat(1), message: fc.nat(1) }) },
+  fc.constant({ kind: "job", queue: "disk", job: 0 } as const),
+  fc.constantFrom("a", "b").map((mark) => ({ kind: "store", values: { mark } }) as const),
+);
+
+/** A node that ignores some inputs, and remembers the order of the others. */
+const anyNode = fc.func(fc.option(fc.array(anyEffect, { maxLength: 3 }), { freq: 4 })).map(
+  (reaction): PlainNode<{ got: string[] }> => ({
+    start: ({ node, stored }) => ({ got: [`${node}${stored.mark ?? ""}`] }),
+    step({ got }, input, effects) {
+      const name = input.kind === "message" ? `${input.message} from ${input.from}` : input.kind;
+      const own = got.length > MAX_INPUTS ? null : reaction(got.join(), name);
+      if (own === null) return;
+      got.push(name);
+      effects.push(...own);
+    },
+    observe: (self) => self as object,
+  }),
+);
+
+const anyRules: fc.Arbitrary<Rules> = fc
+  .record({
+    nodes: fc.constant(2),
+    network: fc.constantFrom("bags", "channels", "channels", "messages"),
+    deviations: fc.constantFrom(0, 1, 1, 2),
+    budgets: fc.record({
+      tick: fc.constantFrom(1, 1, 2),
+      crash: fc.nat(1),
+      duplicate: fc.nat(1),
+      lose: fc.nat(1),
+    }),
+  })
+  .filter(({ network, budgets }) => network !== "messages" || budgets.duplicate + budgets.lose === 0)
+  .filter(({ budgets }) => Object.values(budgets).reduce((sum, one) => sum + one) <= 3);
+
+const textOf = (nodes: readonly { got: string[] }[]): string => nodes.map(({ got }) => got).join("; ");
+
+test("a search reaches all that a cluster without shortcuts reaches, on random nodes", () => {
+  let compared = 0;
+  const law = fc.property(anyNode, anyRules, (node, rules) => {
+    const reachable = [...new ReferenceCluster(node, rules).reachable(MAX_STATES)];
+    fc.pre(reachable.length < MAX_STATES);
+    const { nodes, network, deviations } = rules;
+    const { tick, ...faults } = rules.budgets;
+    const model = nodeModel({
+      name: "random",
+      about: "random nodes",
+      host: plainHost(node),
+      nodes,
+      network,
+      timers: { tick },
+      queues: ["disk"],
+      faults: Object.fromEntries(Object.entries(faults).filter(([, budget]) => budget > 0)),
+    });
+    const instance = instantiate(model, { deviations });
+    const sights = [...sightsIn(instance, searchDropping(instance))];
+    const found = new Set(sights.map((sight) => textOf(JSON.parse(sight)[0].nodes)));
+    expect(found).toEqual(new Set(reachable.map(textOf)));
+    compared += found.size;
+  });
+  fc.assert(law, { numRuns: sliced(300, 10), endOnFailure: true });
+  expect(compared).toBeGreaterThan(0);
+});
