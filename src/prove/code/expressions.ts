@@ -11,10 +11,10 @@ import type {
   ObjectExpression,
   Pattern,
 } from "acorn";
-import { literal, ONE } from "../logic/term.ts";
+import { literal, ONE, Term } from "../logic/term.ts";
 import { callWith } from "../values/callable.ts";
 import { probeOperands } from "../values/concrete.ts";
-import { type CodeLocation, execution, forked, refuse } from "../values/execution.ts";
+import { type CodeLocation, execution, forked, noteTruthValue, refuse } from "../values/execution.ts";
 import type { Cell } from "../values/journal.ts";
 import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
@@ -50,6 +50,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
     scope.visit(node);
     return value;
   };
+  const operand = (inner: Expression): Value => asData(part(inner), inner, scope);
   switch (node.type) {
     case "Literal":
       if (typeof node.value === "number") return numberValue(node.value);
@@ -77,9 +78,9 @@ export function evaluate(node: Expression, scope: Scope): Value {
     case "FunctionExpression":
       return scope.surroundings.close(node, scope);
     case "UnaryExpression":
-      return unary(node.operator, part(node.argument));
+      return unary(node.operator, (node.operator === "!" ? part : operand)(node.argument));
     case "BinaryExpression": {
-      const [left, right] = [part(node.left as Expression), part(node.right)];
+      const [left, right] = [operand(node.left as Expression), operand(node.right)];
       probeOperands([left, right].map(termsAlone));
       return binary(node.operator, left, right);
     }
@@ -119,6 +120,15 @@ export function evaluate(node: Expression, scope: Scope): Value {
   }
 }
 
+/** Notes a value that is stored, passed on or computed with.  @returns the value */
+function asData(value: Value, node: Expression, scope: Scope): Value {
+  if (value instanceof Term && value.sort === "Bool" && value.literal === undefined)
+    noteTruthValue(value, scope.surroundings.placeOf(node));
+  return value;
+}
+
+const dataIn = (node: Expression, scope: Scope): Value => asData(evaluate(node, scope), node, scope);
+
 /** The contents of an object may still change. */
 const termsAlone = (value: Value): Value =>
   new Union(
@@ -150,7 +160,7 @@ function listOf(node: ArrayExpression | CallExpression | NewExpression, scope: S
     if (part === null) return refuse("a proof cannot follow an array with holes");
     if (part.type === "SpreadElement")
       return { operand: ANY_THING, segments: itemsOf(evaluate(part.argument, scope)).segments };
-    const value = evaluate(part, scope);
+    const value = dataIn(part, scope);
     return { operand: termsAlone(value), segments: [single(value)] };
   });
   scope.visit(node);
@@ -173,7 +183,7 @@ function objectOf({ properties }: ObjectExpression, scope: Scope): Value {
     } else if (property.kind === "init") {
       const name = keyOf(property, (key) => evaluate(key, scope));
       if (name === "__proto__") refuse("a proof cannot follow an object with a prototype of its own");
-      object = extended(old, [[name, evaluate(property.value, scope)]]);
+      object = extended(old, [[name, dataIn(property.value, scope)]]);
     } else {
       scope.visit(property);
       refuse("a proof cannot follow a getter or a setter: write a function");
@@ -251,13 +261,13 @@ function assign({ operator, left, right }: AssignmentExpression, scope: Scope): 
   }
   const { get, set } = reference(left, scope);
   const combining = operator.slice(0, -1);
-  if (combining === "") return set(evaluate(right, scope));
+  if (combining === "") return set(dataIn(right, scope));
   if (["&&", "||", "??"].includes(combining))
     return logical(combining, get(), {
       place: scope.surroundings.placeOf(right),
-      value: () => set(evaluate(right, scope)),
+      value: () => set(dataIn(right, scope)),
     });
-  return set(binary(combining, get(), evaluate(right, scope)));
+  return set(binary(combining, get(), dataIn(right, scope)));
 }
 
 /** Declares the variables of a pattern in `scope`. */

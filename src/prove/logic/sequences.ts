@@ -102,6 +102,11 @@ export class Sequences {
     return this.#take.of(sequence, count);
   }
 
+  /** Whether a term is a result of {@link take}. */
+  isTaken(sequence: Term): boolean {
+    return sequence.details.symbol === this.#take;
+  }
+
   /** Equality, with a hint that makes the solver compare the items. */
   isSame(a: Term, b: Term): Term {
     return a === b ? equals(a, b) : this.#isSame.of(a, b);

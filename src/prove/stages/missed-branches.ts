@@ -17,7 +17,10 @@ import type { Found, SmallSize } from "./small-size.ts";
 /** The solver's steps to find a size, and a state there. */
 const STEPS = { size: 150_000, state: 1_000_000 };
 /** For how many branches it looks for a size, how many sizes are tried, and in how many actions each branch. */
-const MOST = { branches: 48, sizes: 12, origins: 3 };
+const MAX = { branches: 48, sizes: 12, origins: 3 };
+
+/** The order in which they are sought. */
+const TURNS = { condition: 0, loop: 0, error: 1, value: 2 };
 
 /** Uses a small size, unless the model is too large to be written out there. */
 export type AtSmallSize = <T>(
@@ -43,18 +46,18 @@ export class MissedBranches {
     const [check, { pace }] = [this.#check, this.#setting];
     const ways = check.missed
       .filter((way) => !way.isTakenInError || originsOf(way).length > 0)
-      .sort((one, other) => Number(one.of === "error") - Number(other.of === "error"));
+      .sort((one, other) => TURNS[one.of] - TURNS[other.of]);
     // Mostly these are loops that cannot be empty and errors that cannot happen, and one question settles all of a kind.
     for (const kind of ["loop", "error"]) {
       const alike = ways.filter(({ of }) => of === kind);
       if (alike.length > 1) await this.#sizeFor(alike, bounds);
     }
-    const sizes = await Promise.all(ways.slice(0, MOST.branches).map((way) => this.#sizeFor([way], bounds)));
+    const sizes = await Promise.all(ways.slice(0, MAX.branches).map((way) => this.#sizeFor([way], bounds)));
     await this.#seekAt(bounds, ways);
     const tried = [bounds];
     for (const [i, size] of sizes.entries()) {
       if (!isSought(ways[i]!) || tried.some((other) => isSame(other, size))) continue;
-      if (tried.push(size) > MOST.sizes) break;
+      if (tried.push(size) > MAX.sizes) break;
       await pace.run(() => check.sampleAt(size));
       await this.#seekAt(size, ways);
     }
@@ -107,7 +110,7 @@ const isSought = (way: Way): boolean => isMissed(way) && !way.isImpossible;
 /** Where a state for a branch is sought. The tests of a state also run after each action, which adds nothing. */
 function originsOf({ visits }: Way): InState[] {
   const all = distinct(visits.flatMap(({ origin }) => (origin === "system" ? [] : [origin])));
-  return all.includes("state") ? ["state"] : all.slice(0, MOST.origins);
+  return all.includes("state") ? ["state"] : all.slice(0, MAX.origins);
 }
 
 function sampleOf({ instance, comparison: { plain } }: Trial, origin: InState, found: Found): Sample {

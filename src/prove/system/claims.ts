@@ -201,16 +201,16 @@ function adoClaims({ system, name: owner, view, formula }: Refinement, options: 
   };
 }
 
-function isAscending({ segments }: List): Term {
+function isAscending(rounds: List): Term {
+  const { segments } = rounds.changed((item) => integer(field(item, "round")));
   const inversions = segments.flatMap((first, i) =>
     segments.slice(i).map((second, distance) => {
       const [a, b] = [renamed(first), renamed(second)];
-      const [earlier, later] = [a, b].map(({ item }) => integer(field(item, "round")));
       const isInverted = and(
         a.guard,
         b.guard,
         distance > 0 ? TRUE : precedes(a.order, b.order),
-        atMost(later!, earlier!),
+        atMost(b.item as Term, a.item as Term),
       );
       return and(a.when, b.when, exists([...variablesOf(a), ...variablesOf(b)], isInverted));
     }),

@@ -211,3 +211,19 @@ test.for([
 ] as const)("an array %s is refused", async ([, body]) => {
   await expect(stepsCompared("bit", body)).rejects.toThrow("make a changed copy");
 });
+
+test("the round of a view may be an option that a conjunct shows to be set", async () => {
+  const source = sourceOf({
+    before: "const EMPTY = { owner: 0, parent: { round: 0, index: 0 }, methods: [], committed: -1 };",
+    state: "rounds: array(id, record({ isOn: flag(), ballot: option(range(1, nodes)) }))",
+    parts: `actions: { lead: action({ at: id }, (s, { at }) => void Object.assign(s.rounds[at], { isOn: true, ballot: at + 1 })) },
+      invariant: { own: (s) => s.rounds.every((one, i) => !one.isOn || one.ballot === i + 1) },
+      properties: { ado: refines(adoSpecification(), (s) =>
+        ({ rounds: s.rounds.filter((one) => one.isOn).map((one) => ({ round: one.ballot, ...EMPTY })), answers: [] })) }`,
+  });
+  expect((await prove(modelFrom(source), OPTIONS)).verdict).toBe("proved");
+});
+
+test("channels without a type of message are refused", async () => {
+  await expect(stepsCompared("links: channels(1, 1, {}, 1)", "")).rejects.toThrow("can carry nothing");
+});

@@ -101,6 +101,11 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
     ["loops/item-writes.js", "|| list.isStored", ""],
     /capped holds, and the formulas say the opposite/,
   ],
+  [
+    "an array of drafts that a loop has built, after a rare comparison",
+    ["values/shapes.js", "term === terms[i]", "term.details.symbol === terms[i].details.symbol"],
+    /after the step, copies is/,
+  ],
 ];
 
 /** Proves a model in a process whose engine has a defect. */

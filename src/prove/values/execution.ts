@@ -82,13 +82,13 @@ export const seemsDefined = (hazards: readonly Hazard[]): Term =>
 /** Tells the check of the translation which way the code goes in a state, and with what. No obligation depends on it. */
 export type Probe = Branch | Operands | InLoop | Extent;
 
-/** One side of a condition, one number of iterations, or an error. */
+/** One side of a condition or of a truth value that is used as data, one number of iterations, or an error. */
 export interface Branch {
   readonly kind: "branch";
   readonly place: CodeLocation;
   /** What happens there, to end a sentence: "the condition is false". */
   readonly outcome: string;
-  readonly of: "condition" | "loop" | "error";
+  readonly of: "condition" | "value" | "loop" | "error";
   when(): Term;
 }
 
@@ -284,6 +284,12 @@ export function forked(condition: Term, what = "the condition", place = executio
   probe(`${what} is true`, () => condition, place);
   probe(`${what} is false`, () => not(condition), place);
   return condition;
+}
+
+/** Notes both sides of a truth value on which the code does not branch, as in `Number(a === b)`. Either may be as rare as a branch. */
+export function noteTruthValue(value: Term, place: CodeLocation): void {
+  probe("the value is true", () => value, place, "value");
+  probe("the value is false", () => not(value), place, "value");
 }
 
 /** Runs `code` where `condition` holds too.  @returns `otherwise` if that is nowhere */

@@ -301,14 +301,9 @@ export class SequenceShape extends ArrayShape {
         sequence.operator === "ite" && given(sequence.operands[0]!, when) === TRUE
           ? sequence.operands[1]!
           : sequence;
-      const isWhole = (): boolean =>
-        whole?.sort === theory.sort &&
-        ((this.isCanonical && segment.shape?.key === this.key) ||
-          this.item
-            .flatten(item)
-            .every((term, i) => term.details.symbol === theory.at(whole, ZERO)[i]!.details.symbol));
       if (binders.length === 0) sequence = ite(when, theory.append(start, this.item.flatten(item)), sequence);
-      else if (and(hasItems, when) === FALSE && isWhole()) sequence = ite(when, whole!, sequence);
+      else if (and(hasItems, when) === FALSE && this.#isWhole(segment))
+        sequence = ite(when, whole!, sequence);
       else {
         const position = variable("Int");
         return [theory.tabulate(list.length, position, this.item.flatten(list.itemOrHoleAt(position)))];
@@ -316,6 +311,18 @@ export class SequenceShape extends ArrayShape {
       hasItems = or(hasItems, when);
     }
     return [sequence];
+  }
+
+  /** Whether a segment still has the items of its sequence, in the terms of this shape. */
+  #isWhole({ binders, item, whole, shape }: Segment): boolean {
+    const { theory } = this;
+    if (whole?.sort !== theory.sort) return false;
+    if (this.isCanonical && shape?.key === this.key) return true;
+    const terms = this.item.flatten(item);
+    const hasItemsOf = (sequence: Term): boolean =>
+      theory.at(sequence, binders[0]!.variable).every((term, i) => term === terms[i]) ||
+      (theory.isTaken(sequence) && hasItemsOf(sequence.operands[0]!));
+    return hasItemsOf(whole);
   }
 }
 
