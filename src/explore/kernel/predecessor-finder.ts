@@ -1,12 +1,16 @@
 /** Finds predecessors of given states among the stored ones. */
 
 import type { Instance } from "../../model/instance.ts";
+import { Unforeseen } from "../../schema/drafts/replaced.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 import { draftSource, every } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
 import { KernelSource } from "./kernel-source.ts";
 import type { Memory } from "./memory.ts";
 import { canonicalizeSource, type Merging } from "./merging.ts";
+
+/** Marks the targets to which a stored state leads.  @returns whether there are any  @throws Unforeseen */
+type Look = (index: number, targets: Int32Array, hits: Uint8Array) => boolean;
 
 /**
  * Tells which target states are successors of a stored state. Paths are rebuilt backwards with it, level by level, so
@@ -18,12 +22,16 @@ export class PredecessorFinder {
   /** For each target, whether the current state leads to it. */
   #hits = new Uint8Array();
   readonly #words: number;
-  readonly #look: (index: number, targets: Int32Array, hits: Uint8Array) => boolean;
+  readonly #accessPatterns: Instance["accessPatterns"];
+  readonly #compile: () => Look;
+  #look: Look;
 
   /** Compiles the steps once for all queries. */
   constructor(instance: Instance, memory: Memory, merging: Merging) {
     this.#words = instance.words;
-    this.#look = compile(instance, memory, merging);
+    this.#accessPatterns = instance.accessPatterns;
+    this.#compile = () => compile(instance, memory, merging);
+    this.#look = this.#compile();
   }
 
   /** Sets the packed target states. */
@@ -35,7 +43,16 @@ export class PredecessorFinder {
 
   /** The positions of the targets that are successors of the state at `index`. */
   from(index: number): readonly number[] {
-    if (!this.#look(index, this.#targets, this.#hits)) return NONE;
+    try {
+      if (!this.#look(index, this.#targets, this.#hits)) return NONE;
+    } catch (error) {
+      if (!(error instanceof Unforeseen)) throw error;
+      // The search has open arrays, so it may not have met this pattern.
+      this.#accessPatterns[error.pattern] = true;
+      this.#look = this.#compile();
+      this.#hits.fill(0);
+      return this.from(index);
+    }
     const found = [...this.#hits.keys()].filter((i) => this.#hits[i] === 1);
     this.#hits.fill(0);
     return found;
@@ -44,11 +61,7 @@ export class PredecessorFinder {
 
 const NONE: readonly number[] = [];
 
-function compile(
-  instance: Instance,
-  memory: Memory,
-  merging: Merging,
-): (index: number, targets: Int32Array, hits: Uint8Array) => boolean {
+function compile(instance: Instance, memory: Memory, merging: Merging): Look {
   const { words } = instance;
   const after = offHeap(words);
   const unit = new Unit(after, undefined, instance.accessPatterns);
@@ -76,7 +89,7 @@ function compile(
       isHit = false;
       ${source.load(memory, "index")}
       // If an action throws, the search also saw only the steps before it.
-      try { ${actions.calls} } catch {}
+      try { ${actions.calls} } catch (error) { if (error instanceof ${unit.bind(Unforeseen, "Unforeseen")}) throw error; }
       return isHit;
     };
   })()`);
