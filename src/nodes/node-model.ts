@@ -25,6 +25,7 @@ import { checkedRun } from "./calls/checked-run.ts";
 import { UnreadFields } from "./calls/unread-fields.ts";
 import { type Delivery, deliveryType, type Local, LocalType, MAX_VALUES } from "./calls/values.ts";
 import { ANY_FIELD, fieldsReadBy } from "./fields-read.ts";
+import { misprintedIn } from "./hosts/exact-json.ts";
 import { DUMP_IS_WHOLE, type Host } from "./hosts/host.ts";
 import {
   atBounds,
@@ -145,18 +146,23 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     .filter(([name]) => name === "crash" || name in budgets)
     .map(([name, fault]) => [name, { ...fault, budget: budgets[name] ?? 0 }]);
   const lacksDump = "digest" in started && started.digest === undefined;
+  const seesSteps = Object.values(own ?? {}).some((one) => one?.kind === "step" || one?.kind === "refines");
   const assumptions = [
     ...(prepared?.assumptions ?? []),
     ...(host.isDeterministic ? [] : [SAME_TWICE]),
     OBSERVED_BETWEEN_CALLS,
     ...OF_NETWORK[world.network],
     ...(world.canCrash ? [STORES_LAST] : []),
+    ...(seesSteps ? [STEPS_AS_TAKEN] : []),
     ...(world.queues.length > 0 ? [JOBS_IN_ORDER] : []),
     ...(canSendsFail ? [LATEST_SEND_FAILS] : []),
     ...(plan && "recovers" in builtIn ? [recoveryAssumption(plan)] : []),
     ...(world.requests.length > 0 ? [REQUESTS_IN_ORDER] : []),
     ...(isAboutProgress(properties) ? [ALL_GOES_ON] : []),
     ...(isAboutProgress(properties) && world.network === "messages" ? [REPEATED_FOR_EVER] : []),
+    ...misprintedIn([settings, world.requests]).map(
+      (digits) => `a number in the settings or requests may be read as ${digits}`,
+    ),
     ...quorumAssumptions(world, bounds.nodes!),
     ...(read.has(ANY_FIELD) || read.has("nodes") ? [NODES_AS_SHOWN] : []),
     ...(world.isEveryRequestSeen && world.requests.length > 0 ? [FIRST_RESULTS] : []),
@@ -199,6 +205,8 @@ const REPEATED_FOR_EVER =
   "for these properties, the network repeats every message for ever, so a node that fails to send one again goes unnoticed: the network `bags` would show that";
 const NODES_AS_SHOWN =
   "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node may crash and restart in one step, or be down in between, without fields";
+const STEPS_AS_TAKEN =
+  "the model's own properties of steps accept an input that changes nothing, and a crash within a call if they accept the call and then the crash";
 const FIRST_RESULTS =
   "the model's own properties need only the first two different results of a request, with sorted keys: an answer that comes twice is listed once";
 const NETWORK_UNREAD =

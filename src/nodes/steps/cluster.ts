@@ -161,7 +161,7 @@ export class Cluster {
     this.state.fill(0);
     const downs = Array.from({ length: this.nodes }, (_, at) => this.calls.down(at, {}));
     this.state.set(downs, LOCALS);
-    const moves = downs.map((down) => this.moves.start(down, this.world.canCrash));
+    const moves = this.moves.firstStarts(downs, this.world.canCrash);
     const sight = this.#observer.together(moves.map(({ sight }) => sight));
     // The observer sees all nodes in the last step, since it keeps only the objections to that one.
     for (const [at, move] of moves.entries())

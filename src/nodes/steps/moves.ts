@@ -72,6 +72,14 @@ export class Moves {
     return this.#moveOf(call.next, [...parts, { call, effects: call.effects.length }]);
   }
 
+  /** The first moves of all nodes. Under a schedule, none starts before an earlier one, whose messages must be able to come first. */
+  firstStarts(downs: readonly number[], canCrash: boolean): NodeMove[] {
+    const moves = downs.map((down) => this.start(down, canCrash));
+    const late = moves.findIndex(({ parts }) => parts.length === 0);
+    if (this.#rules.deviations === 0 || late < 0) return moves;
+    return moves.map((move, at) => (at < late ? move : this.#moveOf(downs[at]!, [])));
+  }
+
   /** The move in which the node crashes at the i-th cut of a call. */
   crashWithin({ call, cuts, crashes }: Options, i: number): NodeMove {
     crashes[i] ??= this.#crashAfter(call.local, { call, effects: cuts[i]! });

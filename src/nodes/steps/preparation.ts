@@ -19,7 +19,7 @@ export function phaseOf(script: Script, used: number, isQuiet: boolean): number 
 }
 
 export const scriptRemark = (script: Script): string =>
-  `only runs that begin with ${script.map(([input, node]) => `${input} at ${showOwner(node)}`).join(", then ")}, with no fault or deviation until all is quiet, and in which no node meanwhile ignores a message that it would heed later`;
+  `only runs that begin with ${script.map(([input, node]) => `${input} at ${showOwner(node)}`).join(", then ")}, each when all is quiet, with no fault, deviation or other input until all is quiet again, and in which no node meanwhile ignores a message that it would heed later`;
 
 export const NEVER_PREPARED =
   "no run gets through the script of prepared=1, because the nodes never get quiet or its node is down: leave out prepared";

@@ -21,7 +21,11 @@ const anyEffect: fc.Arbitrary<Effect> = fc.oneof(
 /** A node that ignores some inputs, and remembers the order of the others. */
 const anyNode = fc.func(fc.option(fc.array(anyEffect, { maxLength: 3 }), { freq: 4 })).map(
   (reaction): PlainNode<{ got: string[] }> => ({
-    start: ({ node, stored }) => ({ got: [`${node}${stored.mark ?? ""}`] }),
+    start({ node, stored }, effects) {
+      const name = `${node}${stored.mark ?? ""}`;
+      if (reaction(name, "is loud") === null) effects.push(...(reaction(name, "start") ?? []));
+      return { got: [name] };
+    },
     step({ got }, input, effects) {
       const name = input.kind === "message" ? `${input.message} from ${input.from}` : input.kind;
       const own = got.length > MAX_INPUTS ? null : reaction(got.join(), name);
@@ -70,7 +74,8 @@ test("a search reaches all that a cluster without shortcuts reaches, on random n
     const instance = instantiate(model, { deviations });
     const sights = [...sightsIn(instance, searchDropping(instance))];
     const found = new Set(sights.map((sight) => textOf(JSON.parse(sight)[0].nodes)));
-    expect(found).toEqual(new Set(reachable.map(textOf)));
+    // The search also lets nodes start late, and crash as they start.
+    expect(reachable.map(textOf).filter((text) => !found.has(text))).toEqual([]);
     compared += found.size;
   });
   fc.assert(law, { numRuns: sliced(300, 10), endOnFailure: true });
