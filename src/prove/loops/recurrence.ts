@@ -37,7 +37,8 @@ export interface Part extends Handed {
 /** The course of each part. Neither they nor `exit` have other carried variables. */
 export function recurrence(segment: Segment, parts: readonly Part[], exit: Term): Course[] {
   const subject = new Loop(asFamily(segment), exit, parts).subject("fold");
-  const symbols = define(subject, (declare, parameters) =>
+  const terms = [...subject.terms, ...parts.map(({ normal }) => normal)];
+  const symbols = define({ ...subject, terms }, (declare, parameters) =>
     new Recurrence({ segment, parts, exit }, declare, parameters).introduce(),
   );
   return parts.map((_, i) => ({

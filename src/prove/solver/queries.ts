@@ -131,6 +131,8 @@ const OUTCOMES = ["sat", "unsat", "unknown"] as const;
 const LACKS_MEMORY = /out of memory|max\. memory|memout|bad_alloc/;
 /** The steps can run out while the solver still reads the script. */
 const LACKS_STEPS = /canceled|resource limit/;
+/** Z3 goes on without such a trigger, which is only a hint. */
+const UNUSED_TRIGGER = /^WARNING: .* cannot be used in patterns/;
 const NO_VALUES = /model is not available/;
 
 interface Answer {
@@ -144,7 +146,7 @@ interface Answer {
 
 /** Reads what the solver has printed.  @throws Error if it was interrupted, rejects the script, or prints something else */
 function answerIn(printed: string, steps: number): Answer {
-  const lines = printed.split(/\r?\n/);
+  const lines = printed.split(/\r?\n/).filter((line) => !UNUSED_TRIGGER.test(line));
   const [first = ""] = lines;
   const rest = lines.slice(1).filter((line) => !REASON.test(line) && !STEPS_TAKEN.test(line));
   const reason = REASON.exec(printed)?.[1] ?? "";

@@ -227,3 +227,32 @@ test("the round of a view may be an option that a conjunct shows to be set", asy
 test("channels without a type of message are refused", async () => {
   await expect(stepsCompared("links: channels(1, 1, {}, 1)", "")).rejects.toThrow("can carry nothing");
 });
+
+test.for([
+  {
+    name: "reads at an index with a default",
+    verdict: "proved",
+    state:
+      "leader: option(id), parent: array(id, id), seen: array(id, array(id, range(0, 1))), high: array(id, range(0, 1))",
+    parts: `properties: { grows: step((was, now) => id.values().every((at) => now.high[at] >= was.high[at])) },
+      actions: { merge: action({}, (s) => {
+        for (const at of id.values()) s.high[s.parent[at]] = Math.max(s.high[s.parent[at]], s.seen[s.leader ?? 0][at]);
+      }) }`,
+  },
+  {
+    name: "carries an option that depends on an outer loop",
+    verdict: "unknown",
+    state: "isUp: array(id, flag()), count: array(id, range(0, 1))",
+    parts: `actions: { start: action({ at: id }, (s, { at }) => void ([s.count[at], s.isUp[at]] = [1, true])) },
+      properties: { fine: always((s) => id.values().every((own) => {
+        let [last, sum, before] = [0, 0, s.isUp[own] ? 0 : null];
+        for (const at of id.values()) { if (s.count[at] > 0) before = last; sum += last; last = at; }
+        return before === null || before >= 0 || sum >= 0 || s.isUp[own];
+      })) }`,
+  },
+])("the solver takes a loop that $name", async (parts) => {
+  expect(await prove(modelFrom(sourceOf(parts)), OPTIONS)).toMatchObject({
+    verdict: parts.verdict,
+    failure: null,
+  });
+});
