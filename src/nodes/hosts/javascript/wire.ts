@@ -16,6 +16,8 @@ const VIEWS = /^((Big)?(Int|Uint)\d+|Uint8Clamped|Float\d+)Array$/;
 const KEPT = /^(Map|Set|Date|(Array)?Buffer)$/;
 const ERRORS = { Error, RangeError, SyntaxError, TypeError };
 
+const areFields = (json: Json | undefined): boolean => typeof json === "object" && !Array.isArray(json);
+
 export class Wire {
   /** What has been left out since this was last cleared, as `Class.field`. */
   readonly lost = new Set<string>();
@@ -24,7 +26,8 @@ export class Wire {
   readonly #displayed = new Map<string, Class>();
 
   constructor(classes: readonly Class[] = []) {
-    this.#classes = classes;
+    // Built-in classes travel whether they are listed or not.
+    this.#classes = classes.filter(({ prototype }) => ownClassOf(Object.create(prototype)) !== undefined);
   }
 
   /**
@@ -68,7 +71,9 @@ export class Wire {
 
   #revive(tag: string, content: Json): unknown {
     const listed = this.#classes.find(({ name }) => name === tag);
-    if (listed !== undefined) return Object.setPrototypeOf(this.#fields(content), listed.prototype);
+    // A command may be named `Set`, and has fields where the built-in class has a list.
+    if (listed !== undefined && areFields(content))
+      return Object.setPrototypeOf(this.#fields(content), listed.prototype);
     if (tag === "extends") {
       const [name, base] = content as readonly [string, Json];
       return Object.setPrototypeOf(
@@ -118,7 +123,7 @@ export class Wire {
     if (name === undefined) return json;
     const listed = this.#classes.find(({ prototype }) => prototype === Object.getPrototypeOf(value));
     if (listed === undefined) this.lost.add(`the class ${name}`);
-    return listed === undefined || `$${listed.name}` in (json as object)
+    return listed === undefined || areFields(Reflect.get(json as object, `$${listed.name}`))
       ? json
       : { $extends: [listed.name, json] };
   }

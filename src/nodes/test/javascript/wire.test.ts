@@ -93,3 +93,14 @@ test("a field named __proto__ stays a field", () => {
   const [wire, text] = [new Wire(), '{"a":1,"__proto__":{"b":2}}'];
   expect(JSON.stringify(wire.decode(wire.encode(JSON.parse(text), "it")))).toBe(text);
 });
+
+test("a listed class may be built in, or have the name of one that is", () => {
+  const commands = {
+    Set: class {
+      key = "a";
+    },
+  };
+  const wire = new Wire([Map, Error, commands.Set]);
+  const message = [new Map([[1, 2]]), new Error("lost"), new Set([3]), new commands.Set()];
+  expect(wire.decode(wire.encode(message, "it"))).toStrictEqual(message);
+});
