@@ -12,8 +12,9 @@ interface Survey {
   readonly choice: Choice;
   /** It gets this many times less time than the likeliest survey, apart from its options. */
   readonly oddness: number;
-  /** Whether it adds options when it has had its turn. Those that only differ in a restriction do not. */
+  /** Whether it adds options when it has had its turn. Narrow ones with an option do not, nor those that only differ in a restriction. */
   readonly widens: boolean;
+  readonly isNarrow: boolean;
   /** Those of the complete survey that it adds to. With no more of them, it is a dead end. */
   readonly statesBefore?: number | undefined;
   /** A guess of the time that its next turn takes. */
@@ -28,6 +29,8 @@ const STARTS = [
   { sizeStep: -2, total: 4, oddness: 2 },
   { sizeStep: 1, total: 3, oddness: 8 },
 ];
+/** *Narrow* surveys have only the first kind of input, mostly elections. They are quick enough to end with each option at the usual size. */
+const NARROW = { total: 3, oddness: 1 };
 /** Surveys with an election and one more input show what each option changes. */
 const TRIAL = { sizeStep: -1, total: 2, oddness: 1 / 8 };
 /**
@@ -35,6 +38,9 @@ const TRIAL = { sizeStep: -1, total: 2, oddness: 1 / 8 };
  * one that only changes states, and one that does not even do that.
  */
 const OPTION_ODDNESS = { needed: 1, lively: 2, changing: 4, dull: 10 };
+/** The same in a narrow survey, which is for options that change what the first input does. */
+const NARROW_ODDNESS = { needed: 4, lively: 4, changing: 1, dull: 10 };
+type Effect = keyof typeof OPTION_ODDNESS;
 /** The same for one more input, and for another restriction. */
 const [DEEPER_ODDNESS, RESTRICTION_ODDNESS] = [3, 3];
 /** By how much one more input, and one more option or a restriction less, are taken to multiply the time. */
@@ -59,9 +65,9 @@ export class Surveys {
   readonly #plain: Choice;
   readonly #known = new Map<string, Survey>();
   readonly #waiting = new Set<Survey>();
-  /** What has happened in the trial without an option, and by the other trials, the oddness of each option. */
+  /** What has happened in the trial without an option, and by the other trials, the effect of each option. */
   #baseline: Report["happened"];
-  readonly #oddness = new Map<number, number>();
+  readonly #effects = new Map<number, Effect>();
 
   constructor(axes: readonly Axis[], { inputs, options, properties }: Switches) {
     const indices = (test: (axis: Axis) => boolean): number[] =>
@@ -81,10 +87,13 @@ export class Surveys {
         ? axis.min
         : axis.usual + Number(inputs.includes(axis) || properties.includes(axis));
     });
+    const first = { widens: true, seconds: CHEAP_SECONDS };
     for (const { sizeStep, total, oddness } of [TRIAL, ...STARTS]) {
       const sized = this.#plain.map((value, i) => (axes[i]!.kind === "size" ? value + sizeStep : value));
-      this.#offer({ choice: this.#withTotal(sized, total), oddness, widens: true, seconds: CHEAP_SECONDS });
+      this.#offer({ choice: this.#withTotal(sized, total, false), oddness, isNarrow: false, ...first });
     }
+    const choice = this.#withTotal(this.#plain, NARROW.total, true);
+    this.#offer({ choice, oddness: NARROW.oddness, isNarrow: true, ...first });
   }
 
   next(): Turn | undefined {
@@ -112,12 +121,13 @@ export class Surveys {
       this.#baseline = report.happened;
       this.#widen(trial, report);
     } else if (report.happened !== undefined) {
-      const oddness = OPTION_ODDNESS[this.#effectIn(report.happened, report.states !== trial.statesBefore)];
-      this.#oddness.set(option, Math.min(oddness, this.#oddness.get(option) ?? Infinity));
+      const effect = this.#effectIn(report.happened, report.states !== trial.statesBefore);
+      if (OPTION_ODDNESS[effect] <= OPTION_ODDNESS[this.#effects.get(option) ?? "dull"])
+        this.#effects.set(option, effect);
     }
   }
 
-  #effectIn(happened: readonly string[], hasOtherStates: boolean): keyof typeof OPTION_ODDNESS {
+  #effectIn(happened: readonly string[], hasOtherStates: boolean): Effect {
     const added = happened.filter((action) => !this.#baseline?.includes(action));
     if (this.#budgets.some((i) => added.includes(this.#axes[i]!.name))) return "needed";
     if (added.length > 0) return "lively";
@@ -138,31 +148,38 @@ export class Surveys {
     this.#widen(survey, report);
     this.#switchRestrictions(survey, 0);
     this.#offer({
-      choice: this.#withTotal(survey.choice, survey.choice[this.#total]! + 1),
+      choice: this.#withTotal(survey.choice, survey.choice[this.#total]! + 1, survey.isNarrow),
       oddness: DEEPER_ODDNESS * survey.oddness,
       widens: survey.widens,
+      isNarrow: survey.isNarrow,
       statesBefore: report.states,
       seconds: INPUT_GROWTH * report.seconds,
     });
   }
 
-  #switchRestrictions({ choice, oddness, seconds }: Survey, to: 0 | 1): void {
-    const other = { oddness: RESTRICTION_ODDNESS * oddness, widens: false, seconds: OPTION_GROWTH * seconds };
+  #switchRestrictions({ choice, oddness, isNarrow, seconds }: Survey, to: 0 | 1): void {
+    const other = {
+      oddness: RESTRICTION_ODDNESS * oddness,
+      widens: false,
+      isNarrow,
+      seconds: OPTION_GROWTH * seconds,
+    };
     for (const i of this.#restrictions) this.#offer({ ...other, choice: choice.with(i, to) });
   }
 
   /** Adds each option in turn. The second value of a variant may matter too, such as two nodes outside the cluster. */
-  #widen({ choice, oddness, widens }: Survey, { ending, states, seconds }: Report): void {
+  #widen({ choice, oddness, widens, isNarrow }: Survey, { ending, states, seconds }: Report): void {
     if (!widens) return;
     const statesBefore = ending === "cut" ? undefined : states;
-    const wider = { oddness, widens, statesBefore, seconds: OPTION_GROWTH * seconds };
+    const wider = { oddness, widens: !isNarrow, isNarrow, statesBefore, seconds: OPTION_GROWTH * seconds };
     for (const i of this.#options.filter((option) => choice[option] === this.#plain[option]))
       for (const step of this.#axes[i]!.kind === "variant" ? [1, 2] : [1])
         this.#offer({ ...wider, choice: choice.with(i, choice[i]! + step) });
   }
 
-  #rankOf({ choice, oddness, seconds, share }: Survey): number {
-    const ofOptions = this.#optionsIn(choice).map((i) => this.#oddness.get(i) ?? OPTION_ODDNESS.lively);
+  #rankOf({ choice, oddness, isNarrow, seconds, share }: Survey): number {
+    const byEffect = isNarrow ? NARROW_ODDNESS : OPTION_ODDNESS;
+    const ofOptions = this.#optionsIn(choice).map((i) => byEffect[this.#effects.get(i) ?? "lively"]);
     return ofOptions.reduce(
       (rank, one) => rank * one,
       oddness * Math.max(CHEAP_SECONDS, Math.min(seconds, share)),
@@ -173,10 +190,12 @@ export class Surveys {
     return this.#options.filter((i) => choice[i] !== this.#plain[i]);
   }
 
-  #withTotal(choice: Choice, total: number): Choice {
-    return this.#axes.map(({ min, max }, i) =>
-      i === this.#total || this.#budgets.includes(i) ? Math.max(min, Math.min(max, total)) : choice[i]!,
-    );
+  #withTotal(choice: Choice, total: number, isNarrow: boolean): Choice {
+    const raised = [this.#total, ...(isNarrow ? this.#budgets.slice(0, 1) : this.#budgets)];
+    return this.#axes.map(({ min, max }, i) => {
+      if (raised.includes(i)) return Math.max(min, Math.min(max, total));
+      return this.#budgets.includes(i) ? min : choice[i]!;
+    });
   }
 
   #offer(offered: Omit<Survey, "share">): void {

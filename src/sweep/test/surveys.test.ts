@@ -51,13 +51,15 @@ function firstSurveys(count: number, axes: readonly Axis[] = AXES): (Values & { 
   });
 }
 
+const wideSurveys = (count: number) => firstSurveys(count).filter(({ transfer }) => transfer! > 0);
+
 test("only the total limits the inputs of a survey, and every property is asked", () => {
-  for (const { election, transfer, reads, recovers, inputs } of firstSurveys(100))
+  for (const { election, transfer, reads, recovers, inputs } of wideSurveys(100))
     expect([election, transfer, reads, recovers]).toEqual([inputs, inputs, 1, 1]);
 });
 
 test("both values of an option that lets a new action happen come before one that changes nothing", () => {
-  const usual = firstSurveys(200).filter(({ nodes }) => nodes === 3);
+  const usual = wideSurveys(200).filter(({ nodes }) => nodes === 3);
   const [one, two, dull] = [["outside", 1] as const, ["outside", 2] as const, ["window", 1] as const].map(
     ([name, value]) => usual.findIndex((at) => at[name] === value),
   );
@@ -65,8 +67,18 @@ test("both values of an option that lets a new action happen come before one tha
   expect(dull).toBeGreaterThan(Math.max(one!, two!));
 });
 
+test("each option also comes with elections alone, and then with no second option", () => {
+  const usual = firstSurveys(300).filter(({ nodes }) => nodes === 3);
+  for (const option of ["window", "outside", "crash"])
+    expect(usual.find((at) => at[option] === 1 && at.transfer === 0)).toMatchObject({
+      election: 3,
+      recovers: 1,
+    });
+  expect(usual.filter((at) => at.transfer === 0 && at.crash && at.outside)).toEqual([]);
+});
+
 test("a survey that is cut comes again with twice the time, and with deviations", () => {
-  const plain = firstSurveys(100).filter(
+  const plain = wideSurveys(100).filter(
     (at) => at.nodes === 3 && at.inputs === 3 && at.prepared === 1 && !at.outside && !at.window && !at.crash,
   );
   expect(plain.filter(({ deviations }) => deviations === 0).map(({ seconds }) => seconds)).toEqual([3, 6]);
