@@ -190,7 +190,7 @@ const JSON_FUNCTIONS = functions("JSON", {
 const CONSOLE = functions(
   "console",
   Object.fromEntries(
-    ["debug", "error", "info", "log", "warn"].map((name) => [name, ["...ignored", () => {}]]),
+    ["debug", "error", "info", "log", "warn"].map((name) => [name, ["...value", requirePrintable]]),
   ),
 );
 

@@ -58,7 +58,7 @@ export function layOut(type: Type, room: SetRoom, path = "", indices: readonly I
     indices,
     keys,
     children,
-    generation: { keys, initial: () => [ZERO] },
+    generation: { keys, isGeneration: true, initial: () => [ZERO] },
     slots: undefined,
   };
   if (form.kind === "set") return { ...part, ...layOutSet(part, form, room) };

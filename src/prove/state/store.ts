@@ -13,6 +13,8 @@ export interface Leaf {
   readonly keys: Tuple;
   /** Whether it is a set or a bag, and so false or 0 at all but a few keys. */
   readonly isSet?: boolean;
+  /** Whether it only counts how often a part was replaced, which no real state shows. */
+  readonly isGeneration?: boolean;
   /** Its terms in a fresh state. */
   initial(): Tuple;
 }

@@ -294,7 +294,7 @@ function requireContract(answer: Value, before: Store, after: Store): void {
   if (hasOwnRecord(answer)) execution.doubts.add("next state");
   const isDisabled = is(answer, FALSE);
   for (const [leaf, { when, place }] of after.written) {
-    if (and(when, isDisabled) === FALSE) continue;
+    if (leaf.isGeneration || and(when, isDisabled) === FALSE) continue;
     const differs = exists(leaf.keys, not(allEqual(before.terms(leaf), after.terms(leaf))));
     execution.place = place;
     hazard(

@@ -256,3 +256,13 @@ test.for([
     failure: null,
   });
 });
+
+test("a body may replace a part by an equal one, and then be disabled", async () => {
+  const body = "const old = s.lock.holder; s.lock = { holder: old ?? x }; return s.lock.holder !== old;";
+  expect(await stepsCompared("lock: record({ holder: option(bit) })", body)).toBeGreaterThan(0);
+});
+
+test("the console gets no object that prints itself", async () => {
+  const body = 'console.log("%s", { toString() { s.last = x; return ""; } });';
+  await expect(stepsCompared("last: bit", body)).rejects.toThrow("an object with toString");
+});
