@@ -124,7 +124,7 @@ test.for([true, false])(
       observe: ({ count }) => ({ applied: count }),
     });
     const { remarks } = await run(host, { faults: { crash: 1 } });
-    expect(remarks?.join().includes("answers and only then stores")).toBe(isEarly);
+    expect(remarks?.join().includes("and only then stores")).toBe(isEarly);
   },
 );
 

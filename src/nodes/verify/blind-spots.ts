@@ -17,7 +17,7 @@ const LEAVES_SAFELY =
 const CHANGE_COMES_FIRST =
   "where a leader changes its members and appends several entries in one call, the change is the first of them: otherwise Adore's R2 may be missed";
 const ANSWERS_EARLY =
-  "where a node commits, answers and only then stores, a crash before that store undoes nothing that it has answered: only `object` and a later request would show that";
+  "where a node commits, answers or sends, and only then stores, a crash before that store undoes nothing that it has told: only `object` and a later request would show that";
 const NO_SEND_FAILS =
   "no send or call is reported as failed, although a node has some that can fail: only the option `sendFailed` would try that";
 const READS_STAND_INS =
@@ -91,7 +91,8 @@ const appendsSeveral = ([before, after]: Change): boolean =>
 
 /** The observer does not see the commit of a call that a crash interrupts. */
 function answersBeforeStore({ effects }: Call): boolean {
-  const kinds = effects.map((effect) => (typeof effect === "number" ? "send" : effect.kind));
+  // Another node may pass a message on to a client.
+  const kinds = effects.map((effect) => (typeof effect === "number" ? "answer" : effect.kind));
   return kinds.includes("answer") && kinds.indexOf("answer") < kinds.lastIndexOf("store");
 }
 
