@@ -93,14 +93,12 @@ export class Moves {
 
   /**
    * The points within a call at which a crash can lead somewhere new. Where a message may as well stay undelivered, a crash
-   * before a send is like one after it, and only the points before stores count, and those before answers if a property may miss one.
+   * before a send or a job is like one after it, and only the points before stores count, and those before answers if a property may miss one.
    */
   cutsOf({ local, effects }: Call): number[] {
-    const { deviations, isEveryMessageDue, isEveryRequestSeen } = this.#rules;
+    const { isEveryMessageDue, isEveryRequestSeen } = this.#rules;
     return effects.flatMap((effect, i) => {
       const kind = typeof effect === "number" ? "send" : effect.kind;
-      // A crash after the call forgets a job too, but is a deviation while that is due.
-      if (kind === "job" && deviations === 0) return [];
       if (isEveryMessageDue || (isEveryRequestSeen && kind === "answer"))
         return i > 0 || this.isUp(local) ? i : [];
       return i > 0 && kind === "store" ? i : [];

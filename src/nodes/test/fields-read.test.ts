@@ -9,6 +9,7 @@ test.each([
   ["step((was, now) => was.nodes === now.nodes)", "nodes"],
   ["always((s) => s.requests.length > 0)", "requests"],
   ["always(({ nodes, ...rest }) => rest.requests.length > 0)", "nodes *"],
+  ["always((s) => [0].every((at, _, __, all = s.network) => all.get(at)))", "network"],
   ["always((s) => Boolean(s))", "*"],
   ["always((s) => Boolean({ nodes: s }))", "*"],
   ["step((was, now) => was.nodes === now.requests)", "nodes requests"],

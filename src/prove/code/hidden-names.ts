@@ -8,8 +8,7 @@ import type { Debugger } from "node:inspector";
 import { type AnyNode, parse } from "acorn";
 import { inspecting, post } from "../../explore/calls/own-inspector.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { childrenOf, nodesIn } from "../../schema/plain/function-source.ts";
-import { namesIn } from "./scope.ts";
+import { childrenOf, namesIn, nodesIn } from "../../schema/plain/function-source.ts";
 
 export interface NamedExpression {
   readonly name: string;

@@ -5,7 +5,7 @@
 
 import type { AnyNode, DoWhileStatement, Expression, ForStatement, WhileStatement } from "acorn";
 import { entry } from "../../schema/plain/entry.ts";
-import { nodesIn } from "../../schema/plain/function-source.ts";
+import { namesIn, nodesIn } from "../../schema/plain/function-source.ts";
 import { atMost, greatest, ite } from "../logic/formulas.ts";
 import { linear, minus, plus, shifted, times } from "../logic/sums.ts";
 import { type Term, ZERO } from "../logic/term.ts";
@@ -13,7 +13,7 @@ import { apart } from "../values/execution.ts";
 import { withoutEffects } from "../values/journal.ts";
 import { casesOf, isNullish, kindOf, type Value } from "../values/value.ts";
 import { evaluate } from "./expressions.ts";
-import { namesIn, type Scope } from "./scope.ts";
+import type { Scope } from "./scope.ts";
 
 export type LoopStatement = ForStatement | WhileStatement | DoWhileStatement;
 export type Measure = (scope: Scope) => Term;

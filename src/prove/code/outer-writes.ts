@@ -4,8 +4,7 @@
  */
 
 import type { AnyNode, Function as FunctionNode } from "acorn";
-import { nodesIn } from "../../schema/plain/function-source.ts";
-import { namesIn } from "./scope.ts";
+import { namesIn, nodesIn } from "../../schema/plain/function-source.ts";
 
 /** The first assignment to a variable that the function declares nowhere, or to a part of one. */
 export function outerWriteIn(syntax: FunctionNode): AnyNode | undefined {

@@ -1,6 +1,7 @@
 /** The variables that a piece of code can see. */
 
 import type { Function as FunctionNode, Node, Pattern } from "acorn";
+import { namesIn } from "../../schema/plain/function-source.ts";
 import { not } from "../logic/formulas.ts";
 import type { Term } from "../logic/term.ts";
 import { tick } from "../logic/work.ts";
@@ -82,22 +83,5 @@ export class Scope {
   visit(node: Node): void {
     tick();
     execution.place = this.surroundings.placeOf(node);
-  }
-}
-
-export function namesIn(pattern: Pattern | null): string[] {
-  switch (pattern?.type) {
-    case "Identifier":
-      return [pattern.name];
-    case "AssignmentPattern":
-      return namesIn(pattern.left);
-    case "RestElement":
-      return namesIn(pattern.argument);
-    case "ArrayPattern":
-      return pattern.elements.flatMap(namesIn);
-    case "ObjectPattern":
-      return pattern.properties.flatMap((one) => namesIn(one.type === "RestElement" ? one : one.value));
-    default:
-      return [];
   }
 }

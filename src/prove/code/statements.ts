@@ -12,7 +12,7 @@ import type {
   SwitchStatement,
 } from "acorn";
 import { entry } from "../../schema/plain/entry.ts";
-import { childrenOf } from "../../schema/plain/function-source.ts";
+import { childrenOf, namesIn } from "../../schema/plain/function-source.ts";
 import { and, equals, given, not, or } from "../logic/formulas.ts";
 import { minus } from "../logic/sums.ts";
 import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
@@ -28,7 +28,7 @@ import { counting } from "./counting.ts";
 import { declare, evaluate, inWords } from "./expressions.ts";
 import { itemsOf } from "./lists.ts";
 import { isNoFall, type LoopStatement, type Measure, measureOf } from "./measure.ts";
-import { namesIn, Scope } from "./scope.ts";
+import { Scope } from "./scope.ts";
 
 /** The paths on which statements have jumped. */
 interface Jumps {

@@ -76,7 +76,7 @@ function syntaxOf(source: string): FunctionNode | undefined {
 function usesIn(node: AnyNode, parent: AnyNode, name: string): Use[] {
   if (node.type === "Identifier")
     return node.name === name && !isFieldName(node, parent) ? [{ node, parent }] : [];
-  if ("params" in node && node.params.some((pattern) => mentions(pattern, name))) return [];
+  if ("params" in node && node.params.flatMap(namesIn).includes(name)) return [];
   return childrenOf(node).flatMap((child) => usesIn(child, node, name));
 }
 
@@ -85,11 +85,31 @@ function isFieldName(node: AnyNode, parent: AnyNode): boolean {
   return parent.type === "Property" && !parent.computed && !parent.shorthand && parent.key === node;
 }
 
-const mentions = (pattern: AnyNode, name: string): boolean => usesIn(pattern, pattern, name).length > 0;
+/** The names that a pattern binds or assigns. */
+export function namesIn(pattern: AnyNode | null | undefined): string[] {
+  switch (pattern?.type) {
+    case "Identifier":
+      return [pattern.name];
+    case "ObjectPattern":
+      return pattern.properties.flatMap(namesIn);
+    case "ArrayPattern":
+      return pattern.elements.flatMap(namesIn);
+    case "Property":
+      return namesIn(pattern.value);
+    case "AssignmentPattern":
+      return namesIn(pattern.left);
+    case "RestElement":
+      return namesIn(pattern.argument);
+    case "ParenthesizedExpression":
+      return namesIn(pattern.expression);
+    default:
+      return [];
+  }
+}
 
 function declares(node: AnyNode, name: string): boolean {
-  if (node.type === "VariableDeclarator" && mentions(node.id, name)) return true;
-  if (node.type === "CatchClause" && node.param && mentions(node.param, name)) return true;
+  if (node.type === "VariableDeclarator" && namesIn(node.id).includes(name)) return true;
+  if (node.type === "CatchClause" && namesIn(node.param).includes(name)) return true;
   return childrenOf(node).some((child) => declares(child, name));
 }
 

@@ -1,8 +1,8 @@
 /** Finds the variables that each function and class of a file captures. */
 
-import type { AnyNode, Pattern, Program } from "acorn";
+import type { AnyNode, Program } from "acorn";
 import { entry } from "../../../../schema/plain/entry.ts";
-import { childrenOf } from "../../../../schema/plain/function-source.ts";
+import { childrenOf, namesIn } from "../../../../schema/plain/function-source.ts";
 
 /** A declared name, `this`, `arguments` or `new.target`. */
 export interface Variable {
@@ -142,26 +142,4 @@ function scopeOf(node: AnyNode, outer: Scope): Scope {
   if ((node.type === "FunctionExpression" || node.type === "ClassExpression") && node.id)
     declare(scope, node.id.name);
   return scope;
-}
-
-/** The names that a pattern binds or assigns. */
-function namesIn(pattern: AnyNode | Pattern | null | undefined): string[] {
-  switch (pattern?.type) {
-    case "Identifier":
-      return [pattern.name];
-    case "ObjectPattern":
-      return pattern.properties.flatMap(namesIn);
-    case "ArrayPattern":
-      return pattern.elements.flatMap(namesIn);
-    case "Property":
-      return namesIn(pattern.value);
-    case "AssignmentPattern":
-      return namesIn(pattern.left);
-    case "RestElement":
-      return namesIn(pattern.argument);
-    case "ParenthesizedExpression":
-      return namesIn(pattern.expression);
-    default:
-      return [];
-  }
 }
