@@ -1,11 +1,13 @@
 /** Rebinds the parts of a state that `chosen` returns, because a body must get them from the draft that it runs on. */
 
+import { isHashConsed } from "./plain/hash-consing.ts";
+
 /** `value`, with each part of a state in it replaced by the part of `draft` that has the same path. */
 export function withPartsOf<V>(draft: unknown, value: V): V {
   if (typeof value !== "object" || value === null) return value;
   if ("$path" in value) return ((typeof value.$path === "string" && find(draft, value.$path)) || value) as V;
   const isArray = Array.isArray(value);
-  if (Object.isFrozen(value) || !(isArray || Object.getPrototypeOf(value) === Object.prototype)) return value;
+  if (isHashConsed(value) || !(isArray || Object.getPrototypeOf(value) === Object.prototype)) return value;
   let copy: V | undefined;
   for (const name in value) {
     const own = withPartsOf(draft, value[name]);

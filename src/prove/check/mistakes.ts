@@ -37,6 +37,10 @@ export function assumedOf({ obligations, steps, system }: Translation, instance:
       ({ doubts }) => doubts.has("same row") && doubts.has("replacement"),
       "these use === or includes on no record that one of their steps replaces",
     ),
+    ...about(
+      ({ doubts }) => doubts.has("chosen function") && doubts.has("replacement"),
+      "these choose no function that holds a part of the state which one of their steps replaces",
+    ),
     ...about(has("unset"), "these read no variable whose declaration a jump has skipped"),
     ...about(has("lost change"), "these change no object after the state has taken its last copy of it"),
     ...about(has("next state"), "these return no next state, and assign none to a variable"),

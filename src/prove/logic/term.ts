@@ -96,7 +96,6 @@ export class FunctionSymbol {
   }
 
   state(term: Term, level = 0): void {
-    if (term.free.length > 0) throw new Error(`a fact about "${this.name}" has a free variable`);
     if (term !== TRUE) this.facts.push({ term, level });
   }
 }

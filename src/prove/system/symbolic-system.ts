@@ -219,6 +219,7 @@ export class SymbolicSystem {
         parameters.push({ ...choice, name: parameter, value, hazards, probes });
         // The next choice may share what `chosen` has made, so the body gets a copy that it cannot change.
         values.push([parameter, replaced(choice.value, (term) => term)]);
+        if (hasFunction(choice.value)) execution.doubts.add("chosen function");
         // A function cannot be copied, so nobody may change what it closes over.
         seal();
       }
@@ -278,6 +279,14 @@ function chosenValues(values: readonly [string, Value][], isOptional: (name: str
     else if (!isOptional(name)) refuse(message);
   });
 }
+
+const hasFunction = (value: Value): boolean =>
+  casesOf(value).some(({ value: one }) => {
+    if (one instanceof List) return one.segments.some(({ item }) => hasFunction(item));
+    return one instanceof Fields
+      ? one.names.some((name) => hasFunction(one.get(name)))
+      : one instanceof Callable;
+  });
 
 /** Whether a value is or lists an object of the model's own. */
 const hasOwnRecord = (value: Value): boolean =>

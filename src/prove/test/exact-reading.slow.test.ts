@@ -266,3 +266,19 @@ test("the console gets no object that prints itself", async () => {
   const body = 'console.log("%s", { toString() { s.last = x; return ""; } });';
   await expect(stepsCompared("last: bit", body)).rejects.toThrow("an object with toString");
 });
+
+test("an inner loop may read what it writes at the index of an outer one", async () => {
+  const body = "for (const i of id.values()) for (const j of id.values()) s.cells[i][j] = s.cells[j][i];";
+  expect(await stepsCompared("cells: array(id, array(id, bit))", body)).toBeGreaterThan(0);
+});
+
+test("a chosen function in a step that replaces a part is named", async () => {
+  const source = sourceOf({
+    state: "owner: id, lease: record({ age: range(0, 1) })",
+    parts: `properties: { fine: always((s) => s.lease.age <= 1) },
+      actions: { run: action({ job: chosen(() => [{ age: () => 1 }]) }, (s, { job }) => void (s.lease = { age: job.age() })) }`,
+  });
+  expect((await prove(modelFrom(source), OPTIONS)).assumptions).toContainEqual(
+    expect.stringMatching(/no function .*: run$/),
+  );
+});

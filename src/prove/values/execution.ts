@@ -131,6 +131,7 @@ export type Doubt =
   | "identity"
   | "same row"
   | "replacement"
+  | "chosen function"
   | "lost change"
   | "next state"
   | "declaration"
