@@ -11,6 +11,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -44,7 +45,7 @@ final class Decoder {
   private static Object read(Object json, Class<?> type, Type declared) throws ReflectiveOperationException {
     if (json instanceof List<?> items) return type.isArray() ? arrayOf(items, type) : collectionOf(items, type, declared);
     if (json instanceof Map<?, ?> object) {
-      if (type.isAssignableFrom(LinkedHashMap.class)) return mapOf(object, Types.argumentOf(declared, 1));
+      if (type.isAssignableFrom(LinkedHashMap.class)) return mapOf(object, declared);
       return type.isRecord() ? recordOf(object, type) : objectOf(object, type);
     }
     if (type.isInstance(json)) return json;
@@ -68,6 +69,7 @@ final class Decoder {
 
   private static Object wholeOf(BigDecimal number, Class<?> type) {
     if (type == Long.class) return number.longValueExact();
+    if (type == Integer.class) return number.intValueExact();
     if (type == Short.class) return number.shortValueExact();
     if (type == Byte.class) return number.byteValueExact();
     if (type == BigInteger.class) return number.toBigIntegerExact();
@@ -83,6 +85,7 @@ final class Decoder {
   @SuppressWarnings("unchecked")
   private static Object collectionOf(List<?> items, Class<?> type, Type declared) throws ReflectiveOperationException {
     if (type == EnumMap.class) return enumMapOf((Map<?, ?>) collectionOf(items, LinkedHashMap.class, declared), declared);
+    if (type == EnumSet.class) return enumSetOf((List<?>) collectionOf(items, ArrayList.class, declared), declared);
     Object made;
     if (type.isAssignableFrom(ArrayList.class)) made = new ArrayList<>();
     else made = type == Set.class ? new LinkedHashSet<>() : type.getConstructor().newInstance();
@@ -101,9 +104,20 @@ final class Decoder {
     return entries.isEmpty() && keys.isEnum() ? new EnumMap(keys) : new EnumMap(entries);
   }
 
-  private static Object mapOf(Map<?, ?> object, Type valueType) throws ReflectiveOperationException {
+  @SuppressWarnings({"unchecked", "rawtypes"})
+  private static Object enumSetOf(List<?> items, Type declared) {
+    Class<?> type = Types.classOf(Types.argumentOf(declared, 0));
+    return items.isEmpty() && type.isEnum() ? EnumSet.noneOf((Class) type) : EnumSet.copyOf((Collection) items);
+  }
+
+  private static Object mapOf(Map<?, ?> object, Type declared) throws ReflectiveOperationException {
     Map<Object, Object> map = new LinkedHashMap<>();
-    for (Map.Entry<?, ?> field : object.entrySet()) map.put(field.getKey(), read(field.getValue(), valueType));
+    Class<?> keys = Types.classOf(Types.argumentOf(declared, 0));
+    for (Map.Entry<?, ?> field : object.entrySet()) {
+      // JSON writes every key as a text.
+      Object key = Number.class.isAssignableFrom(keys) ? new BigDecimal((String) field.getKey()) : field.getKey();
+      map.put(read(key, keys), read(field.getValue(), Types.argumentOf(declared, 1)));
+    }
     return map;
   }
 

@@ -8,6 +8,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -40,8 +41,8 @@ final class Encoder {
     if (value == null) return null;
     if (++depth > MAX_DEPTH)
       throw Failures.misuse("a " + value.getClass().getName() + " leads back to itself, and cannot travel as JSON");
-    Class<?> type = classOfCopy(value);
     Class<?> expected = Types.classOf(declared);
+    Class<?> type = expected == EnumSet.class ? expected : classOfCopy(value);
     Object content = contentOf(value, declared);
     depth--;
     if (type == expected || NATIVE.contains(type)) return content;

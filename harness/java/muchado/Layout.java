@@ -96,8 +96,8 @@ final class Layout {
     if (name == null || isAmong(OPAQUE) || type.getName().startsWith("java.nio.Direct")) return Kind.UNREADABLE;
     for (Field field : Types.fieldsOf(type)) {
       if (omissions.has(field) || isBookkeeping(field)) continue;
-      // Whether an iterator still works depends on a count of changes.
-      boolean isOfIterator = isOfJdk && field.getName().equals("expectedModCount");
+      // Whether an iterator still works depends on a count of changes, or on a position that dumps leave out.
+      boolean isOfIterator = isOfJdk && List.of("expectedModCount", "cursor").contains(field.getName());
       if (isOfIterator || !field.trySetAccessible()) return Kind.UNREADABLE;
       fields.add(field);
     }

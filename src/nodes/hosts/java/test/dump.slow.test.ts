@@ -71,6 +71,19 @@ describe.skipIf(lacksJava)("on the JVM", () => {
     expect(holding(host, name).lost).toEqual(lost);
   });
 
+  test("the keys of plain JSON get their declared type, and an EnumSet stays one", () => {
+    const { message } = holding(host, "sent weights").effects[0];
+    const [sent, plain] = [message, { ...message, byNode: { 0: 5 } }].map((one) =>
+      host.run([START, { kind: "message", from: 0, message: one }]),
+    );
+    expect(sent).toHaveProperty("dump");
+    expect(plain).toEqual(sent);
+  });
+
+  test("a node may not keep an iterator", () => {
+    expect(() => holding(host, "an iterator")).toThrow("DeqIterator");
+  });
+
   test("what cannot travel is named", () => {
     expect(holding(host, "sent transient").lost).toEqual(["Probe$Derived.cache"]);
     expect(() => holding(host, "sent circle")).toThrow("leads back to itself");
