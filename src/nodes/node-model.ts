@@ -159,6 +159,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     ...(plan && "recovers" in builtIn ? [recoveryAssumption(plan)] : []),
     ...(world.requests.length > 0 ? [REQUESTS_IN_ORDER] : []),
     ...(isAboutProgress(properties) ? [ALL_GOES_ON] : []),
+    ...(isAboutProgress(properties) && world.canCrash ? [SHOWN_BEFORE_CRASH] : []),
     ...(isAboutProgress(properties) && world.network === "messages" ? [REPEATED_FOR_EVER] : []),
     ...misprintedIn([settings, world.requests]).map(
       (digits) => `a number in the settings or requests may be read as ${digits}`,
@@ -201,6 +202,8 @@ const REQUESTS_IN_ORDER =
   "a node takes each request once, except by the fault resend, and before the next one is made: none is overtaken or lost, not even by a crash before its first effect";
 const ALL_GOES_ON =
   "for properties of progress and of the end, every message arrives, even across a crash, except by the fault lose; crashed nodes restart, jobs finish, and timers fire and requests come while their bounds last";
+const SHOWN_BEFORE_CRASH =
+  "for these properties, a call counts as finished and observed once its last effect has happened, and storing the same value again is no effect";
 const REPEATED_FOR_EVER =
   "for these properties, the network repeats every message for ever, so a node that fails to send one again goes unnoticed: the network `bags` would show that";
 const NODES_AS_SHOWN =

@@ -28,13 +28,14 @@ export interface Call {
 
 /**
  * An entry of the journal: a call, the switch that turns dropping on, local states that must not drop a message, an asymmetry,
- * new names of timers, or that a run has got through its script.
+ * new names of timers, something that JSON has lost, or that a run has got through its script.
  */
 type Note =
   | Call
   | { readonly drops: true }
   | { readonly keep: number; readonly at: readonly number[] }
   | { readonly asymmetry: string }
+  | { readonly lost: string }
   | { readonly timers: TimerUses }
   | { readonly preparedAfterKeeps: number };
 
@@ -53,9 +54,11 @@ export class Calls {
   readonly nodes: Nodes;
   /** The known calls, by local state and input. */
   readonly known = new Map<number, Map<number, Call>>();
-  /** What JSON has lost in the calls that this thread has run, and whether any of them gave a dump. */
+  /** What JSON has lost in any real call. */
   readonly lost = new Set<string>();
+  /** Whether a call that this thread has run gave a dump, and whether one stored anything. */
   hasDump = false;
+  hasStore = false;
   readonly timerNames = new TimerNames();
   /** Gives the outcome of a call that is new to this instance. */
   recall: Recall = (_local, _input, run) => run();
@@ -177,6 +180,12 @@ export class Calls {
     if (!this.isPrepared) this.#note({ preparedAfterKeeps: this.#keeps });
   }
 
+  /** @returns the same */
+  noteLost(shown: Shown): Shown {
+    for (const lost of shown.lost ?? []) if (!this.lost.has(lost)) this.#note({ lost });
+    return shown;
+  }
+
   /** Forbids some local states to drop a message. */
   keep(message: number, at: readonly number[]): void {
     this.#note({ keep: message, at });
@@ -193,6 +202,7 @@ export class Calls {
       const note = JSON.parse(dictionary.textOf(this.#read++)) as Note;
       if ("drops" in note) this.#drops = true;
       else if ("asymmetry" in note) this.#asymmetry = note.asymmetry;
+      else if ("lost" in note) this.lost.add(note.lost);
       else if ("timers" in note) this.timerNames.add(note.timers);
       else if ("preparedAfterKeeps" in note) this.#preparedAfterKeeps = note.preparedAfterKeeps;
       else if ("keep" in note) {
@@ -236,11 +246,9 @@ export class Calls {
     const all = [...history, input].map((number) => asInput(inputs.decode(number)));
     const [before, result] = [locals.decode(local), checkedRun(host, all, count)];
     unread?.check(before, all.at(-1)!, result);
-    if ("digest" in result) {
-      this.hasDump ||= result.digest !== undefined;
-      for (const name of result.lost ?? []) this.lost.add(name);
-    }
-    return shownBy(before, all.at(-1)!, result);
+    this.hasDump ||= "digest" in result && result.digest !== undefined;
+    this.hasStore ||= "effects" in result && result.effects.some(({ kind }) => kind === "store");
+    return this.noteLost(shownBy(before, all.at(-1)!, result));
   }
 }
 

@@ -16,11 +16,14 @@ export interface NumberedOutcome {
 export interface Shown {
   readonly outcome: NumberedOutcome;
   readonly timers: TimerUses | undefined;
+  /** What JSON has left out. */
+  readonly lost: readonly string[] | undefined;
 }
 
 export const shownBy = (before: Local, input: Input, result: Result): Shown => ({
   outcome: outcomeOf(before, input, result),
   timers: "failure" in result ? undefined : result.timers,
+  lost: "failure" in result ? undefined : result.lost,
 });
 
 function outcomeOf({ _host: before }: Local, input: Input, result: Result): NumberedOutcome {

@@ -119,7 +119,7 @@ export class TrialNodes {
   }
 
   #run({ local }: TrialNode, history: readonly Delivery[], input: Delivery): Shown {
-    return shownAfter(this.#calls.nodes, { local, input }, history);
+    return this.#calls.noteLost(shownAfter(this.#calls.nodes, { local, input }, history));
   }
 
   #make(node: TrialNode, input: Delivery): TrialCall {

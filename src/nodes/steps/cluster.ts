@@ -229,7 +229,9 @@ export class Cluster {
     if (!this.moves.isUp(local)) return undefined;
     const move = this.moves.crash(local);
     const isUnseen = move.local === local && move.sends.length === 0 && move.answers === NO_ANSWERS;
-    return isUnseen && !this.world.isEveryStepCounted ? undefined : move;
+    // A job that is handed out anew gets another place in the schedule.
+    const movesJob = this.world.deviations > 0 && move.parts.some((part) => part?.effects);
+    return isUnseen && !movesJob && !this.world.isEveryStepCounted ? undefined : move;
   }
 
   /** A number that is the same for all states in which {@link offers} has the same timers and requests. */

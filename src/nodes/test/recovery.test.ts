@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { check } from "../../index.ts";
 import { majorityOf } from "../../refine/members.ts";
 import type { Observation } from "../../refine/observation.ts";
+import type { Host } from "../hosts/host.ts";
 import { nodeModel } from "../node-model.ts";
 import { canSpare } from "../recovery/spared-nodes.ts";
 import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
@@ -15,7 +16,7 @@ interface Replica {
 }
 
 /** n1 is the only voter, and sends its log to two learners. It writes through a queue, and waits for each answer. */
-function primary(hearsFailures: boolean) {
+function primary(hearsFailures: boolean, wrap = (host: Host) => host) {
   const host = plainHost<Replica>({
     start: ({ node }) => ({ id: node, log: [], committed: 0, waiting: [] }),
     step(s, input, effects) {
@@ -45,7 +46,7 @@ function primary(hearsFailures: boolean) {
   return nodeModel({
     name: "primary",
     about: "a primary with two learners",
-    host,
+    host: wrap(host),
     timers: { heartbeat: 2 },
     request: 2,
     queues: ["disk"],
@@ -58,6 +59,14 @@ test("a primary that hears of failed sends recovers, and finishes its jobs in or
   const { verdict, remarks } = await check(primary(true));
   expect(verdict).toBe("holds");
   expect(remarks).toContainEqual(expect.stringMatching(/observations lack.*: applied$/));
+});
+
+test("what JSON loses is named although only the recovery sends it", async () => {
+  const lossy = (host: Host): Host => ({
+    run: (inputs) => ({ ...host.run(inputs), lost: inputs.at(-1)!.kind === "timer" ? ["Beat.hint"] : [] }),
+  });
+  const { remarks } = await check(primary(true, lossy), { bounds: { heartbeat: 0 } });
+  expect(remarks).toContainEqual(expect.stringMatching(/JSON leaves out.*: Beat.hint$/));
 });
 
 test("one that waits for a lost message for good does not, and the reason says what it keeps doing", async () => {

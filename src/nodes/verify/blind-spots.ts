@@ -18,6 +18,8 @@ const CHANGE_COMES_FIRST =
   "where a leader changes its members and appends several entries in one call, the change is the first of them: otherwise Adore's R2 may be missed";
 const ANSWERS_EARLY =
   "where a node commits, answers or sends, and only then stores, a crash before that store undoes nothing that it has told: only `object` and a later request would show that";
+const READS_BACK =
+  "a node that reads back what it has stored needs neither the order of its keys nor to tell a stored null from a missing key";
 const NO_SEND_FAILS =
   "no send or call is reported as failed, although a node has some that can fail: only the option `sendFailed` would try that";
 const READS_STAND_INS =
@@ -48,6 +50,7 @@ export function blindSpots(
     ...(changes.some(stepsDown) ? [LEAVES_SAFELY] : []),
     ...(changes.some(appendsSeveral) ? [CHANGE_COMES_FIRST] : []),
     ...(canCrash && all.filter(answersBeforeStore).some(commits) ? [ANSWERS_EARLY] : []),
+    ...(!canCrash && calls.hasStore ? [READS_BACK] : []),
     ...(!hasFailingSends && reached.some(awaitsFailure) ? [NO_SEND_FAILS] : []),
     ...(standIns === "" ? [] : [`${READS_STAND_INS}: ${standIns}`]),
   ];

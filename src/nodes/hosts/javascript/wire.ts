@@ -16,6 +16,8 @@ const VIEWS = /^((Big)?(Int|Uint)\d+|Uint8Clamped|Float\d+)Array$/;
 const KEPT = /^(Map|Set|Date|(Array)?Buffer)$/;
 const ERRORS = { Error, RangeError, SyntaxError, TypeError };
 
+const errorNamed = (name: string): ErrorConstructor => ERRORS[name as keyof typeof ERRORS] ?? Error;
+
 const areFields = (json: Json | undefined): boolean => typeof json === "object" && !Array.isArray(json);
 
 export class Wire {
@@ -120,7 +122,11 @@ export class Wire {
   /** An instance of a subclass of `Error`, `Map` or the like has been written as one of that. */
   #withClass(value: object, json: Json): Json {
     const name = ownClassOf(value);
-    if (name === undefined) return json;
+    if (name === undefined) {
+      if (value instanceof Error && errorNamed(value.name) !== value.constructor)
+        this.lost.add(`the class ${value.constructor.name}`);
+      return json;
+    }
     const listed = this.#classes.find(({ prototype }) => prototype === Object.getPrototypeOf(value));
     if (listed === undefined) this.lost.add(`the class ${name}`);
     return listed === undefined || areFields(Reflect.get(json as object, `$${listed.name}`))
@@ -151,16 +157,17 @@ export class Wire {
       [...list].map((item, i) => this.#encodePart(item, i, at));
     const fields = (object: object): { [key: string]: Json } =>
       mapFields(object, (item, key) => this.#encodePart(item, key, at));
-    if (Array.isArray(value)) return items(value);
+    // A subclass may have its own iterator.
+    if (Array.isArray(value)) return items(Array.prototype.values.call(value));
     const prototype = Object.getPrototypeOf(value);
     if (prototype === Object.prototype || prototype === null) {
       const json = fields(value);
       const keys = Object.keys(json);
       return keys.length === 1 && keys[0]!.startsWith("$") && !at.isForDisplay ? { $Object: json } : json;
     }
-    if (types.isMap(value)) return { $Map: items(value) };
-    if (types.isSet(value)) return { $Set: items(value) };
-    if (types.isDate(value)) return { $Date: this.#encode(value.getTime(), at) };
+    if (types.isMap(value)) return { $Map: items(Map.prototype.entries.call(value)) };
+    if (types.isSet(value)) return { $Set: items(Set.prototype.values.call(value)) };
+    if (types.isDate(value)) return { $Date: this.#encode(Date.prototype.getTime.call(value), at) };
     if (types.isArrayBuffer(value)) return { $ArrayBuffer: Buffer.from(value).toString("hex") };
     if (types.isTypedArray(value)) {
       const tag = Buffer.isBuffer(value) ? "Buffer" : value[Symbol.toStringTag];
@@ -280,6 +287,6 @@ const pathOf = ({ root, keys }: Position): string =>
   root + keys.map((key) => (typeof key === "number" ? `[${key}]` : `.${key}`)).join("");
 
 function reviveError({ name, message, ...fields }: Error): Error {
-  const error = new (ERRORS[name as keyof typeof ERRORS] ?? Error)(message);
+  const error = new (errorNamed(name))(message);
   return Object.assign(error, fields, error.name === name ? {} : { name });
 }

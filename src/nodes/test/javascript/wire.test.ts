@@ -104,3 +104,19 @@ test("a listed class may be built in, or have the name of one that is", () => {
   const message = [new Map([[1, 2]]), new Error("lost"), new Set([3]), new commands.Set()];
   expect(wire.decode(wire.encode(message, "it"))).toStrictEqual(message);
 });
+
+test("a collection travels whole, whatever its iterator shows", () => {
+  class Live extends Map<string, number> {
+    override [Symbol.iterator]() {
+      return new Map().entries();
+    }
+  }
+  expect(new Wire().display(new Live([["key", 1]]), "it")).toEqual({ $Map: [["key", 1]] });
+});
+
+test("a built-in error with another name loses its class", () => {
+  const wire = new Wire();
+  for (const error of [new Error(), new RangeError()])
+    wire.encode(Object.assign(error, { name: "Compacted" }), "it");
+  expect([...wire.lost]).toEqual(["the class RangeError"]);
+});
