@@ -25,6 +25,8 @@ final class Replay<Message, Request> {
       Map<?, ?> input = (Map<?, ?>) inputs.get(i);
       if (input.get("kind").equals("start")) host = hostFor(input);
       host.link.beginInput(i == inputs.size() - 1);
+      // All nodes share this thread.
+      Thread.interrupted();
       give(input);
       host.finishInput();
       host.link.hasStarted = true;

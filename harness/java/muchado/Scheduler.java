@@ -76,6 +76,10 @@ public final class Scheduler extends AbstractExecutorService implements Schedule
     running++;
     try {
       Futures.run(ready.remove());
+    } catch (Throwable thrown) {
+      // Code that waits for another task might catch it.
+      Failures.fail(thrown);
+      throw thrown;
     } finally {
       running--;
       Thread.interrupted();

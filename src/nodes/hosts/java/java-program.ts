@@ -65,9 +65,9 @@ const ASSUMPTIONS = [
   "the code does not tell equal strings, numbers or records apart by `==`, nor equal constants",
   DUMP_IS_WHOLE,
   "other identity hash codes, orders of `Set.of` and `Map.of`, random numbers and clock readings than the kit's lead to no other behaviour, nor does running without assertions",
-  "tasks without a delay run in order before a node's next input, and others only when the harness fires them",
+  "tasks without a delay run in order before a node's next input, and others only when the harness fires them; each input and task begins uninterrupted",
   "code that waits for a task holds no lock or thread that the task needs, and it does not matter that `getDelay` never falls",
-  "it does no harm that values travel as JSON: an object arrives as a new copy of its fields, even if it is a constant or is held twice, no `readResolve` or `readObject` runs, and a collection of the JDK keeps only its items",
+  "it does no harm that values travel and are compared as JSON: 1L may equal 1 and an enum its name, an object arrives as a new copy of its fields, even if it is a constant or is held twice, no `readResolve` or `readObject` runs, and a collection of the JDK keeps only its items",
   "timers that are fired together run one by one, the shortest delay first, as if all were set at once, or by name after ignoreDelays; no other order matters, nor a delay that only a timer keeps, nor an input or a new timer between two of them",
   "an exception in a future is no failure if the harness allows its class, if it is given to completeExceptionally, if another library's future or a FutureTask that the code runs itself catches it, if whenComplete's action throws it for a future that has failed, or if a stage throws a CompletionException or one whose stack trace is not from that stage",
 ];

@@ -73,6 +73,15 @@ describe.skipIf(lacksJava)("a task", () => {
     expect(sentAfter("cancels itself", "does nothing")).toEqual(["calm"]);
   });
 
+  test("that throws is a failure although code that waits for another catches everything", () => {
+    expect(after("swallows").failure).toMatch(/^IllegalStateException: broken/);
+  });
+
+  test("of another node does not inherit an interrupt", () => {
+    after("interrupts");
+    expect(sentAfter("asks")).toEqual(["calm"]);
+  });
+
   test("that waits in vain for a CompletableFuture gets advice", () => {
     expect(after("waits").failure).toContain("call drain() first");
   });
