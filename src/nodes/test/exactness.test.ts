@@ -93,7 +93,7 @@ test("the verdict says that requests keep their order", async () => {
 test.for<[Partial<NodeOptions>, RegExp]>([
   [
     { network: "messages" },
-    /^assumed: observing a node does not change it.*within one call\nassumed: a node takes each request/,
+    /^assumed: observing, dumping or describing a node and its messages changes nothing.*within one call\nassumed: a node takes each request/,
   ],
   [{}, /repeats no message/],
   [{ network: "channels" }, /keep their order.*even in a crash.*right behind/],

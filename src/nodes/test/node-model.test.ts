@@ -33,7 +33,7 @@ describe("a small Raft as a black box", () => {
     expect(result).toMatchObject({ holds: true, states: 1527 });
     expect(result.remarks).toEqual([
       "assumed: the dump is whole",
-      expect.stringMatching(/^assumed: observing a node/),
+      expect.stringMatching(/^assumed: observing, dumping/),
       expect.stringMatching(/^assumed: the network/),
       expect.stringMatching(/^assumed: each store/),
       expect.stringMatching(/^assumed: a node takes each request/),

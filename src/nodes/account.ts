@@ -1,0 +1,160 @@
+/** Words what a verdict on black-box nodes rests on: the runs that it leaves out, and its assumptions. */
+
+import type { Account } from "../model/model.ts";
+import { majorityOf } from "../refine/members.ts";
+import type { Nodes } from "./calls/calls.ts";
+import { ANY_FIELD } from "./fields-read.ts";
+import { misprintedIn } from "./hosts/exact-json.ts";
+import { DUMP_IS_WHOLE } from "./hosts/host.ts";
+import { type Plan, recoveryAssumption } from "./recovery/plan.ts";
+import type { RunningNodes } from "./running-nodes.ts";
+import type { World } from "./steps/cluster.ts";
+import { deviationsRemark } from "./steps/deviations.ts";
+import { NEVER_PREPARED, scriptRemark } from "./steps/preparation.ts";
+import { blindSpots } from "./verify/blind-spots.ts";
+import { unobservedFields } from "./verify/unobserved-fields.ts";
+import { whyRequestsAreUnseen } from "./verify/unseen-requests.ts";
+
+const SYMMETRIC =
+  "the nodes differ only in their numbers, and no code, request or property names one, breaks a tie by their order or computes with them other than to go round the ring, so the first timer may as well fire at n1";
+const SAME_TWICE =
+  "a node does the same whenever it gets the same inputs: no order of a hash map, clock, random number or thread has a say";
+const REQUESTS_IN_ORDER =
+  "a node takes each request once, except by the fault resend, and before the next one is made: none is overtaken or lost, not even by a crash before its first effect";
+const ALL_GOES_ON =
+  "for properties of progress and of the end, every message arrives, even across a crash, except by the fault lose; crashed nodes restart, jobs finish, and timers fire and requests come while their bounds last";
+const SHOWN_BEFORE_CRASH =
+  "for these properties, a call counts as finished and observed once its last effect has happened, and storing the same value again is no effect";
+const REPEATED_FOR_EVER =
+  "for these properties, the network repeats every message for ever, so a node that fails to send one again goes unnoticed: the network `bags` would show that";
+const REPEATED_UNTIL_QUIET =
+  "during the script, the network repeats every message until no copy changes anything";
+const NODES_AS_SHOWN =
+  "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node may crash and restart in one step, or be down in between, without fields";
+const STEPS_AS_TAKEN =
+  "the model's own properties of steps accept an input that changes nothing, and a crash within a call if they accept the call and then the crash";
+const FIRST_RESULTS =
+  "the model's own properties need only the first two different results of a request, with sorted keys: an answer that comes twice is listed once";
+const NETWORK_UNREAD =
+  "the model's own properties do not look into the network, which lacks ignored messages";
+const COUNTS_UNREAD =
+  "the model's own properties read neither `used` nor `spent`, which lack the timers and faults that change nothing";
+const OBSERVED_BETWEEN_CALLS =
+  "observing, dumping or describing a node and its messages changes nothing, and no leadership, commit or other observed value comes and goes within one call";
+const LACKS_NOTHING = "the fields that observations lack, at times or always, would violate no property";
+const STORES_LAST =
+  "each store is atomic, and durable at once, and a node needs neither the order of its keys nor to tell a stored null from a missing key";
+const JOBS_IN_ORDER =
+  "the jobs and writes of one queue finish in the order in which they began, none finishes during a call, and none outlasts a crash";
+const LATEST_SEND_FAILS =
+  "a node hears only that its latest send to a peer has failed, among those that can fail, and never that an earlier one has";
+const OF_NETWORK = {
+  bags: ["the network repeats no message, except by the fault duplicate"],
+  channels: [
+    "messages keep their order, and none is repeated or lost, even in a crash, except by the faults duplicate and lose; a copy comes right behind its original",
+  ],
+  messages: [],
+};
+
+/** What a run asks of its nodes. */
+interface Demands {
+  readonly canSendsFail: boolean;
+  readonly recovery: Plan | undefined;
+  /** The fields that the model's own properties read, and whether some are about steps, or about progress. */
+  readonly read: ReadonlySet<string>;
+  readonly seesSteps: boolean;
+  readonly seesProgress: boolean;
+}
+
+/** What the search assumes whatever its host, as far as that is known before it. */
+export function assumptionsOf({ host, count, settings }: Nodes, world: World, demands: Demands): string[] {
+  const { canSendsFail, recovery, read, seesSteps, seesProgress } = demands;
+  return [
+    ...(host.isDeterministic ? [] : [SAME_TWICE]),
+    OBSERVED_BETWEEN_CALLS,
+    ...OF_NETWORK[world.network],
+    ...(world.canCrash ? [STORES_LAST] : []),
+    ...(world.script.length > 0 && world.network === "messages" ? [REPEATED_UNTIL_QUIET] : []),
+    ...(seesSteps ? [STEPS_AS_TAKEN] : []),
+    ...(world.queues.length > 0 ? [JOBS_IN_ORDER] : []),
+    ...(canSendsFail ? [LATEST_SEND_FAILS] : []),
+    ...(recovery ? [recoveryAssumption(recovery)] : []),
+    ...(world.requests.length > 0 ? [REQUESTS_IN_ORDER] : []),
+    ...(seesProgress ? [ALL_GOES_ON] : []),
+    ...(seesProgress && world.canCrash ? [SHOWN_BEFORE_CRASH] : []),
+    ...(seesProgress && world.network === "messages" ? [REPEATED_FOR_EVER] : []),
+    ...misprintedIn([settings, world.requests]).map(
+      (digits) => `a number in the settings or requests may be read as ${digits}`,
+    ),
+    ...quorumAssumptions(world, count),
+    ...(read.has(ANY_FIELD) || read.has("nodes") ? [NODES_AS_SHOWN] : []),
+    ...(world.isEveryRequestSeen && world.requests.length > 0 ? [FIRST_RESULTS] : []),
+    ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
+    ...(read.has(ANY_FIELD) && !world.isEveryStepCounted ? [COUNTS_UNREAD] : []),
+  ];
+}
+
+/** @throws TypeError unless the quorum is a number */
+function quorumAssumptions({ quorum }: World, nodes: number): string[] {
+  const size = quorum(nodes);
+  if (!Number.isFinite(size))
+    throw new TypeError(`quorum(${nodes}) is ${size}, and must say how many of these nodes are a quorum`);
+  return size < majorityOf(nodes)
+    ? [`it is enough that ${size} of ${nodes} nodes hold a committed entry`]
+    : [];
+}
+
+const inputsRemark = (most: number): string =>
+  `only runs with at most ${most} of all timers, requests and failed sends together`;
+
+/** What is known before the search: the assumptions of the host, and the built-in properties whose names the model has taken. */
+interface Given {
+  readonly assumptions: readonly string[];
+  readonly replaced: readonly string[];
+  /** The other built-in properties. */
+  readonly kept: readonly string[];
+  /** The optional bounds that are 0. */
+  readonly off: readonly string[];
+  readonly hasOwnProperties: boolean;
+}
+
+export function accountOf(nodes: RunningNodes, world: World, given: Given): Account {
+  const { assumptions, replaced, kept, off, hasOwnProperties } = given;
+  const { calls } = nodes;
+  const { asymmetry } = calls;
+  const { unread, host } = calls.nodes;
+  const names = [...(unread?.names ?? [])].sort().join(", ");
+  const unseen = unread && world.requests.length > 0 ? whyRequestsAreUnseen(calls) : undefined;
+  const lost = [...calls.lost].sort().join(", ");
+  const unobserved = unobservedFields(calls, kept).join(", ");
+  const assumed = [
+    ...assumptions.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
+    ...(lost === "" ? [] : [`what JSON leaves out of effects and observations does not matter: ${lost}`]),
+    ...(unobserved === "" ? [] : [`${LACKS_NOTHING}: ${unobserved}`]),
+    ...blindSpots(calls, { ...world, hasOwnProperties }),
+    ...(names === "" ? [] : [`log entries with the same term and value are equal, whatever their ${names}`]),
+    ...(world.isSymmetric && asymmetry === undefined ? [SYMMETRIC] : []),
+  ];
+  return {
+    vacuous: [
+      ...(world.script.length > 0 && !calls.isPrepared ? [NEVER_PREPARED] : []),
+      ...(unseen === undefined ? [] : [unseen]),
+      ...calls.timerNames.unmatched(),
+    ],
+    remarks: [
+      ...(world.deviations === 0
+        ? []
+        : [deviationsRemark(world.deviations, world.isSymmetric && !asymmetry)]),
+      ...(world.inputs === 0 ? [] : [inputsRemark(world.inputs)]),
+      ...(world.script.length === 0 ? [] : [scriptRemark(world.script)]),
+      ...nodes.failureRemarks(),
+      ...replaced.map(
+        (name) => `the built-in property ${name} is not checked: rename the model's own to have both`,
+      ),
+      ...(asymmetry === undefined ? [] : [`searched without \`symmetric\`, which seems false: ${asymmetry}`]),
+      ...(off.length === 0 ? [] : [`off, unless --bound raises them: ${off.join(", ")}`]),
+      ...(host.omissions?.length ? [`omitted from the dump: ${host.omissions.join(", ")}`] : []),
+      ...assumed.map((assumption) => `assumed: ${assumption}`),
+    ],
+  };
+}
