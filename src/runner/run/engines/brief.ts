@@ -32,6 +32,6 @@ const searchLibrary: Engine = async (context, options) => {
     until: performance.now() + OF_LIBRARY.milliseconds,
   });
   const exploration = await context.finish(search, context.ending);
-  const isDone = ["complete", "violation"].includes(exploration.ending) || context.ending.aborted;
+  const isDone = ["complete", "violation", "fault"].includes(exploration.ending) || context.ending.aborted;
   return isDone ? { instance, exploration } : undefined;
 };
