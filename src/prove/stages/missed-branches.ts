@@ -52,11 +52,13 @@ export class MissedBranches {
       const alike = ways.filter(({ of }) => of === kind);
       if (alike.length > 1) await this.#sizeFor(alike, bounds);
     }
-    const sizes = await Promise.all(ways.slice(0, MAX.branches).map((way) => this.#sizeFor([way], bounds)));
+    // A size that is written out answers sooner than the formulas for all sizes.
     await this.#seekAt(bounds, ways);
+    const left = ways.filter(isSought).slice(0, MAX.branches);
+    const sizes = await Promise.all(left.map((way) => this.#sizeFor([way], bounds)));
     const tried = [bounds];
     for (const [i, size] of sizes.entries()) {
-      if (!isSought(ways[i]!) || tried.some((other) => isSame(other, size))) continue;
+      if (!isSought(left[i]!) || tried.some((other) => isSame(other, size))) continue;
       if (tried.push(size) > MAX.sizes) break;
       await pace.run(() => check.sampleAt(size));
       await this.#seekAt(size, ways);
