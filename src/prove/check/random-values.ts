@@ -16,8 +16,9 @@ import { OptionType, RangeType, SequenceType } from "../../schema/types/values.t
 import { unwrapped } from "../../schema/types/wide.ts";
 import { tick } from "../logic/work.ts";
 
-/** No list or set gets more items, and a loop up to a larger number may take long. */
+/** A loop up to a larger number may take long, so a list or set gets more items only if the code has that number. */
 const MAX_ITEMS = 70;
+const MAX_NOTABLE_LENGTH = 2000;
 
 const MAX_RECENT = 6;
 
@@ -62,6 +63,9 @@ export class RandomValues {
   }
 
   #length(least: number, most: number): number {
+    const long = this.#notable.filter((one) => MAX_ITEMS <= one && one <= Math.min(most, MAX_NOTABLE_LENGTH));
+    if (long.length > 0 && this.#random.oneIn(8))
+      return Math.max(least, Math.min(Math.floor(most), this.#random.pick(long) + this.#random.below(2)));
     const limit = Math.max(least, Math.min(Math.floor(most), MAX_ITEMS));
     return this.#random.oneIn(4) ? this.number(least, limit) : Math.min(limit, least + this.#random.below(4));
   }

@@ -38,7 +38,7 @@ import {
   sequenceScalar,
 } from "./scalars.ts";
 import { subsetScalar } from "./subsets.ts";
-import { asType, type Index, rangeType, recordType, Type, valueType } from "./types.ts";
+import { asType, type Index, MISPLACED_HISTORY, rangeType, recordType, Type, valueType } from "./types.ts";
 
 export const entriesIn = (value: Value): [string, Value][] =>
   value === undefined ? [] : fixed(value, "an object", (one) => one instanceof Fields).entries();
@@ -182,6 +182,7 @@ function typeOfClass(real: object, inner: (real: unknown) => Value): Value {
   if (real instanceof VariantType)
     return valueType(choiceScalar([...real.variants.values()].map(({ record }) => scalarOf(record))));
   if (real instanceof Volatile) return new Type({ kind: "volatile", type: asType(inner(real.type)) });
+  if (real instanceof RecordPlace && real.keys.length < real.names.length) return refuse(MISPLACED_HISTORY);
   if (real instanceof RecordPlace)
     return recordType(
       real.fields.map(([name, type]) => [

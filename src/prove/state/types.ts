@@ -38,11 +38,14 @@ export type Form =
 export class Type extends Unique {
   readonly noun = "a type";
   readonly form: Form;
+  /** The fields that `withHistory` has added, if this is the type of a whole state. */
+  readonly history: readonly string[];
   #scalar: Scalar | undefined;
 
-  constructor(form: Form) {
+  constructor(form: Form, history: readonly string[] = []) {
     super();
     this.form = form;
+    this.history = history;
   }
 
   /** The type as that of an immutable value. */
@@ -105,7 +108,15 @@ const METHODS = methods("a type", instanceOf(Type), {
   ],
 });
 
-export const asType = (value: Value): Type => fixed(value, "a type", (one) => one instanceof Type);
+export const MISPLACED_HISTORY =
+  "a proof cannot follow history within another state, or in a system that was built before: apply withHistory last, and prove the model that it returns";
+
+export const asStateType = (value: Value): Type => fixed(value, "a type", (one) => one instanceof Type);
+
+export function asType(value: Value): Type {
+  const type = asStateType(value);
+  return type.history.length > 0 ? refuse(MISPLACED_HISTORY) : type;
+}
 
 export const valueType = (scalar: Scalar): Type => new Type({ kind: "value", scalar });
 

@@ -17,15 +17,8 @@ import type { Value } from "../values/value.ts";
 
 type RecordForm = Form & { kind: "record" };
 
-/** The type of a state, with the fields of its history. */
-class WithHistory extends Type {
-  readonly added: readonly string[];
-
-  constructor(own: RecordForm, added: RecordForm) {
-    super({ ...own, fields: new Map([...own.fields, ...added.fields]) });
-    this.added = [...added.fields.keys()];
-  }
-}
+const joinedState = (own: RecordForm, added: RecordForm): Type =>
+  new Type({ ...own, fields: new Map([...own.fields, ...added.fields]) }, [...added.fields.keys()]);
 
 /** A body and then its update of the history. They get different parts of the state, so only a step can run them. */
 class Followed extends Callable {
@@ -71,7 +64,7 @@ export function addHistory(system: Value, history: Value): Value {
     field(system, "init") ?? Fields.of({ parameters: Fields.of({}), body: native(() => undefined) });
   return Fields.of({
     ...Object.fromEntries(entriesIn(system)),
-    state: new WithHistory(own.form as RecordForm, added.form as RecordForm),
+    state: joinedState(own.form as RecordForm, added.form as RecordForm),
     init: updating("init", init),
     actions: allUpdating("actions"),
     faults: allUpdating("faults"),
@@ -93,14 +86,10 @@ function hasVolatile({ form }: Type): boolean {
     : form.kind === "volatile" || form.scalar.isVolatile === true;
 }
 
-/** The names of the fields of history in a state. */
-export const historyIn = ({ type }: StatePart): readonly string[] =>
-  type instanceof WithHistory ? type.added : [];
-
 /** A state as the model's own code sees it. */
 export const withoutHistory = (root: StatePart): StatePart => ({
   ...root,
-  children: new Map([...root.children].filter(([name]) => !historyIn(root).includes(name))),
+  children: new Map([...root.children].filter(([name]) => !root.type.history.includes(name))),
 });
 
 /** Runs the update of the history.  @param own the state without it.  @throws Unprovable if it may write there */

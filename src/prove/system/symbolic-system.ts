@@ -14,7 +14,7 @@ import type { Draft } from "../state/draft.ts";
 import { draftOf } from "../state/drafts.ts";
 import { arbitraryTerms, layOut, type StatePart } from "../state/layout.ts";
 import { Store } from "../state/store.ts";
-import { asType } from "../state/types.ts";
+import { asStateType } from "../state/types.ts";
 import { Callable, call, callWith } from "../values/callable.ts";
 import {
   apart,
@@ -42,7 +42,7 @@ import {
   type Value,
 } from "../values/value.ts";
 import { type Choice, choose } from "./domains.ts";
-import { codeOfAction, historyIn, updateApart, withoutHistory } from "./history.ts";
+import { codeOfAction, updateApart, withoutHistory } from "./history.ts";
 import { openProgram } from "./vocabulary.ts";
 
 export interface Size {
@@ -122,7 +122,7 @@ export class SymbolicSystem {
       for (const name of [...PARTS, "init"])
         if (!(parts.get(name) instanceof Fields) && parts.get(name) !== undefined)
           refuse(dependsOnBound(name));
-      return { parts, root: layOut(asType(parts.get("state")), { slots: slots ?? 0, hasFlags }) };
+      return { parts, root: layOut(asStateType(parts.get("state")), { slots: slots ?? 0, hasFlags }) };
     });
     [this.#parts, this.root] = [result.parts, result.root];
     this.#rootOfModel = withoutHistory(this.root);
@@ -185,7 +185,7 @@ export class SymbolicSystem {
 
   /** The state as conjuncts and the updates of history get it. */
   draftWithHistory(store: Store): Draft {
-    return draftOf({ ...this.root, unlisted: historyIn(this.root) }, store);
+    return draftOf({ ...this.root, unlisted: this.root.type.history }, store);
   }
 
   /** The state without its history, as actions and properties get it. */
@@ -293,7 +293,7 @@ const hasOwnRecord = (value: Value): boolean =>
   casesOf(value).some(({ value: one }) =>
     one instanceof List
       ? one.segments.some(({ item }) => hasOwnRecord(item))
-      : one instanceof Fields && !one.isStored,
+      : one instanceof Opaque || (one instanceof Fields && !one.isStored),
   );
 
 /** A search fails on a body that changes the state and then returns `false`, or that returns its work as a function. */

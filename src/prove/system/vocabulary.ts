@@ -13,7 +13,7 @@ import * as schema from "../../schema/schema.ts";
 import { forget } from "../../schema/types/record.ts";
 import { Branches } from "../ado/branches.ts";
 import { Program } from "../code/program.ts";
-import { FALSE, literal, ONE } from "../logic/term.ts";
+import { FALSE, literal, ONE, Term } from "../logic/term.ts";
 import { CONSTRUCTORS, declaredType, entriesIn, optionIn } from "../state/constructors.ts";
 import { Draft } from "../state/draft.ts";
 import { asType, recordType } from "../state/types.ts";
@@ -110,7 +110,10 @@ const EXPORTS = functions("muchado", {
   forget: [
     "part number? items?",
     (part, ...more) => {
-      if (more.length > 0 && !(more.length === 2 && isListed(more[1])))
+      const [index, items] = more;
+      const isIndex = index === part || (index instanceof Term && index.sort === "Int");
+      // `forEach` passes three arguments.
+      if (more.length > 0 && !(isIndex && isListed(items)))
         refuse("forget takes one record: call it once for each");
       const drafts = expecting(part, "a record of the state", (one) => one instanceof Draft);
       return distribute(drafts, (one) => void (one as Draft).forget());

@@ -282,3 +282,21 @@ test("a chosen function in a step that replaces a part is named", async () => {
     expect.stringMatching(/no function .*: run$/),
   );
 });
+
+test("forget takes more than a record only from forEach", async () => {
+  const state = "one: record({ x: volatile(bit) }), all: array(id, record({ x: volatile(bit) }))";
+  expect(await stepsCompared(state, "[s.one].forEach(forget);")).toBeGreaterThan(0);
+  await expect(stepsCompared(state, "forget(s.one, s.all[0], s.all);")).rejects.toThrow("takes one record");
+});
+
+test("a body that may return an instance of a class is named", async () => {
+  const source = sourceOf({
+    state: "owner: id",
+    parts: `properties: { fine: always((s) => s.owner >= 0) },
+      actions: { move: action({ to: id }, (s, { to }) => { s.owner = to; return DONE; }) }`,
+  });
+  const model = modelFrom(`(() => { const DONE = new (class Done {})(); return ${source}; })()`);
+  expect((await prove(model, OPTIONS)).assumptions).toContainEqual(
+    expect.stringMatching(/no next state.*: move$/),
+  );
+});

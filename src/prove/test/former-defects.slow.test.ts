@@ -173,3 +173,16 @@ test.for([64, 200])("the check finds a defect after a loop in a branch that need
   const defect = ["values/segment.js", "= moved.binders[0];", "= binder;"] as const;
   expect(provedWith(defect, source).failure?.message).toMatch(/this uses \d+, and in the formulas \d+/);
 });
+
+test("the check finds a defect in a function that only a list of 100 items chooses", () => {
+  const source = sourceOf({
+    state: "log: list(id, nodes), one: record({ isUp: volatile(flag()) }), all: array(id, flag())",
+    parts: `properties: { down: always((s) => !s.one.isUp) }, actions: {
+      append: action({}, (s) => s.log.length < nodes && void s.log.push(0)),
+      restart: action({}, (s) => {
+        [() => forget(s.one), () => forget(s.one, s.log, s.all)][Math.min(1, Math.floor(s.log.length / 100))]();
+      }) }`,
+  });
+  const defect = ["system/vocabulary.js", "isIndex && ", ""] as const;
+  expect(provedWith(defect, source).failure?.message).toMatch(/forget takes one argument/);
+});

@@ -51,4 +51,17 @@ describe("history", () => {
   ] as const)("is refused with %j", async ([changes, message]) => {
     await expect(async () => checked(instantiate(recorded(changes)))).rejects.toThrow(message);
   });
+
+  test.for([
+    "system: () => built",
+    "system: (bounds) => system({ inner: full.system(bounds).state }, ({ action }) => ({ actions: { idle: action({}, () => {}) } }))",
+  ])("is refused where the model has %s", async (system) => {
+    const own = sourceOf({ state: "owner: id", parts: "actions: { idle: action({}, () => {}) }" });
+    const model = modelFrom(`(() => {
+      const full = withHistory(${own}, () => ({ fields: { tick: flag() }, after: {} }));
+      const built = full.system({ nodes: 2 });
+      return model({ ...full, ${system} });
+    })()`);
+    await expect(async () => checked(instantiate(model))).rejects.toThrow("apply withHistory last");
+  });
 });

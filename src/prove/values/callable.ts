@@ -1,7 +1,7 @@
 /** Functions as symbolic values. */
 
 import { TRUE } from "../logic/term.ts";
-import { execution, hazard, refuse } from "./execution.ts";
+import { execution, hazard, probe, refuse } from "./execution.ts";
 import { Unique } from "./journal.ts";
 import { List } from "./list.ts";
 import { casesOf, distribute, NEVER, nounOf, Thing, type Value } from "./value.ts";
@@ -48,6 +48,10 @@ export const native = (code: (...given: Value[]) => Value): Callable => new Nati
 
 export function callWith(callee: Value, self: Value, given: List): Value {
   const { place } = execution;
+  const functions = casesOf(callee).filter(({ value }) => value instanceof Callable);
+  // An index can choose a function as a condition chooses a branch.
+  for (const [i, { when }] of functions.length > 1 ? functions.entries() : [])
+    probe(`function ${i + 1} of ${functions.length} is called`, () => when);
   return distribute(callee, (one) => {
     execution.place = place;
     if (one instanceof Thing && !(one instanceof Callable) && one.type === "function")
