@@ -4,7 +4,7 @@ import type { Account } from "../model/model.ts";
 import { majorityOf } from "../refine/members.ts";
 import type { Nodes } from "./calls/calls.ts";
 import { ANY_FIELD } from "./fields-read.ts";
-import { misprintedIn } from "./hosts/exact-json.ts";
+import { lostInPrinting, misprintedIn } from "./hosts/exact-json.ts";
 import { DUMP_IS_WHOLE } from "./hosts/host.ts";
 import { type Plan, recoveryAssumption } from "./recovery/plan.ts";
 import type { RunningNodes } from "./running-nodes.ts";
@@ -86,6 +86,9 @@ export function assumptionsOf({ host, count, settings }: Nodes, world: World, de
     ...misprintedIn([settings, world.requests]).map(
       (digits) => `a number in the settings or requests may be read as ${digits}`,
     ),
+    ...lostInPrinting([settings, world.requests]).map(
+      (lost) => `it does not matter that JSON leaves ${lost} out of the settings and requests`,
+    ),
     ...quorumAssumptions(world, count),
     ...(read.has(ANY_FIELD) || read.has("nodes") ? [NODES_AS_SHOWN] : []),
     ...(world.isEveryRequestSeen && world.requests.length > 0 ? [FIRST_RESULTS] : []),
@@ -115,11 +118,11 @@ interface Given {
   readonly kept: readonly string[];
   /** The optional bounds that are 0. */
   readonly off: readonly string[];
-  readonly hasOwnProperties: boolean;
+  readonly read: Demands["read"];
 }
 
 export function accountOf(nodes: RunningNodes, world: World, given: Given): Account {
-  const { assumptions, replaced, kept, off, hasOwnProperties } = given;
+  const { assumptions, replaced, kept, off, read } = given;
   const { calls } = nodes;
   const { asymmetry } = calls;
   const { unread, host } = calls.nodes;
@@ -131,7 +134,11 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
     ...assumptions.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
     ...(lost === "" ? [] : [`what JSON leaves out of effects and observations does not matter: ${lost}`]),
     ...(unobserved === "" ? [] : [`${LACKS_NOTHING}: ${unobserved}`]),
-    ...blindSpots(calls, { ...world, hasOwnProperties }),
+    ...blindSpots(calls, {
+      ...world,
+      hasOwnProperties: read.size > 0,
+      isNetworkRead: read.has("network") || read.has(ANY_FIELD),
+    }),
     ...(names === "" ? [] : [`log entries with the same term and value are equal, whatever their ${names}`]),
     ...(world.isSymmetric && asymmetry === undefined ? [SYMMETRIC] : []),
   ];
@@ -142,9 +149,7 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
       ...calls.timerNames.unmatched(),
     ],
     remarks: [
-      ...(world.deviations === 0
-        ? []
-        : [deviationsRemark(world.deviations, world.isSymmetric && !asymmetry)]),
+      ...(world.deviations === 0 ? [] : [deviationsRemark(world, world.isSymmetric && !asymmetry)]),
       ...(world.inputs === 0 ? [] : [inputsRemark(world.inputs)]),
       ...(world.script.length === 0 ? [] : [scriptRemark(world.script)]),
       ...nodes.failureRemarks(),

@@ -2,7 +2,7 @@
 
 import type { AnyNode } from "acorn";
 import { wrapped } from "../model/declared.ts";
-import { type AnyFunction, parameterOf } from "../schema/plain/function-source.ts";
+import { type AnyFunction, parameterOf, sourceOf } from "../schema/plain/function-source.ts";
 
 /** Stands for a use of the state that names no field, such as passing it on. */
 export const ANY_FIELD = "*";
@@ -20,7 +20,7 @@ export function fieldsReadBy(properties: {
 }
 
 function fieldsOf(code: AnyFunction, position: number): string[] {
-  const state = parameterOf(code, position);
+  const state = /\b(arguments|eval)\b/.test(sourceOf(code)) ? undefined : parameterOf(code, position);
   if (state?.pattern.type === "Identifier")
     return state.uses.map(({ parent }) => (parent.type === "MemberExpression" ? fieldIn(parent) : ANY_FIELD));
   return state?.pattern.type === "ObjectPattern" ? state.pattern.properties.map(fieldIn) : [ANY_FIELD];

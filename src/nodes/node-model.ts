@@ -158,8 +158,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     // Bodies depend on the state alone if the harness does. `verify` tests that.
     isPure: true,
     warnings: lacksDump ? [NO_DUMP] : [],
-    account: () =>
-      accountOf(nodes, world, { assumptions, replaced, kept, off, hasOwnProperties: read.size > 0 }),
+    account: () => accountOf(nodes, world, { assumptions, replaced, kept, off, read }),
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
   for (const file of prepared?.files ?? []) foreignFiles.add(file);

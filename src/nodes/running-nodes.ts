@@ -172,7 +172,7 @@ export class RunningNodes implements BlackBox {
     if (first === undefined) return [];
     return [
       `some runs end early for a node, because it fails (see no-trap): ${first}`,
-      "assumed: what a call has sent, stored or answered before it fails does not matter",
+      "assumed: what a call has sent, stored or answered before it fails does not matter, and the node then still counts as holding every committed entry",
     ];
   }
 

@@ -45,5 +45,16 @@ export const misprintedIn = (value: unknown): string[] =>
     (token) => /^-?\d+$/.test(token) && BigInt(token) !== BigInt(Number(token)),
   );
 
+/** What JSON leaves out of a value without an error. */
+export function lostInPrinting(value: unknown): string[] {
+  const lost = new Set<string>();
+  JSON.stringify(value, (name, part) => {
+    if (part === undefined) lost.add(`the undefined field ${name}`);
+    if (Object.is(part, -0)) lost.add("the sign of zero");
+    return part;
+  });
+  return [...lost];
+}
+
 /** The inverse of {@link parseExactly}. */
 export const printExactly = (value: unknown): string => JSON.stringify(value).replace(WRAPPED, "$1");

@@ -29,9 +29,12 @@ export function requireFreeNames(model: string, world: World): void {
     throw new BoundsError(`${model}: deviations has an action ${taken}: rename the harness's`);
 }
 
-export function deviationsRemark(most: number, isSymmetric: boolean): string {
-  const first = isSymmetric ? ", and whose first timer or failed send is at n1" : "";
-  return `only runs that depart at most ${most === 1 ? "once" : `${most} times`} from delivering in order, with inputs and delayed or repeated messages only when all is quiet${first}`;
+export function deviationsRemark({ deviations, canCrash }: World, isSymmetric: boolean): string {
+  return [
+    `only runs that depart at most ${deviations === 1 ? "once" : `${deviations} times`} from delivering in order, with inputs and delayed or repeated messages only when all is quiet`,
+    `the nodes start together, in the order of their numbers${canCrash ? ", and restart at once" : ""}`,
+    ...(isSymmetric ? ["the first timer or failed send is at n1"] : []),
+  ].join("; ");
 }
 
 /** What a step adds to what is due, and what becomes of the jobs there. */

@@ -36,6 +36,7 @@ interface CutRules {
   readonly deviations: number;
   readonly isEveryMessageDue: boolean;
   readonly isEveryRequestSeen: boolean;
+  readonly isEveryStepCounted: boolean;
 }
 
 export const NO_ANSWERS = 0;
@@ -96,11 +97,11 @@ export class Moves {
    * before a send or a job is like one after it, and only the points before stores count, and those before answers if a property may miss one.
    */
   cutsOf({ local, effects }: Call): number[] {
-    const { isEveryMessageDue, isEveryRequestSeen } = this.#rules;
+    const { isEveryMessageDue, isEveryRequestSeen, isEveryStepCounted } = this.#rules;
     return effects.flatMap((effect, i) => {
       const kind = typeof effect === "number" ? "send" : effect.kind;
       if (isEveryMessageDue || (isEveryRequestSeen && kind === "answer"))
-        return i > 0 || this.isUp(local) ? i : [];
+        return i > 0 || isEveryStepCounted || this.isUp(local) ? i : [];
       return i > 0 && kind === "store" ? i : [];
     });
   }

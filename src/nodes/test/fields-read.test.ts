@@ -11,6 +11,7 @@ test.each([
   ["always(({ nodes, ...rest }) => rest.requests.length > 0)", "nodes *"],
   ["always((s) => [0].every((at, _, __, all = s.network) => all.get(at)))", "network"],
   ["always((s) => Boolean(s))", "*"],
+  ["always(function (s) { return Boolean.apply(this, arguments); })", "*"],
   ["always((s) => Boolean({ nodes: s }))", "*"],
   ["step((was, now) => was.nodes === now.requests)", "nodes requests"],
   ["leadsTo((s) => s.requests.length > 0, (s) => s.nodes.length > 0)", "nodes requests"],

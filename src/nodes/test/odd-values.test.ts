@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { check } from "../../embed/check.ts";
-import { type Host, type NodeOptions, nodeModel } from "../nodes.ts";
+import { type Host, type NodeOptions, type NodeState, nodeModel } from "../nodes.ts";
 import { plainHost } from "./fixtures/plain-host.ts";
 
 const modelOf = (host: Host, options: Partial<NodeOptions> = {}) =>
@@ -26,22 +26,25 @@ test("a stored key may be named __proto__", async () => {
   expect(counterexample?.name).toBe("one-leader");
 });
 
-test.for([1, 2])(
-  "a change of members among %i new entries is named if it may be any of them",
-  async (count) => {
-    const host = plainHost({
-      start: ({ node }) => ({ leads: node === 0, log: [{ term: 1 }], members: { voters: [0] } }),
-      step(self) {
-        if (!self.leads || self.log.length > 1) return;
-        self.log.push(...Array.from({ length: count }, () => ({ term: 1 })));
-        self.members.voters.push(1);
-      },
-      observe: (self) => ({ ...self, committed: 1 }),
-    });
-    const { remarks } = await check(modelOf(host));
-    expect(remarks!.some((one) => one.includes("the change is the first of them"))).toBe(count > 1);
-  },
-);
+test.for([
+  { appended: 1, committed: 1, isNamed: false },
+  { appended: 0, committed: 1, isNamed: true },
+  { appended: 2, committed: 1, isNamed: true },
+  { appended: 1, committed: 2, isNamed: true },
+])("a change of members is named if Adore's rules miss it: %j", async ({ appended, committed, isNamed }) => {
+  const host = plainHost({
+    start: ({ node }) => ({ leads: node === 0, log: [{ term: 1 }], committed: 1, members: { voters: [0] } }),
+    step(self) {
+      if (!self.leads || self.members.voters.length > 1) return;
+      self.log.push(...Array.from({ length: appended }, () => ({ term: 1 })));
+      self.members.voters.push(1);
+      self.committed = committed;
+    },
+    observe: (self) => self,
+  });
+  const { remarks } = await check(modelOf(host));
+  expect(remarks!.some((one) => one.includes("keeps Adore's R2 and R3"))).toBe(isNamed);
+});
 
 test("a setting that JSON cannot write exactly is named", async () => {
   const host = plainHost({ start: () => ({}), step: () => {}, observe: () => ({}) });
@@ -49,4 +52,48 @@ test("a setting that JSON cannot write exactly is named", async () => {
   expect(remarks!.filter((one) => one.includes("settings"))).toEqual([
     "assumed: a number in the settings or requests may be read as 4611686018427388000",
   ]);
+});
+
+test("what JSON leaves out of settings and requests is named", async () => {
+  const host = plainHost({ start: () => ({}), step: () => {}, observe: () => ({}) });
+  const odd = { settings: () => ({ limit: undefined }), request: 1, requests: () => [-0] };
+  const { remarks } = await check(modelOf(host, odd as never));
+  expect(remarks!.filter((one) => one.includes("settings"))).toEqual([
+    "assumed: it does not matter that JSON leaves the undefined field limit out of the settings and requests",
+    "assumed: it does not matter that JSON leaves the sign of zero out of the settings and requests",
+  ]);
+});
+
+test("a stand-in within a message is named if a property reads the network", async () => {
+  const host = plainHost({
+    start: () => ({}),
+    step: (_, { kind }, effects) => {
+      if (kind === "timer") effects.push({ kind: "send", to: 1, message: { voters: { $Set: [0] } } });
+    },
+    observe: () => ({}),
+  });
+  const properties: NodeOptions["properties"] = ({ always }) => ({
+    read: always((s) => "network" in s),
+  });
+  const { remarks } = await check(modelOf(host, { properties }));
+  expect(remarks!.join()).toContain("do not work: $Set in messages");
+});
+
+type Counting = NodeState & { readonly spent: { readonly crash: number } };
+
+test("a node may crash before the first store of its start if a property counts crashes", async () => {
+  const host = plainHost({
+    start({ stored }, effects) {
+      const term = Number(stored.term ?? 0) + 1;
+      effects.push({ kind: "store", values: { term } });
+      return { term };
+    },
+    step: () => {},
+    observe: (self) => self,
+  });
+  const properties: NodeOptions["properties"] = ({ always }) => ({
+    counts: always((s) => (s.nodes.get(0).term ?? 9) > (s as Counting).spent.crash),
+  });
+  const { counterexample } = await check(modelOf(host, { nodes: 1, faults: { crash: 1 }, properties }));
+  expect(counterexample?.name).toBe("counts");
 });

@@ -14,8 +14,8 @@ const COMMITS_NO_VALUE =
   "no entry with a value is ever committed, as the observations say: `committed` must count entries, and is not an index from 0";
 const LEAVES_SAFELY =
   "a change of members is safe if its leader steps down in the same call: Adore's rules are not tested there";
-const CHANGE_COMES_FIRST =
-  "where a leader changes its members and appends several entries in one call, the change is the first of them: otherwise Adore's R2 may be missed";
+const CHANGE_IS_SAFE =
+  "a leader keeps Adore's R2 and R3 where it acts on a change of members later than it appends it, commits it at once, or appends another entry first: only a loss of data would show a breach there";
 const ANSWERS_EARLY =
   "where a node commits, answers or sends, and only then stores, a crash before that store undoes nothing that it has told: only `object` and a later request would show that";
 const READS_BACK =
@@ -25,16 +25,14 @@ const NO_SEND_FAILS =
 const READS_STAND_INS =
   "the model's own properties expect these values as the plain objects that traces show, on which `size`, `length`, `<` and `===` do not work";
 
+type Facts = Readonly<Record<"canCrash" | "hasFailingSends" | "hasOwnProperties" | "isNetworkRead", boolean>>;
+
 /** Their assumptions, each as a clause. */
 export function blindSpots(
   calls: Calls,
-  {
-    canCrash,
-    hasFailingSends,
-    hasOwnProperties,
-  }: { readonly [fact in "canCrash" | "hasFailingSends" | "hasOwnProperties"]: boolean },
+  { canCrash, hasFailingSends, hasOwnProperties, isNetworkRead }: Facts,
 ): string[] {
-  const { locals } = calls.nodes;
+  const { locals, inputs } = calls.nodes;
   const all = [...calls.all()];
   const reached = [...new Set(all.map(({ next }) => next))].map((next) => locals.decode(next));
   const commits = ({ local, next }: Call): boolean =>
@@ -42,13 +40,15 @@ export function blindSpots(
   const changes = (reached.some(membersOf) ? all : [])
     .map(({ local, next }): Change => [locals.decode(local), locals.decode(next)])
     .filter(([before, after]) => membersOf(before) && !isSameData(membersOf(before), membersOf(after)));
-  const standIns = hasOwnProperties ? standInsOf(reached, all).join(", ") : "";
+  const sent = new Set(isNetworkRead ? all.flatMap(({ effects }) => effects) : []);
+  const messages = [...sent].flatMap((one) => (typeof one === "number" ? inputs.decode(one) : []));
+  const standIns = hasOwnProperties ? standInsOf(reached, all, messages).join(", ") : "";
   return [
     ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),
     ...(reached.some(listsFewerThanCompacted) ? [SNAPSHOT_IS_WHOLE] : []),
     ...(commitsOnlyNoOps(reached) ? [COMMITS_NO_VALUE] : []),
     ...(changes.some(stepsDown) ? [LEAVES_SAFELY] : []),
-    ...(changes.some(appendsSeveral) ? [CHANGE_COMES_FIRST] : []),
+    ...(changes.some(escapesRules) ? [CHANGE_IS_SAFE] : []),
     ...(canCrash && all.filter(answersBeforeStore).some(commits) ? [ANSWERS_EARLY] : []),
     ...(!canCrash && calls.hasStore ? [READS_BACK] : []),
     ...(!hasFailingSends && reached.some(awaitsFailure) ? [NO_SEND_FAILS] : []),
@@ -89,8 +89,10 @@ const stepsDown = ([before, after]: Change): boolean =>
 
 const lengthOf = ({ compacted = 0, log = [] }: Local): number => compacted + log.length;
 
-const appendsSeveral = ([before, after]: Change): boolean =>
-  after.leads === true && lengthOf(after) > lengthOf(before) + 1;
+/** The observer knows where a change stands in the log only if it is the one new entry, and is not yet committed. */
+const escapesRules = ([before, after]: Change): boolean =>
+  after.leads === true &&
+  (lengthOf(after) !== lengthOf(before) + 1 || committedCount(after) === lengthOf(after));
 
 /** The observer does not see the commit of a call that a crash interrupts. */
 function answersBeforeStore({ effects }: Call): boolean {
@@ -100,7 +102,7 @@ function answersBeforeStore({ effects }: Call): boolean {
 }
 
 /** `$Set in votes`: hosts write what JSON lacks as an object with one such key. */
-function standInsOf(reached: readonly Local[], all: readonly Call[]): string[] {
+function standInsOf(reached: readonly Local[], all: readonly Call[], messages: readonly object[]): string[] {
   const found = new Set<string>();
   const search = (value: unknown, within: string): void => {
     if (typeof value !== "object" || value === null) return;
@@ -112,5 +114,6 @@ function standInsOf(reached: readonly Local[], all: readonly Call[]): string[] {
     for (const [name, value] of Object.entries(fields)) search(value, name);
   for (const effect of all.flatMap(({ effects }) => effects))
     if (typeof effect !== "number" && effect.kind === "answer") search(effect.result, "results");
+  search(messages, "messages");
   return [...found].sort();
 }

@@ -255,7 +255,7 @@ packages: () => cached() + typeof util.parseArgs,`,
       expect.stringMatching(/in plain Node/),
       expect.stringMatching(/^storage that a node awaits/),
       expect.stringMatching(/awaits for ever/),
-      expect.stringContaining("strict mode"),
+      expect.stringContaining("in a bundle"),
     ]);
   });
 });
