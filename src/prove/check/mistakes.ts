@@ -43,7 +43,7 @@ export function assumedOf({ obligations, steps, system }: Translation, instance:
     ),
     ...about(has("unset"), "these read no variable whose declaration a jump has skipped"),
     ...about(has("lost change"), "these change no object after the state has taken its last copy of it"),
-    ...about(has("next state"), "these return no next state, and assign none to a variable"),
+    ...about(has("next state"), "these return no promise and no next state, and assign none to a variable"),
     ...about(has("declaration"), "these declare no type, action or property that `system` could not declare"),
     ...about(
       ({ absences }) => absences.some(mayBeMisspelt),
@@ -71,8 +71,8 @@ function spellingTest(instance: Instance): (absence: Absence) => boolean {
   const forms = new Set([HEAD_OF_CHANNEL, ...records.map((type) => keyOf(fieldsOf(type)))]);
   // Code that receives several types of message may ask for a field that only another one has.
   const ofMessages = records.filter(({ tag }) => tag !== undefined).flatMap(fieldsOf);
-  return ({ name = "", fields }) =>
-    forms.has(keyOf(fields)) &&
+  return ({ name = "", isStored, fields }) =>
+    (isStored || forms.has(keyOf(fields))) &&
     !isAskedByLibraries(name) &&
     !(fields.includes("type") && ofMessages.includes(name));
 }

@@ -24,7 +24,17 @@ import { execute, hazard, type Remains, refuse, where } from "../values/executio
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { interval, renamed, variablesOf } from "../values/segment.ts";
-import { fixedText, holdsOf, integer, is, isNullish, truth, typeOf, type Value } from "../values/value.ts";
+import {
+  fixedText,
+  holdsOf,
+  integer,
+  is,
+  isNullish,
+  Opaque,
+  truth,
+  typeOf,
+  type Value,
+} from "../values/value.ts";
 import type { Formula, SymbolicSystem } from "./symbolic-system.ts";
 import { AdoSpecification } from "./vocabulary.ts";
 
@@ -229,11 +239,11 @@ function specifiedClaims({ name: owner, view, formula }: Refinement, specificati
       const [events, why] = [field(explanation, "events"), field(explanation, "why")];
       const isText = (value: Value): Term => holdsOf(value, (one) => literal(typeOf(one) === "string"));
       const hasEvents = holdsOf(events, (one) => literal(one instanceof List));
-      const hasStrayText = holdsOf(explanation, (one) =>
-        one instanceof Fields
-          ? or(...one.entries().flatMap(([name, part]) => (name === "why" ? [] : isText(part))))
-          : FALSE,
-      );
+      const hasStrayText = holdsOf(explanation, (one) => {
+        if (one instanceof Opaque) refuse(`explain answers ${one.noun}: a proof needs a plain object`);
+        const entries = one instanceof Fields ? one.entries() : [];
+        return or(...entries.flatMap(([name, part]) => (name === "why" ? [] : isText(part))));
+      });
       hazard("limit", hasStrayText, "explain answers a text under another name than why");
       return and(
         hasEvents,

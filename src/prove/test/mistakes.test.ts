@@ -11,7 +11,8 @@ import { checked, settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
 
-const before = "const links = channels(1, 1, { vote: { granted: flag() }, ping: {} }, 1);";
+const before = `const links = channels(1, 1, { vote: { granted: flag() }, ping: {} }, 1);
+  const jobs = option(record({ type: oneOf("put"), isUrgent: flag() })).values().slice(1);`;
 const state =
   "links, rows: array(2, record({ id })), logs: array(2, list(id, 1)), last: option(record({ id }))";
 const instanceWith = (parts: string, bounds = "") =>
@@ -28,6 +29,10 @@ test.for([
   [`actions: {}, init: action({}, (s) => { if (nodes > 2) { ${LOST} } })`, "took a copy"],
   [large("oneOf('a', 'a');"), "different names"],
   [
+    `actions: { go: action({ job: chosen(() => jobs) }, (s, { job }) => nodes > 2 && !job.isUrgnet) }`,
+    "isUrgnet is not a field",
+  ],
+  [
     `actions: {}, properties: { "p/view": always(() => true), p: refines(adoSpecification(), () => ({ rounds: [], answers: [] })) }`,
     "rename it",
   ],
@@ -36,6 +41,16 @@ test.for([
     name: "Unprovable",
     message: expect.stringContaining(message),
   });
+});
+
+test("an explanation that is an instance of a class is refused", async () => {
+  const source = sourceOf({
+    state: "owner: id",
+    parts: `actions: { move: action({ to: id }, (s, { to }) => void (s.owner = to)) },
+      properties: { p: refines({ initial() {}, events: [], print: () => [], explain: () => FINE }, (s) => s.owner) }`,
+  });
+  const model = modelFrom(`((FINE) => ${source})(new (class Fine { events = []; })())`);
+  await expect(checked(instantiate(model), EFFORT)).rejects.toThrow("needs a plain object");
 });
 
 test.for(["", "min: 3,"])("a bound with { %s default: 2 } is refused", async (min) => {
