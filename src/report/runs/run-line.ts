@@ -1,6 +1,6 @@
 /** Formats a run with the expected verdict as one line, for a suite of several runs. */
 
-import type { Run } from "../../verdict/run.ts";
+import { ASSUMED, type Run } from "../../verdict/run.ts";
 import { duration, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import { configuration, STATUS_COLOURS, statusOf, type TextOptions } from "./run-text.ts";
@@ -13,6 +13,8 @@ export function runLine(run: Run, { paint }: Pick<TextOptions, "paint">): string
   const status = statusOf(run);
   const { target, states, seconds, reductions, properties, usedUp = [], unchanged = [] } = run;
   if ((status !== "holds" && status !== "refuted") || run.warnings !== undefined) return undefined;
+  // A library's verdict rests on more than a line can say.
+  if (run.remarks?.some((remark) => remark.startsWith(ASSUMED))) return undefined;
   const remarks = properties.flatMap(({ name, remark }) =>
     remark === undefined ? [] : [`${name}: ${remark}`],
   );

@@ -167,6 +167,10 @@ describe("a run in one line", () => {
     expect(line({ verdict: "violated", expected: "violated" })).toMatch(/^refuted lamp /);
   });
 
+  test("is not enough for a library, whose remarks say what its verdict leaves out", () => {
+    expect(line({ remarks: ["off, unless --bound raises them: snapshot", "assumed: all"] })).toBeUndefined();
+  });
+
   test("has everything that makes the verdict say less", () => {
     const [late] = run.properties;
     const properties = [{ ...late!, remark: "nothing ever ends here" }];
