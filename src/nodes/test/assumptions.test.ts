@@ -97,7 +97,7 @@ test("a run is vacuous if nodes without a log take requests and never list one a
 });
 
 describe("the verdict names what observations lack", () => {
-  const leader = { leads: true, log: [{ term: 1, value: "a" }] };
+  const leader = { term: 1, leads: true, log: [{ term: 1, value: "a" }] };
 
   test.for<[string, object[], string | undefined]>([
     [
@@ -111,11 +111,7 @@ describe("the verdict names what observations lack", () => {
       [{}, { term: 0, leads: false, log: [], role: "leader" }],
       "term, leads, log",
     ],
-    [
-      "if members have another shape",
-      [{}, { ...leader, term: 1, committed: 1, members: [0] }],
-      "members.voters",
-    ],
+    ["if members have another shape", [{}, { ...leader, committed: 1, members: [0] }], "members.voters"],
     ["if they are empty", [{}, {}], "term, leads, log"],
     ["if no leader is shown", [{}, { term: 1 }], "leads, log"],
     ["if a term vanishes", [{ term: 1, leads: true }, {}], "term"],
@@ -123,11 +119,20 @@ describe("the verdict names what observations lack", () => {
       "if an empty log is null",
       [
         { ...leader, committed: 0 },
-        { log: null, committed: 1 },
+        { term: 1, log: null, committed: 1 },
       ],
       "log",
     ],
     ["if no commit is shown", [{}, leader], "committed"],
+    [
+      "if only a leader shows its commits",
+      [
+        { ...leader, committed: 1 },
+        { ...leader, leads: false },
+      ],
+      "committed",
+    ],
+    ["if a leader commits without a request or a log", [{}, { term: 1, leads: true, committed: 1 }], "log"],
     ["if nothing is applied", [{}, { ...leader, committed: 1, applied: [] }], "the applied values"],
     ["but not for a mere election", [{}, { leads: true }], undefined],
   ])("%s", async ([, shown, names]) => {

@@ -112,19 +112,30 @@ test("the verdict says that a count hides what a node applies, and a list does n
   expect(await remarksWith((count) => (count ? [7] : []))).not.toContain("a node applies");
 });
 
-test.for([true, false])(
-  "the verdict says whether a node answers for a commit before it stores: %s",
-  async (isEarly) => {
+test.for([
+  { shown: "applied", order: "answer store", network: "bags", isNamed: true },
+  { shown: "applied", order: "store answer", network: "bags", isNamed: false },
+  { shown: "applied", order: "answer send", network: "bags", isNamed: false },
+  { shown: "applied", order: "answer send", network: "channels", isNamed: true },
+  { shown: "leads", order: "answer store", network: "bags", isNamed: true },
+  { shown: "leads", order: "send store", network: "bags", isNamed: false },
+] as const)(
+  "the verdict says whether a node tells too early: %j",
+  async ({ shown, order, network, isNamed }) => {
     const host = hostOf({
-      step(self, _, effects) {
-        const store: Effect = { kind: "store", values: { count: ++self.count } };
-        const answer: Effect = { kind: "answer", id: 1, result: 0 };
-        effects.push(...(isEarly ? [answer, store] : [store, answer]));
+      step(self, { kind }, effects) {
+        if (kind !== "request") return;
+        const all: { [kind: string]: Effect } = {
+          store: { kind: "store", values: { count: ++self.count } },
+          answer: { kind: "answer", id: 1, result: 0 },
+          send: { kind: "send", to: 0, message: "done" },
+        };
+        effects.push(...order.split(" ").map((name) => all[name]!));
       },
-      observe: ({ count }) => ({ applied: count }),
+      observe: ({ count }) => (shown === "leads" ? { leads: count > 0 } : { applied: count }),
     });
-    const { remarks } = await run(host, { faults: { crash: 1 } });
-    expect(remarks?.join().includes("and only then stores")).toBe(isEarly);
+    const { remarks } = await run(host, { network, faults: { crash: 1 } });
+    expect(remarks?.join().includes("a crash in between undoes nothing")).toBe(isNamed);
   },
 );
 

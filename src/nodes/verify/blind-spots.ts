@@ -5,6 +5,7 @@ import { committedCount } from "../../refine/observation.ts";
 import { isSameData } from "../../schema/plain/same.ts";
 import type { Call, Calls } from "../calls/calls.ts";
 import type { Local } from "../calls/values.ts";
+import type { World } from "../steps/cluster.ts";
 
 const APPLIES_ITS_LOG =
   "a node applies just the committed entries of its log, and its snapshot holds what the others commit, even if it commits and compacts in one call: only a list as `applied` would show that";
@@ -17,7 +18,7 @@ const LEAVES_SAFELY =
 const CHANGE_IS_SAFE =
   "a leader keeps Adore's R2 and R3 where it acts on a change of members later than it appends it, commits it at once, or appends another entry first: only a loss of data would show a breach there";
 const ANSWERS_EARLY =
-  "where a node commits, answers or sends, and only then stores, a crash before that store undoes nothing that it has told: only `object` and a later request would show that";
+  "where a node commits or takes the lead, and tells of it before a later store or send, a crash in between undoes nothing that it has told: only `object` and a later request would show that";
 const READS_BACK =
   "a node that reads back what it has stored needs neither the order of its keys nor to tell a stored null from a missing key";
 const NO_SEND_FAILS =
@@ -25,18 +26,33 @@ const NO_SEND_FAILS =
 const READS_STAND_INS =
   "the model's own properties expect these values as the plain objects that traces show, on which `size`, `length`, `<` and `===` do not work";
 
-type Facts = Readonly<Record<"canCrash" | "hasFailingSends" | "hasOwnProperties" | "isNetworkRead", boolean>>;
+interface Facts extends Pick<World, "canCrash" | "hasFailingSends" | "isEveryMessageDue"> {
+  readonly hasOwnProperties: boolean;
+  readonly isNetworkRead: boolean;
+}
 
 /** Their assumptions, each as a clause. */
 export function blindSpots(
   calls: Calls,
-  { canCrash, hasFailingSends, hasOwnProperties, isNetworkRead }: Facts,
+  { canCrash, hasFailingSends, hasOwnProperties, isEveryMessageDue, isNetworkRead }: Facts,
 ): string[] {
   const { locals, inputs } = calls.nodes;
   const all = [...calls.all()];
   const reached = [...new Set(all.map(({ next }) => next))].map((next) => locals.decode(next));
-  const commits = ({ local, next }: Call): boolean =>
-    progressOf(locals.decode(next)) > progressOf(locals.decode(local));
+  // The observer does not see the commit of a call that a crash interrupts, nor a leader that has only answered.
+  const tellsEarly = ({ local, next, effects }: Call): boolean => {
+    const [before, after] = [locals.decode(local), locals.decode(next)];
+    const commits = progressOf(after) > progressOf(before);
+    if (!commits && (before.leads || !after.leads)) return false;
+    const kinds = effects.map((effect) => (typeof effect === "number" ? "send" : effect.kind));
+    // Another node may pass a message on to a client.
+    const told = kinds.findIndex((kind) => kind === "answer" || (commits && kind === "send"));
+    // Where a message may stay undelivered, the whole call stands in for one that lacks later sends.
+    return (
+      told >= 0 &&
+      kinds.slice(told + 1).some((kind) => kind === "store" || (isEveryMessageDue && kind !== "answer"))
+    );
+  };
   const changes = (reached.some(membersOf) ? all : [])
     .map(({ local, next }): Change => [locals.decode(local), locals.decode(next)])
     .filter(([before, after]) => membersOf(before) && !isSameData(membersOf(before), membersOf(after)));
@@ -49,7 +65,7 @@ export function blindSpots(
     ...(commitsOnlyNoOps(reached) ? [COMMITS_NO_VALUE] : []),
     ...(changes.some(stepsDown) ? [LEAVES_SAFELY] : []),
     ...(changes.some(escapesRules) ? [CHANGE_IS_SAFE] : []),
-    ...(canCrash && all.filter(answersBeforeStore).some(commits) ? [ANSWERS_EARLY] : []),
+    ...(canCrash && all.some(tellsEarly) ? [ANSWERS_EARLY] : []),
     ...(!canCrash && calls.hasStore ? [READS_BACK] : []),
     ...(!hasFailingSends && reached.some(awaitsFailure) ? [NO_SEND_FAILS] : []),
     ...(standIns === "" ? [] : [`${READS_STAND_INS}: ${standIns}`]),
@@ -93,13 +109,6 @@ const lengthOf = ({ compacted = 0, log = [] }: Local): number => compacted + log
 const escapesRules = ([before, after]: Change): boolean =>
   after.leads === true &&
   (lengthOf(after) !== lengthOf(before) + 1 || committedCount(after) === lengthOf(after));
-
-/** The observer does not see the commit of a call that a crash interrupts. */
-function answersBeforeStore({ effects }: Call): boolean {
-  // Another node may pass a message on to a client.
-  const kinds = effects.map((effect) => (typeof effect === "number" ? "answer" : effect.kind));
-  return kinds.includes("answer") && kinds.indexOf("answer") < kinds.lastIndexOf("store");
-}
 
 /** `$Set in votes`: hosts write what JSON lacks as an object with one such key. */
 function standInsOf(reached: readonly Local[], all: readonly Call[], messages: readonly object[]): string[] {

@@ -18,6 +18,7 @@ export function unobservedFields(calls: Calls, properties: readonly string[]): s
   const isMereElection =
     own.length === 0 &&
     all.some(({ leads }) => leads) &&
+    all.every((one) => isBlank(one.log) && committedCount(one) === 0) &&
     [...calls.all()].every(({ input }) => inputs.decode(input).kind !== "request");
   // Go shows a field that the harness has not filled in as 0, false or an empty list.
   const mayBeMissing = (name: keyof Local): boolean =>
@@ -26,10 +27,11 @@ export function unobservedFields(calls: Calls, properties: readonly string[]): s
   const lacksLog =
     (mayBeMissing("log") && !all.some(({ applied }) => Array.isArray(applied))) ||
     (!isNever("log") && all.some(commitsWithoutLog));
-  const lacksCommits =
-    all.some(({ log }) => log?.length) &&
-    (isNever("committed") || mayBeMissing("committed")) &&
-    isNever("applied");
+  const isNeverCommitted = mayBeMissing("committed") && isNever("applied");
+  const lacksCommits = all.some(
+    ({ log, committed, applied }) =>
+      log?.length && (committed === undefined ? applied === undefined : isNeverCommitted),
+  );
   const lacksMembers = all.some(membersOf)
     ? !all.every(membersOf)
     : own.some((name) => LIKE_MEMBERS.test(name));
