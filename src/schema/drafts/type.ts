@@ -54,6 +54,7 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
   /** Decoded values by their codes. */
   readonly #kept: (V | undefined)[] | Map<number, V>;
   #initial: V | undefined;
+  #isKeptWhole = false;
   #order: "open" | "listed" | "shared" = "open";
 
   constructor(size: number, domain: string) {
@@ -181,7 +182,11 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
   /** All values, in the order of their codes. */
   values(): V[] {
     this.#leaveOpen("listed");
-    return Array.from({ length: this.size }, (_, code) => this.decode(code));
+    const all = Array.from({ length: this.size }, (_, code) => this.decode(code));
+    // A model may keep some of them, and compare them by identity.
+    if (!this.isLasting && !this.#isKeptWhole) all.forEach(keepForGood);
+    this.#isKeptWhole = true;
+    return all;
   }
 
   allocate(space: Allocator): Address {

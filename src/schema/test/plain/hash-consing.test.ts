@@ -11,6 +11,14 @@ test("the initial value of a large type outlasts an eviction", () => {
   expect([log.decode(0) === empty, log.decode(log.size - 1) === other]).toEqual([true, false]);
 });
 
+test("the listed values of a large type outlast an eviction", () => {
+  const pair = option(record({ term: range(1, 1024), index: range(1, 1024) }));
+  const last = pair.values().at(-1);
+  hashCons(Object.freeze(["y".repeat(2 ** 24)]), false);
+  evictIfFull();
+  expect(pair.decode(pair.size - 1)).toBe(last);
+});
+
 const twoOrders = () =>
   [option(record({ a: flag(), b: flag() })), option(record({ b: flag(), a: flag() }))] as const;
 
