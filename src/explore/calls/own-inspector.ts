@@ -66,6 +66,8 @@ export interface FunctionFacts {
   readonly start: (Debugger.Location & { readonly columnNumber: number }) | undefined;
   /** The enclosing scopes, innermost first, without the global one. */
   readonly scopes: readonly { readonly [name: string]: unknown }[];
+  /** Whether it stands in a `with` statement, whose scope lacks the names that its object inherits. */
+  readonly isInWith: boolean;
 }
 
 export function factsOf(code: object): FunctionFacts {
@@ -80,6 +82,7 @@ export function factsOf(code: object): FunctionFacts {
     return {
       start: location?.value,
       scopes: scopes.filter(({ description }) => description !== "Global").map(({ object }) => object),
+      isInWith: scopes.some(({ description }) => description.startsWith("With Block")),
     };
   });
 }

@@ -3,6 +3,7 @@
 import { types } from "node:util";
 import type { Function as FunctionNode } from "acorn";
 import { Place, Scalar } from "../../schema/drafts/type.ts";
+import { nodesIn } from "../../schema/plain/function-source.ts";
 import { literal, type Term } from "../logic/term.ts";
 import { Callable, callWith, type Source } from "../values/callable.ts";
 import { CHANGES_OUTSIDE, execution, refuse, Unprovable } from "../values/execution.ts";
@@ -82,7 +83,8 @@ export class Program {
           listOf([...real].map(([key, value]) => LocalMap.entry(this.valueOf(key), this.valueOf(value)))),
         );
     }
-    if (!isData || !isBelow("isPrototypeOf")) return new Instance(real, this);
+    const isPlain = isBelow("isPrototypeOf") && Reflect.ownKeys(prototype).every((name) => name in {});
+    if (!isData || !isPlain) return new Instance(real, this);
     return new Fields(Object.entries(real).map(([name, field]) => [name, this.valueOf(field)])).frozen();
   }
 
@@ -90,6 +92,8 @@ export class Program {
     const reflection =
       reflect(real) ??
       refuse(`a proof cannot follow ${real.name || "this function"}, which has no source in JavaScript`);
+    if (reflection.isInWith)
+      refuse(`a proof cannot follow ${real.name || "a function"} within a with statement`);
     const write = outerWriteIn(reflection.syntax);
     if (write !== undefined) throw new Unprovable(reflection.placeOf(write), CHANGES_OUTSIDE);
     const scopeOf = (name: string) => reflection.scopes.find((one) => Object.hasOwn(one, name));
@@ -135,17 +139,22 @@ class Instance extends Opaque {
   override read(key: Term): Value {
     if (key.literal === undefined) return super.read(key);
     const name = String(key.literal);
-    const getter = isModule(this.#real) ? undefined : getterOf(this.#real, name);
+    const getter = getterOf(this.#real, name);
     // One real call would stand for all, although a getter can count or read a clock.
-    return getter !== undefined && !isBuiltIn(getter, name)
+    return getter !== undefined && !isBuiltIn(getter, name) && !isExport(getter, this.#real)
       ? callWith(this.#program.valueOf(getter), this, List.of([]))
       : this.#program.valueOf(Reflect.get(this.#real, name));
   }
 }
 
-/** Bundlers and test runners write getters for its exports, which only hand out a variable. */
-const isModule = (real: object): boolean =>
-  Reflect.get(real, Symbol.toStringTag) === "Module" || "__esModule" in real;
+/** Bundlers and test runners write getters for the exports of a module, which only hand out a variable. */
+function isExport(getter: RealFunction, real: object): boolean {
+  const isModule = Reflect.get(real, Symbol.toStringTag) === "Module" || "__esModule" in real;
+  const syntax = isModule ? reflect(getter)?.syntax : undefined;
+  return syntax !== undefined && !nodesIn(syntax.body).some(({ type }) => ACTING.test(type));
+}
+
+const ACTING = /^(Assignment|Call|New|TaggedTemplate|Update)Expression$/;
 
 /** Such as the `length` of a typed array. A bound function has no source either, but another name. */
 const isBuiltIn = (getter: RealFunction, name: string): boolean =>

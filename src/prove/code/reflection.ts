@@ -12,7 +12,7 @@ import { expressionsAround, namesOfScript, textOf } from "./hidden-names.ts";
 
 export type RealFunction = (...given: never[]) => unknown;
 
-export interface Reflection extends Pick<FunctionFacts, "scopes"> {
+export interface Reflection extends Pick<FunctionFacts, "scopes" | "isInWith"> {
   readonly syntax: FunctionNode;
   /** The expression that was parsed: the function, or an object with it as its method. */
   readonly source: string;
@@ -33,9 +33,10 @@ export function reflect(code: RealFunction): Reflection | undefined {
   const parsed = parse(`(${text})`, 1) ?? parse(`({${text}})`, 2);
   if (parsed === undefined) return undefined;
   const { syntax, source, offset } = parsed;
-  const { start, scopes } = ofEngine.get(code) ?? factsOf(code);
+  const facts = ofEngine.get(code) ?? factsOf(code);
+  const { start, scopes, isInWith } = facts;
   const isOfModel = !isEngineFile(scriptAt(start)?.file ?? "");
-  if (!isOfModel) ofEngine.set(code, { start, scopes });
+  if (!isOfModel) ofEngine.set(code, facts);
   const origin = syntax.type === "ArrowFunctionExpression" ? 0 : text.indexOf("(");
   const name = `${start?.scriptId}:${start?.lineNumber}:${start?.columnNumber}:${hashText(text)}`;
   const places = new Map<Node, CodeLocation>();
@@ -60,6 +61,7 @@ export function reflect(code: RealFunction): Reflection | undefined {
     syntax,
     source,
     scopes,
+    isInWith,
     isHidden,
     mayBeUnset,
     placeOf: (node) => entry(places, node, () => placeOf(node)),

@@ -177,6 +177,24 @@ test("a getter that counts is refused", async () => {
   await expect(stepsCompared("bit", "s.bit = own.next;", outside)).rejects.toThrow("cannot assign count");
 });
 
+test.for([
+  [
+    "let calls = 0; const own = { __esModule: true, get next() { return calls++ % 2; } };",
+    "outside the state",
+  ],
+  [
+    'const own = new Function("with (Object.create({ Number: 1 })) return { get next() { return Number; } }")();',
+    "within a with statement",
+  ],
+])("%s is refused", async ([outside, message]) => {
+  await expect(stepsCompared("bit", "s.bit = own.next;", outside)).rejects.toThrow(message);
+});
+
+test("a constant has the fields of a prototype that only looks like Object's", async () => {
+  const outside = "const own = { __proto__: { __proto__: null, isPrototypeOf: 0, one: 1 } };";
+  expect(await stepsCompared("bit", "s.bit = own.one ?? 0;", outside)).toBeGreaterThan(0);
+});
+
 test("a function that calls its own name, which has got another value, is refused", async () => {
   const outside = "function last(n) { return n > 0 ? last(0) : 0; } const first = last; last = () => 1;";
   await expect(stepsCompared("bit", "s.bit = first(1);", outside)).rejects.toThrow("another value outside");
