@@ -23,10 +23,14 @@ type Members struct {
 }
 
 // withMembers adds the members of a node, if it names any, to the further fields of its observation.
-func withMembers(observation Observation, node any) Observation {
+func withMembers(observation Observation, node any, lost *losses) Observation {
 	member, isMember := node.(Member)
 	if !isMember {
 		refuseNearMember(node)
+		// It may be the method of a library that the node embeds.
+		if _, has := reflect.TypeOf(node).MethodByName("Members"); has {
+			*lost = append(*lost, "the method Members, which returns no *node.Members")
+		}
 		return observation
 	}
 	if members := member.Members(); members != nil {

@@ -65,11 +65,22 @@ func TestAMethodMembersThatWouldNotBeCalledIsRefused(t *testing.T) {
 	for node, isWrong := range map[any]bool{&givesNoPointer{}: true, needsPointer{}: true, &needsPointer{}: false, 0: false} {
 		func() {
 			defer func() { recover() }()
-			withMembers(Observation{}, node)
+			withMembers(Observation{}, node, new(losses))
 		}()
 		if isRefused := noted.Swap(nil) != nil; isRefused != isWrong {
 			t.Errorf("a %T is refused: %v", node, isRefused)
 		}
+	}
+}
+
+type listsVoters struct{}
+
+func (listsVoters) Members() []int { return nil }
+
+func TestAnotherMethodMembersIsNamed(t *testing.T) {
+	var lost losses
+	if withMembers(Observation{}, listsVoters{}, &lost); len(lost) != 1 {
+		t.Errorf("it names %v", lost)
 	}
 }
 

@@ -102,7 +102,7 @@ func (s *server[Message, Request]) answer(line []byte) (outcome reply) {
 }
 
 func (s *server[Message, Request]) observe() (seen Observation) {
-	method := func() { seen = withMembers(s.node.Observe(), s.node) }
+	method := func() { seen = withMembers(s.node.Observe(), s.node, &s.host.lost) }
 	if current == nil {
 		method()
 	} else {

@@ -29,6 +29,8 @@ const REPEATED_FOR_EVER =
   "for these properties, the network repeats every message for ever, so a node that fails to send one again goes unnoticed: the network `bags` would show that";
 const REPEATED_UNTIL_QUIET =
   "during the script, the network repeats every message until no copy changes anything";
+const REACCEPTS =
+  "as `reaccepts` says, a quorum accepts a leader's adopted entries anew in its term before it commits them, and later leaders prefer them by that term";
 const NODES_AS_SHOWN =
   "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node may crash and restart in one step, or be down in between, without fields";
 const STEPS_AS_TAKEN =
@@ -90,6 +92,7 @@ export function assumptionsOf({ host, count, settings }: Nodes, world: World, de
       (lost) => `it does not matter that JSON leaves ${lost} out of the settings and requests`,
     ),
     ...quorumAssumptions(world, count),
+    ...(world.reaccepts ? [REACCEPTS] : []),
     ...(read.has(ANY_FIELD) || read.has("nodes") ? [NODES_AS_SHOWN] : []),
     ...(world.isEveryRequestSeen && world.requests.length > 0 ? [FIRST_RESULTS] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
@@ -137,6 +140,7 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
     ...blindSpots(calls, {
       ...world,
       hasOwnProperties: read.size > 0,
+      areAnswersRead: read.size > 0 || kept.includes("linearizable"),
       isNetworkRead: read.has("network") || read.has(ANY_FIELD),
     }),
     ...(names === "" ? [] : [`log entries with the same term and value are equal, whatever their ${names}`]),

@@ -98,6 +98,7 @@ test.for<[Partial<NodeOptions>, RegExp]>([
   [{}, /repeats no message/],
   [{ network: "channels" }, /keep their order.*even in a crash.*right behind/],
   [{ faults: { crash: 1 } }, /each store is atomic.*a stored null/],
+  [{ reaccepts: true }, /accepts a leader's adopted entries anew/],
   [{ queues: ["disk"] }, /one queue finish in the order/],
   [{ properties: ({ always }) => ({ own: always((s) => !s.nodes.get(0).leads) }) }, /only term and value/],
   [{ properties: ({ always }) => ({ own: always((s) => s.requests.length < 2) }) }, /twice is listed once/],

@@ -97,3 +97,27 @@ test("a node may crash before the first store of its start if a property counts 
   const { counterexample } = await check(modelOf(host, { nodes: 1, faults: { crash: 1 }, properties }));
   expect(counterexample?.name).toBe("counts");
 });
+
+test("a stand-in within an answer is named if there is an object", async () => {
+  const host = plainHost({
+    start: () => ({}),
+    step: (_, { kind }, effects) => {
+      if (kind === "request") effects.push({ kind: "answer", id: 1, result: { $Set: [0] } });
+    },
+    observe: () => ({}),
+  });
+  const object = { initial: 0, apply: () => [0, { $Set: [0] }], key: String };
+  const { remarks } = await check(modelOf(host, { request: 1, requests: () => [["read"]], object } as never));
+  expect(remarks!.join()).toContain("do not work: $Set in results");
+});
+
+test("a leader is named that changes its members and its term as it steps down", async () => {
+  const host = plainHost({
+    start: ({ node }) => ({ term: 1, leads: node === 0, committed: 0, members: { voters: [0] } }),
+    step(self) {
+      if (self.leads) Object.assign(self, { term: 2, leads: false, members: { voters: [1] } });
+    },
+    observe: (self) => self,
+  });
+  expect((await check(modelOf(host))).remarks!.join()).toContain("steps down in the same call");
+});

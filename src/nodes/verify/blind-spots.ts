@@ -4,7 +4,7 @@ import { membersOf } from "../../refine/members.ts";
 import { committedCount } from "../../refine/observation.ts";
 import { isSameData } from "../../schema/plain/same.ts";
 import type { Call, Calls } from "../calls/calls.ts";
-import type { Local } from "../calls/values.ts";
+import type { Delivery, Local } from "../calls/values.ts";
 import type { World } from "../steps/cluster.ts";
 
 const APPLIES_ITS_LOG =
@@ -16,7 +16,7 @@ const COMMITS_NO_VALUE =
 const LEAVES_SAFELY =
   "a change of members is safe if its leader steps down in the same call: Adore's rules are not tested there";
 const CHANGE_IS_SAFE =
-  "a leader keeps Adore's R2 and R3 where it acts on a change of members later than it appends it, commits it at once, or appends another entry first: only a loss of data would show a breach there";
+  "a leader keeps Adore's R2 and R3 where it acts on a change of members later than it appends it, or in a call that also commits or first appends another entry: only a loss of data would show a breach there";
 const ANSWERS_EARLY =
   "where a node commits or takes the lead, and tells of it before a later store or send, a crash in between undoes nothing that it has told: only `object` and a later request would show that";
 const READS_BACK =
@@ -24,17 +24,18 @@ const READS_BACK =
 const NO_SEND_FAILS =
   "no send or call is reported as failed, although a node has some that can fail: only the option `sendFailed` would try that";
 const READS_STAND_INS =
-  "the model's own properties expect these values as the plain objects that traces show, on which `size`, `length`, `<` and `===` do not work";
+  "the model's own properties and its object expect these values as the plain objects that traces show, on which `size`, `length`, `<` and `===` do not work";
 
 interface Facts extends Pick<World, "canCrash" | "hasFailingSends" | "isEveryMessageDue"> {
   readonly hasOwnProperties: boolean;
+  readonly areAnswersRead: boolean;
   readonly isNetworkRead: boolean;
 }
 
 /** Their assumptions, each as a clause. */
 export function blindSpots(
   calls: Calls,
-  { canCrash, hasFailingSends, hasOwnProperties, isEveryMessageDue, isNetworkRead }: Facts,
+  { canCrash, hasFailingSends, hasOwnProperties, areAnswersRead, isEveryMessageDue, isNetworkRead }: Facts,
 ): string[] {
   const { locals, inputs } = calls.nodes;
   const all = [...calls.all()];
@@ -54,11 +55,19 @@ export function blindSpots(
     );
   };
   const changes = (reached.some(membersOf) ? all : [])
-    .map(({ local, next }): Change => [locals.decode(local), locals.decode(next)])
+    .map(
+      ({ local, next, input }): Change => [
+        locals.decode(local),
+        locals.decode(next),
+        inputs.decode(input).kind,
+      ],
+    )
     .filter(([before, after]) => membersOf(before) && !isSameData(membersOf(before), membersOf(after)));
   const sent = new Set(isNetworkRead ? all.flatMap(({ effects }) => effects) : []);
   const messages = [...sent].flatMap((one) => (typeof one === "number" ? inputs.decode(one) : []));
-  const standIns = hasOwnProperties ? standInsOf(reached, all, messages).join(", ") : "";
+  const standIns = standInsOf(hasOwnProperties ? reached : [], areAnswersRead ? all : [], messages).join(
+    ", ",
+  );
   return [
     ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),
     ...(reached.some(listsFewerThanCompacted) ? [SNAPSHOT_IS_WHOLE] : []),
@@ -97,18 +106,19 @@ function commitsOnlyNoOps(reached: readonly Local[]): boolean {
   );
 }
 
-/** A node before and after a call that changes its members. */
-type Change = readonly [before: Local, after: Local];
+/** A node before and after a call that changes its members, and the kind of its input. */
+type Change = readonly [before: Local, after: Local, kind: Delivery["kind"]];
 
-const stepsDown = ([before, after]: Change): boolean =>
-  before.leads === true && !after.leads && before.term === after.term;
+/** A message of a later term deposes it instead, and may bring other members. */
+const stepsDown = ([before, after, kind]: Change): boolean =>
+  before.leads === true && !after.leads && (before.term === after.term || kind !== "message");
 
 const lengthOf = ({ compacted = 0, log = [] }: Local): number => compacted + log.length;
 
-/** The observer knows where a change stands in the log only if it is the one new entry, and is not yet committed. */
+/** The observer knows where a change stands in the log only if it is the one new entry, and cannot tell whether a commit came before it. */
 const escapesRules = ([before, after]: Change): boolean =>
   after.leads === true &&
-  (lengthOf(after) !== lengthOf(before) + 1 || committedCount(after) === lengthOf(after));
+  (lengthOf(after) !== lengthOf(before) + 1 || committedCount(after) > committedCount(before));
 
 /** `$Set in votes`: hosts write what JSON lacks as an object with one such key. */
 function standInsOf(reached: readonly Local[], all: readonly Call[], messages: readonly object[]): string[] {
