@@ -1,8 +1,8 @@
 /** Words what a verdict on black-box nodes rests on: the runs that it leaves out, and its assumptions. */
 
 import type { Account } from "../model/model.ts";
-import { majorityOf } from "../refine/members.ts";
-import type { Nodes } from "./calls/calls.ts";
+import { majorityOf, membersOf } from "../refine/members.ts";
+import type { Calls, Nodes } from "./calls/calls.ts";
 import { ANY_FIELD } from "./fields-read.ts";
 import { lostInPrinting, misprintedIn } from "./hosts/exact-json.ts";
 import { DUMP_IS_WHOLE } from "./hosts/host.ts";
@@ -110,6 +110,14 @@ function quorumAssumptions({ quorum }: World, nodes: number): string[] {
     : [];
 }
 
+/** How many voters the observed configurations have, where that is not all nodes. */
+function otherSizesOf(calls: Calls): number[] {
+  const { locals, count } = calls.nodes;
+  const reached = new Set(Array.from(calls.all(), ({ next }) => next));
+  const sizes = [...reached].map((next) => membersOf(locals.decode(next))?.voters.length ?? 0);
+  return [...new Set(sizes)].filter((size) => size > 0 && size !== count).sort((a, b) => a - b);
+}
+
 const inputsRemark = (most: number): string =>
   `only runs with at most ${most} of all timers, requests and failed sends together`;
 
@@ -137,6 +145,7 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
     ...assumptions.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
     ...(lost === "" ? [] : [`what JSON leaves out of effects and observations does not matter: ${lost}`]),
     ...(unobserved === "" ? [] : [`${LACKS_NOTHING}: ${unobserved}`]),
+    ...otherSizesOf(calls).flatMap((voters) => quorumAssumptions(world, voters)),
     ...blindSpots(calls, {
       ...world,
       hasOwnProperties: read.size > 0,

@@ -52,6 +52,7 @@ export function checkOptions(options: NodeOptions): void {
     if (stray !== undefined) throw noField(name, stray, what, known);
   };
   requireAmong(Object.keys(options), "the options of nodeModel", OPTIONS);
+  if (typeof faults !== "object") refuse("faults must be an object with their budgets, as in { crash: 1 }");
   requireAmong(Object.keys(faults), "faults", FAULTS);
   requireAmong(without, "the built-in properties", BUILT_IN_PROPERTIES);
   if (typeof host !== "function" && typeof host?.run !== "function")

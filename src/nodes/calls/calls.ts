@@ -7,12 +7,11 @@
  */
 
 import { entry } from "../../schema/plain/entry.ts";
-import { isSame } from "../../schema/plain/same.ts";
 import { DictionaryFull, type InternedType } from "../../schema/types/interned.ts";
 import { type Effect, type Host, HostError, type Json, type Stored, type TimerUses } from "../hosts/host.ts";
 import { checkedRun } from "./checked-run.ts";
 import { explain } from "./mismatch.ts";
-import { type NumberedOutcome, type Shown, shownBy } from "./outcome.ts";
+import { areAlike, type NumberedOutcome, type Shown, shownBy } from "./outcome.ts";
 import type { Recall } from "./shared-calls.ts";
 import { TimerNames } from "./timer-names.ts";
 import type { UnreadFields } from "./unread-fields.ts";
@@ -107,19 +106,19 @@ export class Calls {
 
   /** Whether a node that has got `history` does with an input what a call says. Nothing is remembered. */
   agrees(history: readonly number[], call: Call): boolean {
-    return isSame(this.#run(call.local, history, call.input).outcome, this.#outcomeOf(call));
+    return areAlike(this.#run(call.local, history, call.input).outcome, this.#outcomeOf(call));
   }
 
   /** Requires what {@link agrees} asks. The history must be a way along known calls.  @throws HostError */
   confirm(history: readonly number[], call: Call): void {
     const found = this.#run(call.local, history, call.input).outcome;
-    if (isSame(found, this.#outcomeOf(call))) return;
+    if (areAlike(found, this.#outcomeOf(call))) return;
     // The node may have left that way earlier.
     let local = history.length === 0 ? call.local : this.#downBefore(history[0]!);
     for (const [i, input] of history.entries()) {
       const earlier = this.known.get(local)!.get(input)!;
       const { outcome } = this.#run(local, history.slice(0, i), input);
-      if (!isSame(outcome, this.#outcomeOf(earlier)))
+      if (!areAlike(outcome, this.#outcomeOf(earlier)))
         throw this.#mismatch(earlier, history.slice(0, i), outcome);
       local = earlier.next;
     }
@@ -215,6 +214,8 @@ export class Calls {
   #learn(call: Call): void {
     const calls = entry(this.known, call.local, () => new Map<number, Call>());
     const known = calls.get(call.input);
+    // Two threads may have made the same call. The journal's first outcome counts.
+    if (known && areAlike(this.#outcomeOf(known), this.#outcomeOf(call))) return;
     if (known) throw this.#mismatch(known, this.historyOf(call.local), this.#outcomeOf(call));
     calls.set(call.input, call);
     if (!this.#origins.has(call.next)) this.#origins.set(call.next, call);

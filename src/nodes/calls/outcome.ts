@@ -20,6 +20,10 @@ export interface Shown {
   readonly lost: readonly string[] | undefined;
 }
 
+/** Any two failures are alike, since their texts may have times or addresses, and the node does nothing more. */
+export const areAlike = (one: NumberedOutcome, other: NumberedOutcome): boolean =>
+  [one, other].every(({ next }) => next._host.failure !== undefined) || isSame(one, other);
+
 export const shownBy = (before: Local, input: Input, result: Result): Shown => ({
   outcome: outcomeOf(before, input, result),
   timers: "failure" in result ? undefined : result.timers,

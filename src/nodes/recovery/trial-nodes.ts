@@ -5,10 +5,9 @@
 
 import { showOwner } from "../../ado/ado-r.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { isSame } from "../../schema/plain/same.ts";
 import type { Calls } from "../calls/calls.ts";
 import { explain, shownAfter } from "../calls/mismatch.ts";
-import type { Shown } from "../calls/outcome.ts";
+import { areAlike, type Shown } from "../calls/outcome.ts";
 import { type Delivery, type Local, printDelivery } from "../calls/values.ts";
 import { HostError } from "../hosts/host.ts";
 
@@ -109,7 +108,7 @@ export class TrialNodes {
       this.#run(node, histories[0], input).outcome,
       this.#run(node, history, input).outcome,
     ] as const;
-    if (isSame(...outcomes)) return;
+    if (areAlike(...outcomes)) return;
     if (history.length <= MAX_COMPARED)
       throw explain(this.#calls.nodes, { local: node.local, histories, input, outcomes });
     // To shorten such a history would take minutes.

@@ -121,3 +121,33 @@ test("a leader is named that changes its members and its term as it steps down",
   });
   expect((await check(modelOf(host))).remarks!.join()).toContain("steps down in the same call");
 });
+
+test("a failure whose text has a time violates no-trap", async () => {
+  let time = 0;
+  const host = plainHost({
+    start: () => ({}),
+    step() {
+      throw new Error(`fatal at ${time++}`);
+    },
+    observe: () => ({}),
+  });
+  const { counterexample } = await check(modelOf({ ...host, isDeterministic: false }));
+  expect(counterexample?.name).toBe("no-trap");
+});
+
+test("a quorum is named that is no majority of the observed voters", async () => {
+  const host = plainHost({
+    start: () => ({}),
+    step: () => {},
+    observe: () => ({ committed: 0, members: { voters: [0, 1] } }),
+  });
+  const { remarks } = await check(modelOf(host, { nodes: 3, quorum: (nodes) => Math.ceil(nodes / 2) }));
+  expect(remarks).toContain("assumed: it is enough that 1 of 2 nodes hold a committed entry");
+});
+
+test("faults cannot be a function", () => {
+  const host = plainHost({ start: () => ({}), step: () => {}, observe: () => ({}) });
+  expect(() => modelOf(host, { faults: (() => ({ crash: 1 })) as never })).toThrow(
+    "faults must be an object",
+  );
+});

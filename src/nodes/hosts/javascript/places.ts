@@ -48,9 +48,9 @@ export class Places {
     return top && this.of(top)!.startsWith(`${basename(this.#setup.harness)}:`) ? top : undefined;
   }
 
-  /** Whether the bundle has code from more than one file. */
+  /** Whether the bundle has code from more than one file, apart from its imports of Muchado. */
   get hasOtherSources(): boolean {
-    return this.#bundle.map!.payload.sources.length > 1;
+    return this.#bundle.map!.payload.sources.filter((source) => !source.startsWith("engine:")).length > 1;
   }
 
   #topOf(thrown: unknown): Position | undefined {

@@ -61,7 +61,7 @@ export const node = {
       "harness.js": harness('import { Server } from "./server.js";'),
       "server.js": `export ${server}`,
     }),
-    together: hostOf({ "harness.js": harness(server) }),
+    together: hostOf({ "harness.js": harness(`import "muchado/nodes"; ${server}`) }),
   };
   const run = (files: keyof typeof hosts, deed: string) => hosts[files].run([start(), message(deed)]);
 

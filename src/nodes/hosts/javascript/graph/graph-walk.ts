@@ -173,8 +173,7 @@ export class GraphWalk {
     else if (types.isDate(object)) this.#value(Date.prototype.getTime.call(object), this.#label("time"));
     else if (types.isRegExp(object)) this.#list("pattern", [object.source, object.flags]);
     else if (types.isBoxedPrimitive(object)) this.#value(object.valueOf(), this.#label("value"));
-    else if (types.isAnyArrayBuffer(object))
-      this.#value(Buffer.from(object).toString("base64"), this.#label("bytes"));
+    else if (types.isAnyArrayBuffer(object)) this.#value(bytesOf(object), this.#label("bytes"));
     else if (ArrayBuffer.isView(object))
       this.#list("view", [object.buffer, object.byteOffset, object.byteLength]);
     else if (types.isWeakMap(object) || types.isWeakSet(object)) this.#lastingEntries(object);
@@ -290,4 +289,13 @@ function isNoState(object: object, key: PropertyKey): boolean {
     typeof stack === "string" &&
     (stack.includes("\n    at ") || stack.endsWith(object.message || object.name))
   );
+}
+
+function bytesOf(buffer: ArrayBufferLike): string {
+  try {
+    return Buffer.from(buffer).toString("base64");
+  } catch {
+    // Node 20 has no other way to tell.
+    return "(detached)";
+  }
 }
