@@ -46,7 +46,8 @@ export function assumedOf({ obligations, steps, system }: Translation, instance:
     ...about(has("next state"), "these return no promise and no next state, and assign none to a variable"),
     ...about(has("declaration"), "these declare no type, action or property that `system` could not declare"),
     ...about(
-      ({ absences }) => absences.some(mayBeMisspelt),
+      // What `chosen` offers may be of any type.
+      ({ absences, doubts }) => absences.some((one) => doubts.has("chosen object") || mayBeMisspelt(one)),
       "these read no field that a value of the state lacks",
     ),
   ];

@@ -82,7 +82,8 @@ class Constructor extends Callable {
   override read(key: Term): Value {
     const { functions, constants } = this.#statics;
     if (constants?.has(key.literal)) return numberValue(constants.get(key.literal)!);
-    return functions ? lookUp(functions, key.literal) : super.read(key);
+    if (functions !== undefined) return lookUp(functions, key.literal);
+    return refuse(`a proof cannot read ${key.literal ?? "a computed field"} of ${this.name}`);
   }
 }
 

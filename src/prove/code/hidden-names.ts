@@ -8,7 +8,7 @@ import type { Debugger } from "node:inspector";
 import { type AnyNode, parse } from "acorn";
 import { inspecting, post } from "../../explore/calls/own-inspector.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { childrenOf, namesIn, nodesIn } from "../../schema/plain/function-source.ts";
+import { namesIn, nodesIn } from "../../schema/plain/function-source.ts";
 
 export interface NamedExpression {
   readonly name: string;
@@ -79,14 +79,11 @@ function findNames(script: string): Names {
 const declares = (node: AnyNode, name: string): boolean =>
   node.type === "VariableDeclaration" && node.declarations.some(({ id }) => namesIn(id).includes(name));
 
-const mayJump = (node: AnyNode): boolean =>
-  /^(Return|Break|Continue|Throw)Statement$/.test(node.type) ||
-  (!("params" in node) && childrenOf(node).some(mayJump));
-
 function isSkippableIn(block: readonly AnyNode[], name: string): boolean {
   const at = block.findIndex((one) => declares(one, name));
-  if (at < 0 || !block.slice(0, at).some(mayJump)) return false;
-  const earlier = block.filter(({ type }, i) => i < at || type === "FunctionDeclaration");
+  // Nearly any statement may jump, if only by an exception.
+  if (at < 0) return false;
+  const earlier = block.filter(({ type }, i) => i <= at || type === "FunctionDeclaration");
   const functions = earlier.flatMap(nodesIn).filter((node) => "params" in node);
   return functions.flatMap(nodesIn).some((node) => node.type === "Identifier" && node.name === name);
 }

@@ -1,7 +1,7 @@
 /** Turns the real functions and objects of a running program into symbolic values. The prover reads the very code that a search runs. */
 
 import { types } from "node:util";
-import type { Function as FunctionNode } from "acorn";
+import type { AnyNode, Function as FunctionNode, TryStatement } from "acorn";
 import { Place, Scalar } from "../../schema/drafts/type.ts";
 import { nodesIn } from "../../schema/plain/function-source.ts";
 import { literal, type Term } from "../logic/term.ts";
@@ -54,8 +54,18 @@ export class Program {
     );
   }
 
+  /** The getter of a module's export. Test runners catch the error of a variable that is not yet set, and all are set by now. */
+  exportOf(getter: RealFunction): Value {
+    return new Closure(() => {
+      const { syntax, ...rest } = this.#open(getter);
+      const [first, ...others] = syntax.body.type === "BlockStatement" ? syntax.body.body : [];
+      const isGuarded = first?.type === "TryStatement" && others.length === 0 && isPlainExport(first);
+      return { ...rest, syntax: isGuarded ? { ...syntax, body: first.block } : syntax };
+    });
+  }
+
   #objectValue(real: object): Value {
-    if (types.isProxy(real)) return new Opaque("a proxy", typeof real);
+    if (hasProxy(real)) return new Opaque("a proxy", typeof real);
     if (typeof real === "function") return new Closure(() => this.#open(real as RealFunction));
     const fields = Object.getOwnPropertyDescriptors(real);
     const names = Reflect.ownKeys(fields).filter((name) => !(Array.isArray(real) && name === "length"));
@@ -140,21 +150,26 @@ class Instance extends Opaque {
     if (key.literal === undefined) return super.read(key);
     const name = String(key.literal);
     const getter = getterOf(this.#real, name);
+    if (getter === undefined || isBuiltIn(getter, name))
+      return this.#program.valueOf(Reflect.get(this.#real, name));
     // One real call would stand for all, although a getter can count or read a clock.
-    return getter !== undefined && !isBuiltIn(getter, name) && !isExport(getter, this.#real)
-      ? callWith(this.#program.valueOf(getter), this, List.of([]))
-      : this.#program.valueOf(Reflect.get(this.#real, name));
+    const code = isModule(this.#real) ? this.#program.exportOf(getter) : this.#program.valueOf(getter);
+    return callWith(code, this, List.of([]));
   }
 }
 
-/** Bundlers and test runners write getters for the exports of a module, which only hand out a variable. */
-function isExport(getter: RealFunction, real: object): boolean {
-  const isModule = Reflect.get(real, Symbol.toStringTag) === "Module" || "__esModule" in real;
-  const syntax = isModule ? reflect(getter)?.syntax : undefined;
-  return syntax !== undefined && !nodesIn(syntax.body).some(({ type }) => ACTING.test(type));
-}
+const hasProxy = (real: object | null): boolean =>
+  real !== null && (types.isProxy(real) || hasProxy(Object.getPrototypeOf(real)));
 
-const ACTING = /^(Assignment|Call|New|TaggedTemplate|Update)Expression$/;
+const isModule = (real: object): boolean =>
+  Reflect.get(real, Symbol.toStringTag) === "Module" || "__esModule" in real;
+
+/** `try { return name; } catch {}`, or the same with `other.name`. */
+function isPlainExport({ block, handler, finalizer }: TryStatement): boolean {
+  const isSimple = ({ type }: AnyNode): boolean =>
+    /^(BlockStatement|ReturnStatement|MemberExpression|Identifier|Literal)$/.test(type);
+  return !finalizer && handler?.body.body.length === 0 && nodesIn(block).every(isSimple);
+}
 
 /** Such as the `length` of a typed array. A bound function has no source either, but another name. */
 const isBuiltIn = (getter: RealFunction, name: string): boolean =>

@@ -13,12 +13,23 @@ import type { StatePart } from "../state/layout.ts";
 import { rangeScalar, type Scalar, symbolsFor } from "../state/scalars.ts";
 import { asType, type Type } from "../state/types.ts";
 import { call } from "../values/callable.ts";
-import { forked, hazard, refuse, seal, where as within } from "../values/execution.ts";
+import { execution, forked, hazard, refuse, seal, where as within } from "../values/execution.ts";
 import { Unique } from "../values/journal.ts";
 import type { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { asFamily, family, variablesOf } from "../values/segment.ts";
-import { distribute, firstOf, holdsOf, kindOf, NEVER, replaced, truth, type Value } from "../values/value.ts";
+import {
+  casesOf,
+  distribute,
+  firstOf,
+  holdsOf,
+  kindOf,
+  NEVER,
+  replaced,
+  Thing,
+  truth,
+  type Value,
+} from "../values/value.ts";
 
 /** A value, and the condition under which the parameter can have it. */
 export interface Choice {
@@ -95,7 +106,10 @@ export const chosen = (compute: Value): Value =>
     const values = call(compute, state);
     const isList = holdsOf(values, (one) => literal(isArray(one)));
     hazard("throws", not(isList), "the function given to chosen must return an array");
-    return anyItem(itemsOf(values), name);
+    const choice = anyItem(itemsOf(values), name);
+    if (casesOf(choice.value).some(({ value }) => value instanceof Thing))
+      execution.doubts.add("chosen object");
+    return choice;
   });
 
 /** The elements of a set, or the first messages of channels. */

@@ -186,6 +186,11 @@ test.for([
     'const own = new Function("with (Object.create({ Number: 1 })) return { get next() { return Number; } }")();',
     "within a with statement",
   ],
+  [
+    "let calls = 0; const other = { get next() { return calls++ % 2; } }, own = { __esModule: true, get next() { return other.next; } };",
+    "outside the state",
+  ],
+  ["const own = Object.create(new Proxy({}, { get: () => 1 }));", "a proxy"],
 ])("%s is refused", async ([outside, message]) => {
   await expect(stepsCompared("bit", "s.bit = own.next;", outside)).rejects.toThrow(message);
 });
@@ -283,6 +288,12 @@ test("a body may replace a part by an equal one, and then be disabled", async ()
 test("the console gets no object that prints itself", async () => {
   const body = 'console.log("%s", { toString() { s.last = x; return ""; } });';
   await expect(stepsCompared("last: bit", body)).rejects.toThrow("an object with toString");
+  const inSet = stepsCompared(
+    "last: bit",
+    "console.log(new Set([own]));",
+    "const own = new (class Own {})();",
+  );
+  await expect(inSet).rejects.toThrow("an instance of Own");
 });
 
 test("an inner loop may read what it writes at the index of an outer one", async () => {

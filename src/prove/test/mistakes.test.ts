@@ -81,6 +81,12 @@ test.for([
   expect(await assumedWith(body)).toEqual([expect.stringMatching(text)]);
 });
 
+test("the verdict names a missing field of what may be a chosen record", async () => {
+  const parts =
+    "actions: { go: action({ job: chosen(() => [null, ...jobs]) }, (s, { job }) => !(job ?? { type: 'put', isUrgent: false }).isUrgnet) }";
+  expect(await assumedFor(instanceWith(parts))).toEqual([expect.stringMatching(/lacks: go$/)]);
+});
+
 test.for([
   large("option(digit).print(1);"),
   "actions: { stay: action({}, () => {}) }, properties: { go: step((_, s) => s.last === null || digit.print(1)) }",
@@ -92,6 +98,7 @@ test.for([
 
 test.for([
   "const get = () => most; if (get) return get; const most = 3;",
+  "let get; try { get = () => most; JSON.parse(''); const most = 3; } catch {} return get;",
   "switch (1) { case 0: const most = 3; case 1: return () => most; }",
 ])("the verdict names a read of a constant that was skipped when the model loaded: %s", async (skipping) => {
   const source = sourceOf({ before, state, parts: large("get();") });

@@ -132,6 +132,7 @@ export type Doubt =
   | "same row"
   | "replacement"
   | "chosen function"
+  | "chosen object"
   | "lost change"
   | "next state"
   | "declaration"

@@ -8,7 +8,7 @@ import { MAX_VALUES, valuesOf } from "../logic/sums.ts";
 import { literal, type Meaning, Term, TRUE, variable } from "../logic/term.ts";
 import { Callable } from "./callable.ts";
 import { refuse } from "./execution.ts";
-import { List } from "./list.ts";
+import { isListed } from "./list.ts";
 import { byValue } from "./numbers.ts";
 import { Fields } from "./record.ts";
 import { casesOf, Opaque, Thing, type Value } from "./value.ts";
@@ -39,7 +39,7 @@ export function requirePrintable(value: Value): void {
     if (isOwn || one instanceof Callable || (one instanceof Opaque && one.type !== "number"))
       refuse(`a proof cannot turn ${isOwn ? "an object with toString or toJSON" : one.noun} into a string`);
     if (one instanceof Fields) for (const [, field] of one.entries()) requirePrintable(field);
-    if (one instanceof List) for (const { item } of one.segments) requirePrintable(item);
+    if (isListed(one) && !one.isDraft) for (const { item } of one.items().segments) requirePrintable(item);
   }
 }
 
