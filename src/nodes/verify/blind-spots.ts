@@ -5,6 +5,7 @@ import { committedCount } from "../../refine/observation.ts";
 import { isSameData } from "../../schema/plain/same.ts";
 import type { Call, Calls } from "../calls/calls.ts";
 import type { Delivery, Local } from "../calls/values.ts";
+import { ANY_FIELD } from "../fields-read.ts";
 import type { World } from "../steps/cluster.ts";
 
 const APPLIES_ITS_LOG =
@@ -26,55 +27,34 @@ const NO_SEND_FAILS =
 const READS_STAND_INS =
   "the model's own properties and its object expect these values as the plain objects that traces show, on which `size`, `length`, `<` and `===` do not work";
 
-interface Facts extends Pick<World, "canCrash" | "hasFailingSends" | "isEveryMessageDue"> {
-  readonly hasOwnProperties: boolean;
-  readonly areAnswersRead: boolean;
-  readonly isNetworkRead: boolean;
+/** What looks at the values of a search, besides the observer. */
+interface Readers {
+  /** The fields of a state that the model's own properties read. */
+  readonly read: ReadonlySet<string>;
+  readonly hasObject: boolean;
 }
 
 /** Their assumptions, each as a clause. */
-export function blindSpots(
-  calls: Calls,
-  { canCrash, hasFailingSends, hasOwnProperties, areAnswersRead, isEveryMessageDue, isNetworkRead }: Facts,
-): string[] {
+export function blindSpots(calls: Calls, world: World, readers: Readers): string[] {
+  const { canCrash, hasFailingSends } = world;
   const { locals, inputs } = calls.nodes;
   const all = [...calls.all()];
   const reached = [...new Set(all.map(({ next }) => next))].map((next) => locals.decode(next));
-  // The observer does not see the commit of a call that a crash interrupts, nor a leader that has only answered.
-  const tellsEarly = ({ local, next, effects }: Call): boolean => {
-    const [before, after] = [locals.decode(local), locals.decode(next)];
-    const commits = progressOf(after) > progressOf(before);
-    if (!commits && (before.leads || !after.leads)) return false;
-    const kinds = effects.map((effect) => (typeof effect === "number" ? "send" : effect.kind));
-    // Another node may pass a message on to a client.
-    const told = kinds.findIndex((kind) => kind === "answer" || (commits && kind === "send"));
-    // Where a message may stay undelivered, the whole call stands in for one that lacks later sends.
-    return (
-      told >= 0 &&
-      kinds.slice(told + 1).some((kind) => kind === "store" || (isEveryMessageDue && kind !== "answer"))
-    );
-  };
-  const changes = (reached.some(membersOf) ? all : [])
-    .map(
-      ({ local, next, input }): Change => [
-        locals.decode(local),
-        locals.decode(next),
-        inputs.decode(input).kind,
-      ],
-    )
-    .filter(([before, after]) => membersOf(before) && !isSameData(membersOf(before), membersOf(after)));
-  const sent = new Set(isNetworkRead ? all.flatMap(({ effects }) => effects) : []);
-  const messages = [...sent].flatMap((one) => (typeof one === "number" ? inputs.decode(one) : []));
-  const standIns = standInsOf(hasOwnProperties ? reached : [], areAnswersRead ? all : [], messages).join(
-    ", ",
-  );
+  const stepOf = ({ local, next, input, effects }: Call): Step => ({
+    before: locals.decode(local),
+    after: locals.decode(next),
+    input: inputs.decode(input),
+    effects,
+  });
+  const changes = (reached.some(membersOf) ? all : []).map(stepOf).filter(changesMembers);
+  const standIns = standInsOf(calls, reached, readers).join(", ");
   return [
     ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),
     ...(reached.some(listsFewerThanCompacted) ? [SNAPSHOT_IS_WHOLE] : []),
     ...(commitsOnlyNoOps(reached) ? [COMMITS_NO_VALUE] : []),
     ...(changes.some(stepsDown) ? [LEAVES_SAFELY] : []),
     ...(changes.some(escapesRules) ? [CHANGE_IS_SAFE] : []),
-    ...(canCrash && all.some(tellsEarly) ? [ANSWERS_EARLY] : []),
+    ...(canCrash && all.some((call) => tellsEarly(stepOf(call), world)) ? [ANSWERS_EARLY] : []),
     ...(!canCrash && calls.hasStore ? [READS_BACK] : []),
     ...(!hasFailingSends && reached.some(awaitsFailure) ? [NO_SEND_FAILS] : []),
     ...(standIns === "" ? [] : [`${READS_STAND_INS}: ${standIns}`]),
@@ -106,22 +86,42 @@ function commitsOnlyNoOps(reached: readonly Local[]): boolean {
   );
 }
 
-/** A node before and after a call that changes its members, and the kind of its input. */
-type Change = readonly [before: Local, after: Local, kind: Delivery["kind"]];
+/** A call, with its numbers decoded. */
+interface Step extends Pick<Call, "effects"> {
+  readonly before: Local;
+  readonly after: Local;
+  readonly input: Delivery;
+}
 
-/** A message of a later term deposes it instead, and may bring other members. */
-const stepsDown = ([before, after, kind]: Change): boolean =>
-  before.leads === true && !after.leads && (before.term === after.term || kind !== "message");
+const changesMembers = ({ before, after }: Step): boolean =>
+  membersOf(before) !== undefined && !isSameData(membersOf(before), membersOf(after));
+
+/** A message of a later term deposes a leader instead, and may bring other members. */
+const stepsDown = ({ before, after, input }: Step): boolean =>
+  before.leads === true && !after.leads && (before.term === after.term || input.kind !== "message");
 
 const lengthOf = ({ compacted = 0, log = [] }: Local): number => compacted + log.length;
 
 /** The observer knows where a change stands in the log only if it is the one new entry, and cannot tell whether a commit came before it. */
-const escapesRules = ([before, after]: Change): boolean =>
+const escapesRules = ({ before, after }: Step): boolean =>
   after.leads === true &&
   (lengthOf(after) !== lengthOf(before) + 1 || committedCount(after) > committedCount(before));
 
+/** The observer does not see the commit of a call that a crash interrupts, nor a leader that has only answered. */
+function tellsEarly({ before, after, effects }: Step, { isEveryMessageDue }: World): boolean {
+  const commits = progressOf(after) > progressOf(before);
+  if (!commits && (before.leads || !after.leads)) return false;
+  const kinds = effects.map((effect) => (typeof effect === "number" ? "send" : effect.kind));
+  // Another node may pass a message on to a client.
+  const told = kinds.findIndex((kind) => kind === "answer" || (commits && kind === "send"));
+  const later = told < 0 ? [] : kinds.slice(told + 1);
+  // Where a message may stay undelivered, the whole call stands in for one that lacks its later sends.
+  return later.some((kind) => kind === "store" || (isEveryMessageDue && kind !== "answer"));
+}
+
 /** `$Set in votes`: hosts write what JSON lacks as an object with one such key. */
-function standInsOf(reached: readonly Local[], all: readonly Call[], messages: readonly object[]): string[] {
+function standInsOf(calls: Calls, reached: readonly Local[], { read, hasObject }: Readers): string[] {
+  if (read.size === 0 && !hasObject) return [];
   const found = new Set<string>();
   const search = (value: unknown, within: string): void => {
     if (typeof value !== "object" || value === null) return;
@@ -129,10 +129,12 @@ function standInsOf(reached: readonly Local[], all: readonly Call[], messages: r
     if (keys.length === 1 && keys[0]!.startsWith("$")) found.add(`${keys[0]} in ${within}`);
     else for (const part of Object.values(value)) search(part, within);
   };
-  for (const { _host, ...fields } of reached)
+  for (const { _host, ...fields } of read.size > 0 ? reached : [])
     for (const [name, value] of Object.entries(fields)) search(value, name);
-  for (const effect of all.flatMap(({ effects }) => effects))
+  const isNetworkRead = read.has("network") || read.has(ANY_FIELD);
+  for (const effect of new Set([...calls.all()].flatMap(({ effects }) => effects))) {
     if (typeof effect !== "number" && effect.kind === "answer") search(effect.result, "results");
-  search(messages, "messages");
+    if (typeof effect === "number" && isNetworkRead) search(calls.nodes.inputs.decode(effect), "messages");
+  }
   return [...found].sort();
 }
