@@ -72,29 +72,22 @@ export class Program {
     const isData = names.every(
       (name) => typeof name === "string" && "value" in fields[name]! && fields[name].enumerable,
     );
-    // Prototypes are told by their form, since a test runner has its own.
-    const prototype: object = Object.getPrototypeOf(real) ?? {};
-    const isBelow = (method: string): boolean =>
-      Object.hasOwn(prototype, method) &&
-      (Array.isArray(real) ? Array.isArray(prototype) : Object.getPrototypeOf(prototype) === null);
+    const kind = builtInClassOf(real);
     if (Array.isArray(real)) {
       const isDense = names.length === real.length && names.every((name, i) => name === String(i));
-      if (!isData || !isDense || !isBelow("copyWithin")) return new Opaque("an array with holes or fields");
+      if (!isData || !isDense || kind !== "Array") return new Opaque("an array with holes or fields");
       return List.of(real.map((item) => this.valueOf(item)))
         .noted()
         .frozen();
     }
-    if (names.length === 0 && Object.getPrototypeOf(Object.getPrototypeOf(prototype) ?? {}) === null) {
-      const listOf = (items: Value[]): List => List.of(items).frozen();
-      if (types.isSet(real) && Object.hasOwn(prototype, "add"))
-        return new LocalSet(listOf([...real].map((item) => this.valueOf(item))));
-      if (types.isMap(real) && Object.hasOwn(prototype, "get"))
-        return new LocalMap(
-          listOf([...real].map(([key, value]) => LocalMap.entry(this.valueOf(key), this.valueOf(value)))),
-        );
-    }
-    const isPlain = isBelow("isPrototypeOf") && Reflect.ownKeys(prototype).every((name) => name in {});
-    if (!isData || !isPlain) return new Instance(real, this);
+    const listOf = (items: Value[]): List => List.of(items).frozen();
+    if (names.length === 0 && kind === "Set" && types.isSet(real))
+      return new LocalSet(listOf([...real].map((item) => this.valueOf(item))));
+    if (names.length === 0 && kind === "Map" && types.isMap(real))
+      return new LocalMap(
+        listOf([...real].map(([key, value]) => LocalMap.entry(this.valueOf(key), this.valueOf(value)))),
+      );
+    if (!isData || kind !== "Object") return new Instance(real, this);
     return new Fields(Object.entries(real).map(([name, field]) => [name, this.valueOf(field)])).frozen();
   }
 
@@ -156,6 +149,14 @@ class Instance extends Opaque {
     const code = isModule(this.#real) ? this.#program.exportOf(getter) : this.#program.valueOf(getter);
     return callWith(code, this, List.of([]));
   }
+}
+
+/** The name of the built-in class whose prototype it has. A test runner has its own `Array` and `Object`, so identity would not do. */
+function builtInClassOf(real: object): string | undefined {
+  const prototype: object = Object.getPrototypeOf(real) ?? Object.prototype;
+  const owner: unknown = Object.getOwnPropertyDescriptor(prototype, "constructor")?.value;
+  if (typeof owner !== "function" || owner.prototype !== prototype) return undefined;
+  return /^function (\w+)\(\) \{ \[native code\] \}$/.exec(Function.prototype.toString.call(owner))?.[1];
 }
 
 const hasProxy = (real: object | null): boolean =>

@@ -190,6 +190,10 @@ test.for([
     "let calls = 0; const other = { get next() { return calls++ % 2; } }, own = { __esModule: true, get next() { return other.next; } };",
     "outside the state",
   ],
+  [
+    "const own = Object.setPrototypeOf([], Object.assign([], { copyWithin: 0, next: 1 }));",
+    "an array with holes or fields",
+  ],
   ["const own = Object.create(new Proxy({}, { get: () => 1 }));", "a proxy"],
 ])("%s is refused", async ([outside, message]) => {
   await expect(stepsCompared("bit", "s.bit = own.next;", outside)).rejects.toThrow(message);
