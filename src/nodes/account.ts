@@ -146,7 +146,11 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
     ...(lost === "" ? [] : [`what JSON leaves out of effects and observations does not matter: ${lost}`]),
     ...(unobserved === "" ? [] : [`${LACKS_NOTHING}: ${unobserved}`]),
     ...otherSizesOf(calls).flatMap((voters) => quorumAssumptions(world, voters)),
-    ...blindSpots(calls, world, { read, hasObject: kept.includes("linearizable") }),
+    ...blindSpots(calls, world, {
+      hasOwnProperties: read.size > 0,
+      isNetworkRead: read.has("network") || read.has(ANY_FIELD),
+      hasObject: kept.includes("linearizable"),
+    }),
     ...(names === "" ? [] : [`log entries with the same term and value are equal, whatever their ${names}`]),
     ...(world.isSymmetric && asymmetry === undefined ? [SYMMETRIC] : []),
   ];

@@ -5,7 +5,6 @@ import { committedCount } from "../../refine/observation.ts";
 import { isSameData } from "../../schema/plain/same.ts";
 import type { Call, Calls } from "../calls/calls.ts";
 import type { Delivery, Local } from "../calls/values.ts";
-import { ANY_FIELD } from "../fields-read.ts";
 import type { World } from "../steps/cluster.ts";
 
 const APPLIES_ITS_LOG =
@@ -29,8 +28,8 @@ const READS_STAND_INS =
 
 /** What looks at the values of a search, besides the observer. */
 interface Readers {
-  /** The fields of a state that the model's own properties read. */
-  readonly read: ReadonlySet<string>;
+  readonly hasOwnProperties: boolean;
+  readonly isNetworkRead: boolean;
   readonly hasObject: boolean;
 }
 
@@ -120,8 +119,9 @@ function tellsEarly({ before, after, effects }: Step, { isEveryMessageDue }: Wor
 }
 
 /** `$Set in votes`: hosts write what JSON lacks as an object with one such key. */
-function standInsOf(calls: Calls, reached: readonly Local[], { read, hasObject }: Readers): string[] {
-  if (read.size === 0 && !hasObject) return [];
+function standInsOf(calls: Calls, reached: readonly Local[], readers: Readers): string[] {
+  const { hasOwnProperties, isNetworkRead, hasObject } = readers;
+  if (!hasOwnProperties && !hasObject) return [];
   const found = new Set<string>();
   const search = (value: unknown, within: string): void => {
     if (typeof value !== "object" || value === null) return;
@@ -129,9 +129,8 @@ function standInsOf(calls: Calls, reached: readonly Local[], { read, hasObject }
     if (keys.length === 1 && keys[0]!.startsWith("$")) found.add(`${keys[0]} in ${within}`);
     else for (const part of Object.values(value)) search(part, within);
   };
-  for (const { _host, ...fields } of read.size > 0 ? reached : [])
+  for (const { _host, ...fields } of hasOwnProperties ? reached : [])
     for (const [name, value] of Object.entries(fields)) search(value, name);
-  const isNetworkRead = read.has("network") || read.has(ANY_FIELD);
   for (const effect of new Set([...calls.all()].flatMap(({ effects }) => effects))) {
     if (typeof effect !== "number" && effect.kind === "answer") search(effect.result, "results");
     if (typeof effect === "number" && isNetworkRead) search(calls.nodes.inputs.decode(effect), "messages");
