@@ -23,7 +23,9 @@ function isRead(system: SymbolicSystem, name: string, test: string): boolean {
     if (code !== undefined) call(code, system.draftOfModel(system.arbitrary.copy()));
   };
   try {
-    return withinSteps(MAX_STEPS, () => execute(false, run)) !== undefined;
+    const hazards = withinSteps(MAX_STEPS, () => execute(false, run))?.hazards;
+    // Beyond a limit of the translation, the real code may go a way that was not followed.
+    return hazards?.every(({ kind }) => kind !== "limit") ?? false;
   } catch (error) {
     if (error instanceof Unprovable && !error.message.endsWith(CHANGES_OUTSIDE)) return false;
     throw error;

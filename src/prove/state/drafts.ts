@@ -77,6 +77,10 @@ class RecordDraft extends Draft {
   #atField(key: Term, use: (position: Position) => Value): Value {
     const { children, path } = this.position.part;
     if (key.sort === "Bool") refuse("a proof cannot take a boolean as the name of a field: choose with ? :");
+    if (key.literal === "spent" && path === "" && !children.has("spent"))
+      refuse(
+        "a proof allows any number of faults, and so cannot read spent: count them in a field of the state",
+      );
     if (key.literal !== undefined && !children.has(String(key.literal)))
       refuse(
         `${key.literal} is not a field of ${path || "the state"}; it has ${[...children.keys()].join(", ")}`,

@@ -119,9 +119,7 @@ export class SymbolicSystem {
       ]);
       const parts = callWith(this.valueOf(model.system), this.valueOf(model), given);
       if (!(parts instanceof Fields)) refuse(dependsOnBound("parts"));
-      for (const name of [...PARTS, "init"])
-        if (!(parts.get(name) instanceof Fields) && parts.get(name) !== undefined)
-          refuse(dependsOnBound(name));
+      for (const name of [...PARTS, "init"]) requirePlain(name, parts.get(name));
       return { parts, root: layOut(asStateType(parts.get("state")), { slots: slots ?? 0, hasFlags }) };
     });
     [this.#parts, this.root] = [result.parts, result.root];
@@ -261,6 +259,12 @@ function anyBound(name: string): Term {
 
 const dependsOnBound = (what: string): string =>
   `which ${what === "invariant" ? "conjuncts" : what} this model has depends on a bound: fix it with --bound`;
+
+function requirePlain(name: string, part: Value): void {
+  if (part instanceof Opaque)
+    refuse(`${name} is ${part.noun}: a proof needs a plain object that names each member`);
+  if (part !== undefined && !(part instanceof Fields)) refuse(dependsOnBound(name));
+}
 
 /** Only an exact condition on the bounds may exclude some of them. */
 const isRefusal = ({ kind, when, surely }: Hazard): boolean =>

@@ -5,6 +5,7 @@ import { type Instance, instantiate } from "../../model/instance.ts";
 import { assumedOf } from "../check/mistakes.ts";
 import { worldAt } from "../check/same-system.ts";
 import { AllSizes } from "../stages/all-sizes.ts";
+import { unreadProperties } from "../stages/uncovered.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
 import { Unprovable } from "../values/execution.ts";
 import { checked, settingOf } from "./fixtures/checked.ts";
@@ -28,6 +29,7 @@ test.for([
   [large("if (s.logs[0] !== s.logs[1]) return false;"), "never the same object"],
   [`actions: {}, init: action({}, (s) => { if (nodes > 2) { ${LOST} } })`, "took a copy"],
   [large("oneOf('a', 'a');"), "different names"],
+  [large("return s.spent.crash > 0;"), "cannot read spent"],
   [
     `actions: { go: action({ job: chosen(() => jobs) }, (s, { job }) => nodes > 2 && !job.isUrgnet) }`,
     "isUrgnet is not a field",
@@ -201,3 +203,12 @@ function objectionsTo(source: string): string {
     throw error;
   }
 }
+
+test.for([
+  ["nodes > 2", []],
+  ["nodes > 2 && nodes >= null", ["seen"]],
+] as const)("a witness that asks %s leaves %j unread", ([condition, unread]) => {
+  const instance = instanceWith(`actions: {}, properties: { seen: sometimes(() => ${condition}) }`);
+  const scope = { ...settingOf(instance).scope, uncovered: ["seen"] };
+  expect(unreadProperties(instance.model, scope)).toEqual(unread);
+});
