@@ -50,15 +50,15 @@ const LONG_SECONDS = 20;
 
 /** Names `--reduce all` where it may help, and says so if it was asked for in vain. */
 function withAdvice(run: Run, { instance, properties, isChosen, dead, order }: Plan): Run {
-  if (run.reductionAdvice !== undefined) return run;
+  if (run.reductionAdvice !== undefined || run.failure !== null) return run;
   if (isChosen)
-    return run.reductions.length > 0 || run.failure || run.states === 0
+    return run.reductions.length > 0 || run.states === 0
       ? run
       : { ...run, reductionAdvice: "not reduced: no reduction suits this run" };
   const isLong =
     run.seconds > LONG_SECONDS ||
     (run.verdict === "inconclusive" && ![null, "interrupted"].includes(run.limit));
-  const varied = isLong && run.failure === null ? blackBoxOf(instance)?.variedFields() : undefined;
+  const varied = isLong ? blackBoxOf(instance)?.variedFields() : undefined;
   if (varied !== undefined) return { ...run, reductionAdvice: varied };
   const mayHelp =
     isLong &&
