@@ -2,7 +2,8 @@
 
 import type { Account } from "../model/model.ts";
 import { majorityOf, membersOf } from "../refine/members.ts";
-import type { Calls, Nodes } from "./calls/calls.ts";
+import type { Nodes } from "./calls/calls.ts";
+import type { Local } from "./calls/values.ts";
 import { ANY_FIELD } from "./fields-read.ts";
 import { lostInPrinting, misprintedIn } from "./hosts/exact-json.ts";
 import { DUMP_IS_WHOLE } from "./hosts/host.ts";
@@ -111,10 +112,8 @@ function quorumAssumptions({ quorum }: World, nodes: number): string[] {
 }
 
 /** How many voters the observed configurations have, where that is not all nodes. */
-function otherSizesOf(calls: Calls): number[] {
-  const { locals, count } = calls.nodes;
-  const reached = new Set(Array.from(calls.all(), ({ next }) => next));
-  const sizes = [...reached].map((next) => membersOf(locals.decode(next))?.voters.length ?? 0);
+function otherSizesOf(reached: readonly Local[], count: number): number[] {
+  const sizes = reached.map((local) => membersOf(local)?.voters.length ?? 0);
   return [...new Set(sizes)].filter((size) => size > 0 && size !== count).sort((a, b) => a - b);
 }
 
@@ -136,17 +135,18 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
   const { assumptions, replaced, kept, off, read } = given;
   const { calls } = nodes;
   const { asymmetry } = calls;
-  const { unread, host } = calls.nodes;
+  const { unread, host, count } = calls.nodes;
+  const reached = calls.localsAfter(calls.all());
   const names = [...(unread?.names ?? [])].sort().join(", ");
-  const unseen = unread && world.requests.length > 0 ? whyRequestsAreUnseen(calls) : undefined;
+  const unseen = unread && world.requests.length > 0 ? whyRequestsAreUnseen(calls, reached) : undefined;
   const lost = [...calls.lost].sort().join(", ");
-  const unobserved = unobservedFields(calls, kept).join(", ");
+  const unobserved = unobservedFields(calls, reached, kept).join(", ");
   const assumed = [
     ...assumptions.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
     ...(lost === "" ? [] : [`what JSON leaves out of effects and observations does not matter: ${lost}`]),
     ...(unobserved === "" ? [] : [`${LACKS_NOTHING}: ${unobserved}`]),
-    ...otherSizesOf(calls).flatMap((voters) => quorumAssumptions(world, voters)),
-    ...blindSpots(calls, world, {
+    ...otherSizesOf(reached, count).flatMap((voters) => quorumAssumptions(world, voters)),
+    ...blindSpots(calls, reached, world, {
       hasOwnProperties: read.size > 0,
       isNetworkRead: read.has("network") || read.has(ANY_FIELD),
       hasObject: kept.includes("linearizable"),

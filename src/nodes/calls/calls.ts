@@ -15,7 +15,7 @@ import { areAlike, type NumberedOutcome, type Shown, shownBy } from "./outcome.t
 import type { Recall } from "./shared-calls.ts";
 import { TimerNames } from "./timer-names.ts";
 import type { UnreadFields } from "./unread-fields.ts";
-import { asInput, type Delivery, type LocalType } from "./values.ts";
+import { asInput, type Delivery, type Local, type LocalType } from "./values.ts";
 
 export interface Call {
   readonly local: number;
@@ -55,9 +55,8 @@ export class Calls {
   readonly known = new Map<number, Map<number, Call>>();
   /** What JSON has lost in any real call. */
   readonly lost = new Set<string>();
-  /** Whether a call that this thread has run gave a dump, and whether one stored anything. */
+  /** Whether a call that this thread has run gave a dump. */
   hasDump = false;
-  hasStore = false;
   readonly timerNames = new TimerNames();
   /** Gives the outcome of a call that is new to this instance. */
   recall: Recall = (_local, _input, run) => run();
@@ -82,6 +81,11 @@ export class Calls {
     if (!this.known.get(local)?.has(input)) this.catchUp();
     if (!this.known.get(local)?.has(input)) this.#note(this.#make(local, input));
     return this.known.get(local)!.get(input)!;
+  }
+
+  /** The local states that some calls lead to, each once. */
+  localsAfter(calls: Iterable<Call>): Local[] {
+    return [...new Set(Array.from(calls, ({ next }) => next))].map((next) => this.nodes.locals.decode(next));
   }
 
   /** The local state of a node that is down. */
@@ -248,7 +252,6 @@ export class Calls {
     const [before, result] = [locals.decode(local), checkedRun(host, all, count)];
     unread?.check(before, all.at(-1)!, result);
     this.hasDump ||= "digest" in result && result.digest !== undefined;
-    this.hasStore ||= "effects" in result && result.effects.some(({ kind }) => kind === "store");
     return this.noteLost(shownBy(before, all.at(-1)!, result));
   }
 }

@@ -34,11 +34,17 @@ interface Readers {
 }
 
 /** Their assumptions, each as a clause. */
-export function blindSpots(calls: Calls, world: World, readers: Readers): string[] {
+export function blindSpots(
+  calls: Calls,
+  reached: readonly Local[],
+  world: World,
+  readers: Readers,
+): string[] {
   const { canCrash, hasFailingSends } = world;
   const { locals, inputs } = calls.nodes;
   const all = [...calls.all()];
-  const reached = [...new Set(all.map(({ next }) => next))].map((next) => locals.decode(next));
+  const allEffects = [...new Set(all.flatMap(({ effects }) => effects))];
+  const hasStore = allEffects.some((effect) => typeof effect !== "number" && effect.kind === "store");
   const stepOf = ({ local, next, input, effects }: Call): Step => ({
     before: locals.decode(local),
     after: locals.decode(next),
@@ -46,7 +52,7 @@ export function blindSpots(calls: Calls, world: World, readers: Readers): string
     effects,
   });
   const changes = (reached.some(membersOf) ? all : []).map(stepOf).filter(changesMembers);
-  const standIns = standInsOf(calls, reached, readers).join(", ");
+  const standIns = standInsOf(calls, reached, allEffects, readers).join(", ");
   return [
     ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),
     ...(reached.some(listsFewerThanCompacted) ? [SNAPSHOT_IS_WHOLE] : []),
@@ -54,7 +60,7 @@ export function blindSpots(calls: Calls, world: World, readers: Readers): string
     ...(changes.some(stepsDown) ? [LEAVES_SAFELY] : []),
     ...(changes.some(escapesRules) ? [CHANGE_IS_SAFE] : []),
     ...(canCrash && all.some((call) => tellsEarly(stepOf(call), world)) ? [ANSWERS_EARLY] : []),
-    ...(!canCrash && calls.hasStore ? [READS_BACK] : []),
+    ...(!canCrash && hasStore ? [READS_BACK] : []),
     ...(!hasFailingSends && reached.some(awaitsFailure) ? [NO_SEND_FAILS] : []),
     ...(standIns === "" ? [] : [`${READS_STAND_INS}: ${standIns}`]),
   ];
@@ -119,7 +125,12 @@ function tellsEarly({ before, after, effects }: Step, { isEveryMessageDue }: Wor
 }
 
 /** `$Set in votes`: hosts write what JSON lacks as an object with one such key. */
-function standInsOf(calls: Calls, reached: readonly Local[], readers: Readers): string[] {
+function standInsOf(
+  calls: Calls,
+  reached: readonly Local[],
+  effects: Call["effects"],
+  readers: Readers,
+): string[] {
   const { hasOwnProperties, isNetworkRead, hasObject } = readers;
   if (!hasOwnProperties && !hasObject) return [];
   const found = new Set<string>();
@@ -131,7 +142,7 @@ function standInsOf(calls: Calls, reached: readonly Local[], readers: Readers): 
   };
   for (const { _host, ...fields } of hasOwnProperties ? reached : [])
     for (const [name, value] of Object.entries(fields)) search(value, name);
-  for (const effect of new Set([...calls.all()].flatMap(({ effects }) => effects))) {
+  for (const effect of effects) {
     if (typeof effect !== "number" && effect.kind === "answer") search(effect.result, "results");
     if (typeof effect === "number" && isNetworkRead) search(calls.nodes.inputs.decode(effect), "messages");
   }

@@ -6,12 +6,14 @@ import type { Calls } from "../calls/calls.ts";
 import { type Local, observationOf } from "../calls/values.ts";
 
 /** Their names, after a search.  @param properties the names of the model's built-in properties */
-export function unobservedFields(calls: Calls, properties: readonly string[]): string[] {
+export function unobservedFields(
+  calls: Calls,
+  reached: readonly Local[],
+  properties: readonly string[],
+): string[] {
   const { locals, inputs } = calls.nodes;
-  const steps = [...calls.all()]
-    .map(({ local, next }) => ({ before: locals.decode(local), after: locals.decode(next) }))
-    .filter(({ after }) => after._host.identity !== undefined);
-  const all = [...new Set(steps.map(({ after }) => after))];
+  const made = [...calls.all()];
+  const all = reached.filter(isRunning);
   const isNever = (name: keyof Local): boolean => all.every((one) => one[name] === undefined);
   // A field such as `role` or `decided` may be meant for a property.
   const own = [...new Set(all.flatMap(ownFieldsOf))];
@@ -19,11 +21,14 @@ export function unobservedFields(calls: Calls, properties: readonly string[]): s
     own.length === 0 &&
     all.some(({ leads }) => leads) &&
     all.every((one) => isBlank(one.log) && committedCount(one) === 0) &&
-    [...calls.all()].every(({ input }) => inputs.decode(input).kind !== "request");
+    made.every(({ input }) => inputs.decode(input).kind !== "request");
   // Go shows a field that the harness has not filled in as 0, false or an empty list.
   const mayBeMissing = (name: keyof Local): boolean =>
     !isMereElection && all.every((one) => isBlank(one[name]));
-  const losesTerm = steps.some(({ before, after }) => (before.term ?? 0) > 0 && after.term === undefined);
+  const losesTerm = made.some(({ local, next }) => {
+    const after = locals.decode(next);
+    return isRunning(after) && after.term === undefined && (locals.decode(local).term ?? 0) > 0;
+  });
   const lacksLog =
     (mayBeMissing("log") && !all.some(({ applied }) => Array.isArray(applied))) ||
     (!isNever("log") && all.some(commitsWithoutLog));
@@ -54,6 +59,8 @@ export function unobservedFields(calls: Calls, properties: readonly string[]): s
 }
 
 const LIKE_MEMBERS = /member|voter|learner|peers|^conf(ig|_?state|$)/i;
+
+const isRunning = ({ _host }: Local): boolean => _host.identity !== undefined;
 
 const isBlank = (value: unknown): boolean => (Array.isArray(value) ? value.length === 0 : !value);
 

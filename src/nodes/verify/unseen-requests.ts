@@ -7,14 +7,12 @@ import type { Local } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 
 /** Why a complete search with requests is vacuous; `undefined` if it is not, or if the nodes show no entries. */
-export function whyRequestsAreUnseen(calls: Calls): string | undefined {
+export function whyRequestsAreUnseen(calls: Calls, reached: readonly Local[]): string | undefined {
   const all = [...calls.all()];
-  const localsAfter = (some: readonly Call[]): Local[] =>
-    [...new Set(some.map(({ next }) => next))].map((next) => calls.nodes.locals.decode(next));
-  const valuesAfter = (some: readonly Call[]): Json[] => localsAfter(some).flatMap(valuesOf);
-  const values = valuesAfter(all);
-  if (values.length === 0) return localsAfter(all).some(listsOnlyApplied) ? NOTHING_APPLIED : undefined;
-  const ofNodes = new Set(valuesAfter(callsWithoutRequests(calls, all)).map((one) => JSON.stringify(one)));
+  const values = reached.flatMap(valuesOf);
+  if (values.length === 0) return reached.some(listsOnlyApplied) ? NOTHING_APPLIED : undefined;
+  const unasked = calls.localsAfter(callsWithoutRequests(calls, all));
+  const ofNodes = new Set(unasked.flatMap(valuesOf).map((one) => JSON.stringify(one)));
   const ofClients = new Set(
     values.flatMap((one) => (isEmpty(one) ? [] : JSON.stringify(one))).filter((text) => !ofNodes.has(text)),
   );
