@@ -25,6 +25,8 @@ const MAX_RECENT = 6;
 export class RandomValues {
   readonly #random: Random;
   readonly #notable: readonly number[];
+  /** Those that a list may get as its length, beyond the usual ones. */
+  readonly #lengths: readonly number[];
   readonly #arrays: readonly (readonly number[])[];
   #recent: unknown[] = [];
   /** The latest compound values of each type. */
@@ -34,6 +36,7 @@ export class RandomValues {
   constructor(random: Random, constants: readonly (number | readonly number[])[]) {
     this.#random = random;
     this.#notable = constants.filter((one) => typeof one === "number");
+    this.#lengths = this.#notable.filter((one) => MAX_ITEMS <= one && one <= MAX_NOTABLE_LENGTH);
     this.#arrays = constants.filter((one) => typeof one !== "number");
   }
 
@@ -63,7 +66,7 @@ export class RandomValues {
   }
 
   #length(least: number, most: number): number {
-    const long = this.#notable.filter((one) => MAX_ITEMS <= one && one <= Math.min(most, MAX_NOTABLE_LENGTH));
+    const long = this.#lengths.filter((one) => one <= most);
     if (long.length > 0 && this.#random.oneIn(8))
       return Math.max(least, Math.min(Math.floor(most), this.#random.pick(long) + this.#random.below(2)));
     const limit = Math.max(least, Math.min(Math.floor(most), MAX_ITEMS));

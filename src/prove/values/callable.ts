@@ -4,7 +4,7 @@ import { TRUE } from "../logic/term.ts";
 import { execution, hazard, probe, refuse } from "./execution.ts";
 import { Unique } from "./journal.ts";
 import { List } from "./list.ts";
-import { casesOf, distribute, NEVER, nounOf, Thing, type Value } from "./value.ts";
+import { casesOf, distribute, NEVER, nounOf, Thing, Union, type Value } from "./value.ts";
 
 /** What is known of a function that the model has written. */
 export interface Source {
@@ -48,10 +48,7 @@ export const native = (code: (...given: Value[]) => Value): Callable => new Nati
 
 export function callWith(callee: Value, self: Value, given: List): Value {
   const { place } = execution;
-  const functions = casesOf(callee).filter(({ value }) => value instanceof Callable);
-  // An index can choose a function as a condition chooses a branch.
-  for (const [i, { when }] of functions.length > 1 ? functions.entries() : [])
-    probe(`function ${i + 1} of ${functions.length} is called`, () => when);
+  if (callee instanceof Union) probeChoiceOf(callee);
   return distribute(callee, (one) => {
     execution.place = place;
     if (one instanceof Thing && !(one instanceof Callable) && one.type === "function")
@@ -64,6 +61,14 @@ export function callWith(callee: Value, self: Value, given: List): Value {
     execution.place = place;
     return result;
   });
+}
+
+/** An index can choose a function as a condition chooses a branch. */
+function probeChoiceOf(callee: Union): void {
+  const functions = casesOf(callee).filter(({ value }) => value instanceof Callable);
+  if (functions.length < 2) return;
+  for (const [i, { when }] of functions.entries())
+    probe(`function ${i + 1} of ${functions.length} is called`, () => when);
 }
 
 export const call = (callee: Value, ...given: readonly Value[]): Value =>
