@@ -10,7 +10,7 @@ import { inspecting, post } from "../../explore/calls/own-inspector.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { namesIn, nodesIn } from "../../schema/plain/function-source.ts";
 
-export interface NamedExpression {
+interface NamedExpression {
   readonly name: string;
   readonly text: string;
 }
@@ -27,13 +27,11 @@ const ofScripts = new Map<string, Names>();
 export const namesOfScript = (code: object, scriptId: string): Names =>
   entry(ofScripts, scriptId, () => findNames(inspecting(code, () => scriptOf(scriptId))));
 
-export const textOf = (code: unknown): string | undefined =>
-  typeof code === "function" ? Function.prototype.toString.call(code) : undefined;
-
-/** The named function expressions that may stand around a function. */
-export function expressionsAround(code: object, scriptId: string): NamedExpression[] {
-  const own = textOf(code)!;
-  return namesOfScript(code, scriptId).expressions.filter(({ text }) => text !== own && text.includes(own));
+/** Whether a function expression of that name may stand around a function. */
+export function isWithin(name: string, code: object, scriptId: string): boolean {
+  const namesakes = namesOfScript(code, scriptId).expressions.filter((one) => one.name === name);
+  const own = Function.prototype.toString.call(code);
+  return namesakes.some(({ text }) => text !== own && text.includes(own));
 }
 
 function scriptOf(scriptId: string): string {

@@ -103,7 +103,7 @@ export class Program {
     const surroundings: EnclosingFunction = {
       find: (name) => {
         const scope = scopeOf(name);
-        if (reflection.isHidden(name, scope?.[name]))
+        if (reflection.isHidden(name))
           refuse(`a proof cannot tell whether ${name} is the function around this one: rename that`);
         if (scope && scope[name] === undefined && reflection.mayBeUnset(name)) execution.doubts.add("unset");
         return new Cell(

@@ -8,7 +8,7 @@ import { isEngineFile, nearest } from "../../model/stack.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { hashText } from "../../schema/plain/hash-text.ts";
 import type { CodeLocation } from "../values/execution.ts";
-import { expressionsAround, namesOfScript, textOf } from "./hidden-names.ts";
+import { isWithin, namesOfScript } from "./hidden-names.ts";
 
 export type RealFunction = (...given: never[]) => unknown;
 
@@ -18,7 +18,7 @@ export interface Reflection extends Pick<FunctionFacts, "scopes" | "isInWith"> {
   readonly source: string;
   placeOf(node: Node): CodeLocation;
   /** Whether a name may mean a function around it, and not the value that its scopes have. */
-  isHidden(name: string, value: unknown): boolean;
+  isHidden(name: string): boolean;
   /** Whether a variable that seems `undefined` may not have been initialised. */
   mayBeUnset(name: string): boolean;
 }
@@ -51,10 +51,8 @@ export function reflect(code: RealFunction): Reflection | undefined {
       locate: () => locate(start, before()),
     };
   };
-  const isHidden = (own: string, value: unknown): boolean =>
-    start !== undefined &&
-    isOfModel &&
-    expressionsAround(code, start.scriptId).some((one) => one.name === own && one.text !== textOf(value));
+  const isHidden = (own: string): boolean =>
+    start !== undefined && isOfModel && isWithin(own, code, start.scriptId);
   const mayBeUnset = (own: string): boolean =>
     start !== undefined && isOfModel && namesOfScript(code, start.scriptId).isSkippable(own);
   return {

@@ -120,6 +120,14 @@ test("a name that a function expression around it hides is refused", async () =>
   );
 });
 
+test("such a name is refused even if the variable outside holds a function of the same text", async () => {
+  const outside = `const make = (step) => function count() { return { again: () => count, step }; };
+    const count = make(1), kept = () => count, { again } = make(0)();`;
+  await expect(stepsCompared("bit", "s.bit = again()().step;", outside)).rejects.toThrow(
+    "the function around this one",
+  );
+});
+
 test.for([
   ["a global class under another name", "return kind === Number;", "has no source"],
   [
