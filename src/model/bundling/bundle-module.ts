@@ -5,7 +5,7 @@ import { dirname, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { BuildFailure, Plugin } from "esbuild";
 import { nearest } from "../stack.ts";
-import { engineFiles, engineNameOf } from "./engine-modules.ts";
+import { ENGINE_NAMESPACE, engineFiles, engineNameOf } from "./engine-modules.ts";
 
 /** An ES module, and its source map. */
 export interface Bundle {
@@ -56,7 +56,7 @@ export function bundleProblem(path: string, error: unknown): string | undefined 
   if (first === undefined) return undefined;
   const { file, line, column } = first.location ?? { file: path };
   const place = line === undefined ? path : `${nearest(resolve(file))}:${line}:${column! + 1}`;
-  return `${place}: ${first.text.replace("engine:muchado", "muchado")}`;
+  return `${place}: ${first.text.replace(`${ENGINE_NAMESPACE}:muchado`, "muchado")}`;
 }
 
 /** CommonJS files in a bundle require Node's modules and installed packages. */
@@ -87,14 +87,14 @@ const engine: Plugin = {
   name: "engine",
   setup(build) {
     build.onResolve({ filter: /^muchado(\/|$)/ }, ({ path }) =>
-      engineFiles.has(path) ? { path, namespace: "engine" } : undefined,
+      engineFiles.has(path) ? { path, namespace: ENGINE_NAMESPACE } : undefined,
     );
     build.onResolve({ filter: /^\..*\.[tj]s$/ }, ({ path, resolveDir }) => {
       const name = engineNameOf(resolve(resolveDir, path));
-      return name === undefined ? undefined : { path: name, namespace: "engine" };
+      return name === undefined ? undefined : { path: name, namespace: ENGINE_NAMESPACE };
     });
     build.onResolve({ filter: /^file:/ }, ({ path }) => ({ path, external: true }));
-    build.onLoad({ filter: /^/, namespace: "engine" }, async ({ path }) => {
+    build.onLoad({ filter: /^/, namespace: ENGINE_NAMESPACE }, async ({ path }) => {
       const { href } = engineFiles.get(path)!;
       const names = Object.keys((await import(href)) as object);
       return { contents: `export { ${names.join(", ")} } from ${JSON.stringify(href)};` };

@@ -23,3 +23,6 @@ export function engineNameOf(file: string): string | undefined {
   const module = relative(folder, file).replaceAll(sep, "/").replace(/\.ts$/, ".js");
   return [...modules.keys()].find((name) => modules.get(name) === module);
 }
+
+/** In a bundle and its source map, an import of Muchado is the file `engine:NAME`. */
+export const ENGINE_NAMESPACE = "engine";

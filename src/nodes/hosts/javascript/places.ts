@@ -3,6 +3,7 @@
 import { basename, dirname, isAbsolute, relative, sep } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { MappedScript } from "../../../explore/calls/source-position.ts";
+import { ENGINE_NAMESPACE } from "../../../model/bundling/engine-modules.ts";
 import { isEngineFile } from "../../../model/stack.ts";
 import { thrownText } from "../../../model/thrown.ts";
 import { bundleOf, type Setup } from "./setup.ts";
@@ -50,7 +51,8 @@ export class Places {
 
   /** Whether the bundle has code from more than one file, apart from its imports of Muchado. */
   get hasOtherSources(): boolean {
-    return this.#bundle.map!.payload.sources.filter((source) => !source.startsWith("engine:")).length > 1;
+    const { sources } = this.#bundle.map!.payload;
+    return sources.filter((source) => !source.startsWith(`${ENGINE_NAMESPACE}:`)).length > 1;
   }
 
   #topOf(thrown: unknown): Position | undefined {
