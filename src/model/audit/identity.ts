@@ -145,14 +145,30 @@ export class Sharing {
   }
 
   #ofConstant(content: string): Group | undefined {
-    const stored = this.#stored.length === 0 ? [] : [...ownObjectsIn(this.#stored)].slice(1);
-    const constant =
-      stored.findLast((own) => this.#constants.lend(own, content)) ?? this.#constants.withContent(content);
-    if (constant === undefined || hasTwins(constant)) return undefined;
+    const constant = this.#constantWith(content);
+    if (constant === undefined || this.#hasTwins(constant)) return undefined;
     if (this.#identities !== "own") this.#constants.lock(constant);
     const group = this.#begin(constant, constant, content);
     group.size++;
     return group;
+  }
+
+  #constantWith(content: string): object | undefined {
+    const stored = this.#stored.length === 0 ? [] : [...ownObjectsIn(this.#stored)].slice(1);
+    return (
+      stored.findLast((own) => this.#constants.lend(own, content)) ?? this.#constants.withContent(content)
+    );
+  }
+
+  /** Whether an item of an array is equal to another item or constant, but not the same. It cannot stand for a sequence, in which it would be. */
+  #hasTwins(constant: object): boolean {
+    if (!Array.isArray(constant)) return false;
+    const items = [...new Set<unknown>(constant)];
+    const contents = items.map((item) => contentOf(item));
+    if (new Set(contents).size < items.length) return true;
+    return items.some(
+      (item, i) => typeof item === "object" && (this.#constantWith(contents[i]!) ?? item) !== item,
+    );
   }
 
   #begin(shown: object, data: object, content: string | undefined): Group {
@@ -171,12 +187,6 @@ export class Sharing {
   #shown({ shown }: Group, view: object): object {
     return this.#identities === "own" ? view : shown;
   }
-}
-
-/** Whether two items of an array are equal but not one object. It cannot stand for a sequence, in which they would be. */
-function hasTwins(constant: object): boolean {
-  if (!Array.isArray(constant)) return false;
-  return new Set(constant.map((item) => contentOf(item))).size < new Set(constant).size;
 }
 
 /** Whether one path is the other, or leads to a part of it. */

@@ -18,7 +18,7 @@ import { type Method, StrictValues } from "./strict-values.ts";
 /** An index, or what a faulty calculation of one gives. */
 const INDEX = /^(-?\d.*|NaN|null|undefined)$/;
 
-/** Code writes at an index that an array lacks. */
+/** Code writes at an index that an array lacks, or takes `undefined` for the name of a field. */
 export class WrongIndex extends Misread {}
 
 /** A strict view of the plain `draft` of a whole state.  @throws Misread from code that misuses the view */
@@ -75,6 +75,10 @@ class StrictViews {
 
   #record(type: RecordPlace<object, unknown>, draft: object, path: string): object {
     const fields = new Map(type.fields);
+    const unknown = (name: string): Error =>
+      name === "undefined"
+        ? new WrongIndex(muted(() => unknownField(path, name, type.keys)).message)
+        : unknownField(path, name, type.keys);
     return new Proxy(draft, {
       get: (target, name) => {
         const value: unknown = target[name as never];
@@ -83,10 +87,10 @@ class StrictViews {
         if (field !== undefined) return this.#inner(field, value, path, false);
         if (name === "$forget") this.#observer.writing?.(path);
         if (name in target || isAskedByLibraries(name)) return value;
-        throw unknownField(path, name, type.keys);
+        throw unknown(name);
       },
       set: (target, name, value) => {
-        if (typeof name === "string" && !fields.has(name)) throw unknownField(path, name, type.keys);
+        if (typeof name === "string" && !fields.has(name)) throw unknown(name);
         return this.#assign(target, name, value, join(path, String(name)));
       },
       deleteProperty(_, name) {

@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { equal } from "../../../schema/equal.ts";
-import { array, flag, list, range, record, sequence, set } from "../../../schema/schema.ts";
+import { array, flag, list, option, range, record, sequence, set, subset } from "../../../schema/schema.ts";
 import { auditStates } from "../../audit/audit.ts";
 import { instantiate } from "../../instance.ts";
 import { model, type State, system } from "../../model.ts";
+import { steps } from "../../plain.ts";
 
 const state = { a: record({ x: range(0, 3) }), b: record({ x: range(0, 3) }), ready: range(0, 1) };
 type Draft = State<typeof state>;
@@ -132,4 +133,45 @@ test("A sequence can be searched for its own last item after it is stored", () =
     }));
   const instance = instantiate(model({ name: "fill", about: "equal entries", bounds: {}, system: build }));
   expect(() => auditStates(instance, [instance.root.initial], [])).not.toThrow();
+});
+
+/** Audits the first state of a system, and the states after it. */
+function auditTwoLevels(build: Parameters<typeof model>[0]["system"]): void {
+  const instance = instantiate(model({ name: "levels", about: "a few states", bounds: {}, system: build }));
+  const { initial } = instance.root;
+  const next = Array.from(steps(instance, initial), ({ after }) => after);
+  auditStates(instance, [initial, ...next], instance.properties);
+}
+
+test("A sequence includes a value that was stored from another, equal constant", () => {
+  const [log, last] = [[{ term: 1 }], { term: 1 }];
+  const entry = record({ term: range(0, 1) });
+  const build = () =>
+    system({ log: sequence(entry, 1), last: option(entry), isFound: flag() }, ({ action }) => ({
+      actions: {
+        put: action({}, (s) => void Object.assign(s, { log, last })),
+        look: action({}, (s) => {
+          s.isFound = s.last !== null && s.log.includes(s.last);
+        }),
+      },
+      properties: {},
+    }));
+  expect(() => auditTwoLevels(build)).not.toThrow();
+});
+
+test("A map from the values of a type may give the name of a field, but a missing key may not", () => {
+  const voters = subset(range(0, 2), { atMost: 1 });
+  const noting = (keys: readonly (readonly number[])[]) => () => {
+    const names = new Map(keys.map((key) => [key, key.length === 0 ? ("none" as const) : ("one" as const)]));
+    return system({ voters, seen: record({ none: flag(), one: flag() }) }, ({ action }) => ({
+      actions: {
+        note: action({}, (s) => {
+          s.seen[names.get(s.voters)!] = true;
+        }),
+      },
+      properties: {},
+    }));
+  };
+  expect(() => auditTwoLevels(noting(voters.values()))).not.toThrow();
+  expect(() => auditTwoLevels(noting([]))).toThrow("undefined is not a field of seen");
 });
