@@ -3,17 +3,26 @@
 import { isHashConsed } from "./plain/hash-consing.ts";
 
 /** `value`, with each part of a state in it replaced by the part of `draft` that has the same path. */
-export function withPartsOf<V>(draft: unknown, value: V): V {
+export const withPartsOf = <V>(draft: unknown, value: V): V => rebound(draft, value, 0, undefined);
+
+/** Deeper objects are remembered, since constants may refer to each other. */
+const USUAL_DEPTH = 3;
+
+function rebound<V>(draft: unknown, value: V, depth: number, known: Map<unknown, unknown> | undefined): V {
   if (typeof value !== "object" || value === null) return value;
   if ("$path" in value) return ((typeof value.$path === "string" && find(draft, value.$path)) || value) as V;
   const isArray = Array.isArray(value);
   if (isHashConsed(value) || !(isArray || Object.getPrototypeOf(value) === Object.prototype)) return value;
+  if (known?.has(value)) return known.get(value) as V;
+  const seen = depth === USUAL_DEPTH ? new Map<unknown, unknown>() : known;
+  seen?.set(value, value);
   let copy: V | undefined;
   for (const name in value) {
-    const own = withPartsOf(draft, value[name]);
+    const own = rebound(draft, value[name], depth + 1, seen);
     if (Object.is(own, value[name])) continue;
     copy ??= (isArray ? [...value] : { ...value }) as V;
     copy[name] = own;
+    seen?.set(value, copy);
   }
   return copy ?? value;
 }

@@ -1,5 +1,6 @@
 /** The errors for misusing a state, and the functions that word their messages. */
 
+import { jsonOf } from "../plain/plain-copy.ts";
 import { alarm, noted } from "./alarm.ts";
 
 /** A write outside a type's domain. The message names the field, the value and the range. */
@@ -36,8 +37,7 @@ export class Misread extends TypeError {
 
 /** Prints any value for an error message. */
 export function show(value: unknown): string {
-  if (typeof value === "number") return String(value);
-  return typeof value === "string" ? JSON.stringify(value) : (JSON.stringify(value) ?? String(value));
+  return typeof value === "number" ? String(value) : (jsonOf(value) ?? String(value));
 }
 
 /** Names the kind of a value for an error message: `a promise`, `nothing`. */

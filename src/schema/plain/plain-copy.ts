@@ -6,6 +6,8 @@ export class PlainCopies {
   of(value: unknown): unknown {
     if (typeof value !== "object" || value === null) return roundTrip(value);
     if (this.#known.has(value)) return this.#known.get(value);
+    // A reference back to this value is left out.
+    this.#known.set(value, undefined);
     const copy = "toJSON" in value ? roundTrip(value) : this.#copy(value);
     this.#known.set(value, copy);
     return copy;
@@ -17,6 +19,15 @@ export class PlainCopies {
       return roundTrip(value);
     const fields = Object.entries(value).map(([name, field]) => [name, this.of(field)] as const);
     return Object.fromEntries(fields.filter(([, field]) => field !== undefined));
+  }
+}
+
+/** Like `JSON.stringify`, but it leaves out references that close a cycle: a model may choose among constants that have them. */
+export function jsonOf(value: unknown, indent?: number): string | undefined {
+  try {
+    return JSON.stringify(value, null, indent);
+  } catch {
+    return JSON.stringify(new PlainCopies().of(value), null, indent);
   }
 }
 

@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { theoremsOf } from "../../language/load.ts";
 import { instantiate } from "../../model/instance.ts";
 import { type Model, model, system } from "../../model/model.ts";
+import { jsonText } from "../../schema/plain/json-text.ts";
 import { elementOf } from "../../schema/received.ts";
 import { bags, node, oneOf, range, set } from "../../schema/schema.ts";
 import { replay } from "../replay.ts";
@@ -193,4 +194,27 @@ theorem t: Counting implements Counter given clients = 1, each add(1), times = 3
     expect(replay(instantiate(counter()), witness)).toMatchObject({ outcome: "fails", why: null });
     expect(replay(instantiate(counter({ start: 1 })), witness).outcome).toBe("holds");
   });
+});
+
+test("a choice among constants that refer to each other has a trace that can be written and replayed", () => {
+  const ring: { readonly id: number; next?: object }[] = [{ id: 0 }, { id: 1 }];
+  for (const member of ring) member.next = ring[1 - member.id]!;
+  const passing = model({
+    name: "ring",
+    about: "passes a token",
+    bounds: {},
+    system: () =>
+      system({ holder: range(0, 1) }, ({ action, always, chosen }) => ({
+        actions: {
+          pass: action({ to: chosen(() => ring) }, (s, { to }) => {
+            s.holder = to.id;
+          }),
+        },
+        properties: { stays: always((s) => s.holder === 0) },
+      })),
+  });
+  const document = documentsOf(passing).get("stays")!;
+  expect(document.trace.steps.map(({ label }) => label)).toEqual(['pass(to: {"id":1,"next":{"id":0}})']);
+  expect(replay(instantiate(passing), document).outcome).toBe("fails");
+  expect(JSON.parse(jsonText({ ring })).ring).toHaveLength(2);
 });
