@@ -130,6 +130,12 @@ const ROUNDED_AWAY =
 
 export function add(a: Value, b: Value): Value {
   return both(a, b, (one, other) => {
+    // `Math.max(...items)` is infinite where there are none.
+    if (one instanceof Infinite || other instanceof Infinite) {
+      const isUndefined = one instanceof Infinite && other instanceof Infinite && one !== other;
+      hazard("limit", literal(isUndefined), "a proof cannot take one infinite number from another");
+      return one instanceof Infinite ? one : other;
+    }
     if (one instanceof Fraction) {
       if (one.bottom > MAX_BOTTOM) refuse(ROUNDED_AWAY);
       const top = plus(one.top, times(integer(other), one.bottom));
