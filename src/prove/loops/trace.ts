@@ -3,6 +3,7 @@
  * They are defined by recursion: at each key, the last earlier item that writes there decides.
  */
 
+import { type Datum, keyOf } from "../logic/data.ts";
 import { allEqual, and, atMost, implies, ite, not, precedes } from "../logic/formulas.ts";
 import { forall, substitution } from "../logic/quantifiers.ts";
 import { LEVELS } from "../logic/sizes.ts";
@@ -14,11 +15,15 @@ import {
   subterms,
   type Term,
   variable,
+  type World,
 } from "../logic/term.ts";
+import { withinSteps } from "../logic/work.ts";
 import type { Table, Write } from "../values/journal.ts";
 import { earlierIn } from "../values/portions.ts";
 import { type Segment, variablesOf } from "../values/segment.ts";
 import { lastWriteOf } from "./effects.ts";
+
+const MAX_STEPS_OF_LISTING = 100_000;
 
 export class Trace {
   readonly table: Table;
@@ -28,6 +33,8 @@ export class Trace {
   readonly #initial: readonly Term[];
   readonly #variables: readonly Term[];
   #definition: readonly Term[] = [];
+  /** The items for which the members are being listed. */
+  readonly #listing = new Set<string>();
 
   /** @param parameters the variables of the loops around this one, as far as it depends on them */
   constructor(table: Table, segment: Segment, parameters: readonly Term[]) {
@@ -46,6 +53,7 @@ export class Trace {
         meaning,
       );
       symbol.isDefined = true;
+      if (sort === "Bool") symbol.support = (world, known) => this.#membersOf(i, world, known);
       return symbol.of(...variables);
     });
   }
@@ -70,6 +78,27 @@ export class Trace {
     }
     const used = [...this.#definition, ...byChanges, ...lemmas.flat().map(({ goal }) => goal)];
     return freeIn(used).filter((one) => !this.#variables.includes(one));
+  }
+
+  /** The arguments at which a trace of a set is true, once the item is known. A loop over that set needs them. */
+  #membersOf(i: number, world: World, known: readonly (Datum | undefined)[]): Datum[][] | undefined {
+    const [variables, { keys }] = [this.#variables, this.table];
+    const others = variables.filter((one) => !keys.includes(one));
+    const data = others.map((one) => known[variables.indexOf(one)]);
+    const item = `${i} ${data.map((one) => one !== undefined && keyOf([one]))}`;
+    if (data.includes(undefined) || this.#listing.has(item)) return undefined;
+    const list = (): Datum[][] =>
+      world
+        .solutions(keys, this.#definition[i]!)
+        .map((at) => variables.map((one, j) => at[keys.indexOf(one)] ?? known[j]!));
+    this.#listing.add(item);
+    try {
+      return world.with(others, data as Datum[], () =>
+        withinSteps(MAX_STEPS_OF_LISTING, () => world.remember(this.terms[i]!, others, list)),
+      );
+    } finally {
+      this.#listing.delete(item);
+    }
   }
 
   /** The terms of the table after the earlier items have written `values` at some keys. */

@@ -341,3 +341,19 @@ test("a body that may return an instance of a class is named", async () => {
     expect.stringMatching(/no next state.*: move$/),
   );
 });
+
+test.for([
+  "s.next = Math.min(3, Math.max(...s.terms.values()) + 1);",
+  "return Math.max(...s.terms.values().filter((term) => term > x)) + 1 < y + 2;",
+  "return Math.min(...s.terms.values().slice(x)) - Math.max(...s.terms.values().slice(y)) > 0;",
+])("the extreme of a list that may be empty can be computed with: %s", async (body) => {
+  expect(await stepsCompared("terms: array(id, range(0, 2)), next: range(0, 3)", body)).toBeGreaterThan(0);
+});
+
+test("a loop may go through a set to which an earlier iteration has added", async () => {
+  const body =
+    "for (const to of id.values()) for (const one of s.knows[from].values()) s.knows[to].add(one);";
+  const parts = `actions: { gossip: action({ from: id }, (s, { from }) => { ${body} }) }, properties: { fine: always(() => true) }`;
+  const model = modelFrom(sourceOf({ state: "knows: array(id, set(id))", parts }));
+  expect((await checked(instantiate(model), { share: 0.04, sizes: 2 })).uncompared).toEqual([]);
+});
