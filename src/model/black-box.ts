@@ -33,6 +33,8 @@ export interface BlackBox {
   stepper(instance: Instance): Stepper;
   /** Names the fields of a node that have the most distinct values, if its host can. */
   variedFields(): string | undefined;
+  /** Whether two plain states differ at most in the texts of failures, which may have times or addresses. */
+  areAlike(one: object, other: object): boolean;
   /** A state of the same model at other bounds, with local states that these nodes know. */
   adopt(state: object, from: BlackBox): object;
   /** The same steps without dropping, so that a trace shows every message and replays on a new instance. */

@@ -145,6 +145,10 @@ export class RunningNodes implements BlackBox {
     }
   }
 
+  areAlike(one: object, other: object): boolean {
+    return isSame(withoutFailureTexts(one), withoutFailureTexts(other));
+  }
+
   adopt(state: object, from: BlackBox): object {
     const [own, other] = [this.calls, (from as RunningNodes).calls];
     const { locals, inputs } = this.#nodes;
@@ -255,4 +259,12 @@ export class RunningNodes implements BlackBox {
     const found = this.actions.stepOf(draft, step!);
     return found === undefined ? [] : [found];
   }
+}
+
+function withoutFailureTexts(state: object): object {
+  const { nodes } = state as { readonly nodes: readonly Local[] };
+  const hasFailed = ({ _host }: Local): boolean => _host.failure !== undefined;
+  if (!nodes.some(hasFailed)) return state;
+  // The observer keeps the text too.
+  return { ...state, ado: null, nodes: nodes.map((local) => (hasFailed(local) ? "failed" : local)) };
 }

@@ -4,6 +4,7 @@
  */
 
 import { Breach } from "../../model/audit/breach.ts";
+import { blackBoxOf } from "../../model/black-box.ts";
 import { type Instance, pack } from "../../model/instance.ts";
 import { isSameState, type PlainStep, steps, stepsOf } from "../../model/plain.ts";
 import type { Memory } from "../kernel/memory.ts";
@@ -198,12 +199,14 @@ export function* following(
   actions: readonly (string | undefined)[] = [],
 ): Interruptible<Path> {
   const taken: PlainStep[] = [];
-  const start = yield* firstState(instance, sameAs(first!));
+  const nodes = blackBoxOf(instance);
+  const like = (state: object): IsSought => (nodes ? (other) => nodes.areAlike(other, state) : sameAs(state));
+  const start = yield* firstState(instance, like(first!));
   let state = start;
   for (const [i, next] of rest.entries()) {
     yield;
     const action = instance.transitions.findIndex(({ name }) => name === actions[i]);
-    const step = followStep(instance, state, sameAs(next), action);
+    const step = followStep(instance, state, like(next), action);
     taken.push(step);
     state = step.after;
   }
