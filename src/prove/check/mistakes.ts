@@ -4,6 +4,7 @@
  */
 
 import { type Instance, typesOf } from "../../model/instance.ts";
+import type { AnyType } from "../../schema/drafts/type.ts";
 import { isAskedByLibraries } from "../../schema/drafts/unknown-names.ts";
 import { typesIn } from "../../schema/parts.ts";
 import { RecordValueType } from "../../schema/types/record-values.ts";
@@ -29,6 +30,7 @@ export function assumedOf({ obligations, steps, system }: Translation, instance:
     ...(system.hasOwnPrint
       ? about(has("print"), "the `print` of a type only returns a text where these call it")
       : []),
+    ...(system.hasBareObject ? ["no code turns an object without a prototype into a string"] : []),
     ...about(
       has("identity"),
       "these do not expect === or includes to compare the contents of a part of the state",
@@ -66,17 +68,28 @@ const HEAD_OF_CHANNEL = keyOf(["from", "to", "message"]);
 
 /** An object may come from the state if it has the fields of one of its types, as `s.lease ?? { age: 0 }` does. */
 function spellingTest(instance: Instance): (absence: Absence) => boolean {
-  const records = typesOf(instance)
-    .flatMap(typesIn)
-    .filter((type) => type instanceof RecordValueType);
+  const [root, ...ofParameters] = typesOf(instance);
+  const ofModel = instance.root.fields.flatMap(([name, type]) =>
+    instance.root.keys.includes(name) ? type : [],
+  );
+  const [records, ownRecords] = [
+    recordsIn([root!, ...ofParameters]),
+    recordsIn([...ofModel, ...ofParameters]),
+  ];
   const forms = new Set([HEAD_OF_CHANNEL, ...records.map((type) => keyOf(fieldsOf(type)))]);
-  // Code that receives several types of message may ask for a field that only another one has.
-  const ofMessages = records.filter(({ tag }) => tag !== undefined).flatMap(fieldsOf);
+  // Code that receives several types of message may ask for a field that only another one has. The model's code knows no history.
+  const ofMessagesLike = (fields: readonly string[]): string[] => {
+    const isOfModel = ownRecords.some((type) => keyOf(fieldsOf(type)) === keyOf(fields));
+    return (isOfModel ? ownRecords : records).filter(({ tag }) => tag !== undefined).flatMap(fieldsOf);
+  };
   return ({ name = "", isStored, fields }) =>
     (isStored || forms.has(keyOf(fields))) &&
     !isAskedByLibraries(name) &&
-    !(fields.includes("type") && ofMessages.includes(name));
+    !(fields.includes("type") && ofMessagesLike(fields).includes(name));
 }
+
+const recordsIn = (types: readonly AnyType[]): RecordValueType<object>[] =>
+  types.flatMap(typesIn).filter((type) => type instanceof RecordValueType);
 
 const fieldsOf = ({ tag, fields }: RecordValueType<object>): string[] => [
   ...(tag === undefined ? [] : ["type"]),

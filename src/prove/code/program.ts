@@ -54,6 +54,13 @@ export class Program {
     );
   }
 
+  /** Whether it has named an object without a prototype, which is read as a plain one. */
+  get hasBareObject(): boolean {
+    return [...this.#values].some(
+      ([real, value]) => value instanceof Fields && Object.getPrototypeOf(real) === null,
+    );
+  }
+
   /** The getter of a module's export. Test runners catch the error of a variable that is not yet set, and all are set by now. */
   exportOf(getter: RealFunction): Value {
     return new Closure(() => {

@@ -138,6 +138,10 @@ export class SymbolicSystem {
     return this.#program.hasOwnPrint;
   }
 
+  get hasBareObject(): boolean {
+    return this.#program.hasBareObject;
+  }
+
   valueOf(real: unknown): Value {
     return this.#program.valueOf(real);
   }

@@ -357,3 +357,27 @@ test("a loop may go through a set to which an earlier iteration has added", asyn
   const model = modelFrom(sourceOf({ state: "knows: array(id, set(id))", parts }));
   expect((await checked(instantiate(model), { share: 0.04, sizes: 2 })).uncompared).toEqual([]);
 });
+
+test("an object without a prototype is named, since it has no string", async () => {
+  const source = sourceOf({
+    state: "owner: id",
+    parts: `properties: { fine: always((s) => s.owner >= LIMITS.least) },
+      actions: { move: action({ to: id }, (s, { to }) => void (s.owner = to)) }`,
+  });
+  const model = modelFrom(`(() => { const LIMITS = { __proto__: null, least: 0 }; return ${source}; })()`);
+  expect((await prove(model, OPTIONS)).assumptions).toContainEqual(
+    expect.stringContaining("without a prototype"),
+  );
+});
+
+test("a message of the history does not excuse a misspelt field of the model's", async () => {
+  const source = sourceOf({
+    before: "const sent = messages({ ack: { from: id } });",
+    state: "sent, isSeen: flag()",
+    parts: `properties: { fine: always(() => true) },
+      actions: { hear: action({ m: received(sent, "ack") }, (s, { m }) => void (s.isSeen = m.ballot === 1)) }`,
+  });
+  const history = "() => ({ fields: { past: messages({ vote: { ballot: range(0, 1) } }) }, after: {} })";
+  const result = await prove(modelFrom(`withHistory(${source}, ${history})`), OPTIONS);
+  expect(String(result)).toContain("ballot is not a field of this value");
+});
