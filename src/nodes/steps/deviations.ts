@@ -29,9 +29,11 @@ export function requireFreeNames(model: string, world: World): void {
     throw new BoundsError(`${model}: deviations has an action ${taken}: rename the harness's`);
 }
 
-export function deviationsRemark({ deviations, canCrash }: World, isSymmetric: boolean): string {
+export function deviationsRemark({ deviations, canCrash, queues }: World, isSymmetric: boolean): string {
+  const calm =
+    queues.length > 0 ? "delivering messages and finishing jobs in one order" : "delivering in order";
   return [
-    `only runs that depart at most ${deviations === 1 ? "once" : `${deviations} times`} from delivering in order, with inputs and delayed or repeated messages only when all is quiet`,
+    `only runs that depart at most ${deviations === 1 ? "once" : `${deviations} times`} from ${calm}, with inputs, faults and delayed or repeated messages only when all is quiet`,
     `the nodes start together, in the order of their numbers${canCrash ? ", and restart at once" : ""}`,
     ...(isSymmetric ? ["the first timer or failed send is at n1"] : []),
   ].join("; ");

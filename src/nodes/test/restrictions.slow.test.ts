@@ -143,7 +143,7 @@ test("the verdict says which runs it is about", async () => {
     properties: ["no-trap"],
   });
   expect(remarks?.filter((remark) => remark.startsWith("only runs"))).toEqual([
-    "only runs that depart at most once from delivering in order, with inputs and delayed or repeated messages only when all is quiet; the nodes start together, in the order of their numbers",
+    "only runs that depart at most once from delivering in order, with inputs, faults and delayed or repeated messages only when all is quiet; the nodes start together, in the order of their numbers",
     "only runs with at most 2 of all timers, requests and failed sends together",
     "only runs that begin with send at n1, each when all is quiet, with no fault, deviation or other input until all is quiet again, and in which no node meanwhile ignores a message that it would heed later",
   ]);
