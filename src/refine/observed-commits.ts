@@ -30,8 +30,8 @@ export function withCommitted(before: Observed, node: number, committed: readonl
  * Compares what a node has applied with the committed entries or, if it shows no log, with what others have applied.
  * The log must include the compacted entries.
  */
-export function withApplied(before: Observed, node: number, { applied = 0, log }: Observation): Observed {
-  const { committed } = before;
+export function withApplied(before: Observed, node: number, seen: Observation): Observed {
+  const [{ applied = 0, log }, { committed }] = [seen, before];
   const has = `${showOwner(node)} has applied`;
   if (typeof applied === "number") {
     if (log === undefined) return before;
@@ -48,7 +48,11 @@ export function withApplied(before: Observed, node: number, { applied = 0, log }
   if (isPrefix && applied.length <= expected.length) return before;
   if (isPrefix && log === undefined) return { ...before, applied };
   const other = log === undefined ? "another node has applied" : "the committed values are";
-  return disagreeing(before, `${has} ${showValues(applied)}, but ${other} ${showValues(expected)}`);
+  const advice =
+    log && seen.committed === undefined
+      ? "; with a log and a list as `applied`, observe `committed` too"
+      : "";
+  return disagreeing(before, `${has} ${showValues(applied)}, but ${other} ${showValues(expected)}${advice}`);
 }
 
 /** Compares what nodes without a log have applied with what the others have committed. Either may be ahead, as learners are in Paxos. */

@@ -151,3 +151,23 @@ test("faults cannot be a function", () => {
     "faults must be an object",
   );
 });
+
+test.for([
+  ["log", { applied: ["v"] }],
+  ["committed", { log: [{ term: 1 }], applied: [] }],
+] as const)("a list of applied values does not make up for a missing %s", async ([field, seen]) => {
+  const host = plainHost({
+    start: ({ node }) => ({ term: 1, leads: node === 0, ...seen }),
+    step: () => {},
+    observe: (self) => self,
+  });
+  expect((await check(modelOf(host))).remarks!.join("\n")).toMatch(
+    new RegExp(`observations lack.*: .*${field}`),
+  );
+});
+
+test("a node that applies values and shows no commits is told so", async () => {
+  const observe = () => ({ log: [{ term: 1, value: "v" }], applied: ["v"] });
+  const result = await check(modelOf(plainHost({ start: () => ({}), step: () => {}, observe })));
+  expect(String(result)).toContain("observe `committed` too");
+});

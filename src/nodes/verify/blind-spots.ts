@@ -4,7 +4,7 @@ import { membersOf } from "../../refine/members.ts";
 import { committedCount } from "../../refine/observation.ts";
 import { isSameData } from "../../schema/plain/same.ts";
 import type { Call, Calls } from "../calls/calls.ts";
-import type { Delivery, Local } from "../calls/values.ts";
+import type { Local } from "../calls/values.ts";
 import type { World } from "../steps/cluster.ts";
 
 const APPLIES_ITS_LOG =
@@ -41,14 +41,13 @@ export function blindSpots(
   readers: Readers,
 ): string[] {
   const { canCrash, hasFailingSends } = world;
-  const { locals, inputs } = calls.nodes;
+  const { locals } = calls.nodes;
   const all = [...calls.all()];
   const allEffects = [...new Set(all.flatMap(({ effects }) => effects))];
   const hasStore = allEffects.some((effect) => typeof effect !== "number" && effect.kind === "store");
-  const stepOf = ({ local, next, input, effects }: Call): Step => ({
+  const stepOf = ({ local, next, effects }: Call): Step => ({
     before: locals.decode(local),
     after: locals.decode(next),
-    input: inputs.decode(input),
     effects,
   });
   const changes = (reached.some(membersOf) ? all : []).map(stepOf).filter(changesMembers);
@@ -95,15 +94,13 @@ function commitsOnlyNoOps(reached: readonly Local[]): boolean {
 interface Step extends Pick<Call, "effects"> {
   readonly before: Local;
   readonly after: Local;
-  readonly input: Delivery;
 }
 
 const changesMembers = ({ before, after }: Step): boolean =>
   membersOf(before) !== undefined && !isSameData(membersOf(before), membersOf(after));
 
-/** A message of a later term deposes a leader instead, and may bring other members. */
-const stepsDown = ({ before, after, input }: Step): boolean =>
-  before.leads === true && !after.leads && (before.term === after.term || input.kind !== "message");
+/** It cannot be told from a leader that a later one deposes, and that gets other members from it. */
+const stepsDown = ({ before, after }: Step): boolean => before.leads === true && !after.leads;
 
 const lengthOf = ({ compacted = 0, log = [] }: Local): number => compacted + log.length;
 

@@ -20,7 +20,7 @@ export function unobservedFields(
   const isMereElection =
     own.length === 0 &&
     all.some(({ leads }) => leads) &&
-    all.every((one) => isBlank(one.log) && committedCount(one) === 0) &&
+    all.every((one) => isBlank(one.log) && isBlank(one.applied) && committedCount(one) === 0) &&
     made.every(({ input }) => inputs.decode(input).kind !== "request");
   // Go shows a field that the harness has not filled in as 0, false or an empty list.
   const mayBeMissing = (name: keyof Local): boolean =>
@@ -35,7 +35,7 @@ export function unobservedFields(
   const isNeverCommitted = mayBeMissing("committed") && isNever("applied");
   const lacksCommits = all.some(
     ({ log, committed, applied }) =>
-      log?.length && (committed === undefined ? applied === undefined : isNeverCommitted),
+      log?.length && (committed === undefined ? typeof applied !== "number" : isNeverCommitted),
   );
   const lacksMembers = all.some(membersOf)
     ? !all.every(membersOf)
