@@ -4,8 +4,8 @@ import type { Assignments } from "../../model/assignments.ts";
 import { type Instance, instantiatePlainly } from "../../model/instance.ts";
 import type { Formula } from "./expression.ts";
 
-/** The name of a bound in code. */
-export const boundCode = (name: string): string => name.replaceAll(/^(?=\d)|\W/g, "_");
+/** The name of a bound in code, where `s` is the state. */
+export const boundCode = (name: string): string => name.replaceAll(/^(?=\d|s$)|\W/g, "_");
 
 export function formulaOf(text: string, bounds: readonly string[]): Formula {
   const code = new Function("$", ...bounds.map(boundCode), `return ${text}`);

@@ -8,11 +8,15 @@ const inferred = (source: string, options = {}) =>
   prove(modelFrom(source), { ...OPTIONS, infer: true, ...options });
 
 describe("inference", () => {
-  test("proves a ring with a token, and a seed always gives the same conjuncts", async () => {
-    const [first, second] = [await inferred(RING, { seed: 3 }), await inferred(RING, { seed: 3 })];
+  test("proves a ring with a token, and a seed gives the same conjuncts, even if a bound is named like the state", async () => {
+    const renamed = RING.replace("{ nodes: {", "{ s: {").replace(
+      "{ nodes } = bounds",
+      "{ s: nodes } = bounds",
+    );
+    const [first, second] = [await inferred(RING, { seed: 3 }), await inferred(renamed, { seed: 3 })];
     expect(first).toMatchObject({ verdict: "proved", inferred: { areProved: true } });
     expect(first.conjuncts).toEqual(first.inferred!.conjuncts.map(({ name }) => name));
-    expect(second.inferred).toEqual(first.inferred);
+    expect(JSON.stringify(second.inferred).replaceAll("_s", "nodes")).toBe(JSON.stringify(first.inferred));
   });
 
   test("shows the state that it cannot exclude and what it has proved, and goes on with a hint", async () => {
