@@ -79,7 +79,7 @@ export abstract class Compound extends Thing {
 
   #refuseChange(): never {
     return refuse(
-      `a proof cannot change ${this.noun} that is a constant, or that a condition or an index has chosen from others which are still in use: make a changed copy`,
+      `a proof cannot change ${this.noun} in place if it is a constant, is handed on by a loop or by reduce, or was chosen by a condition or an index from others that are still in use: make a changed copy`,
     );
   }
 }
