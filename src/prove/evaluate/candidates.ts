@@ -5,13 +5,14 @@
 
 import type { Datum } from "../logic/data.ts";
 import type { FunctionSymbol } from "../logic/term.ts";
-import { tick } from "../logic/work.ts";
+import { spend, tick } from "../logic/work.ts";
 import { binding, type Node, nodeOf } from "./node.ts";
 import { ANY, intersection, listed, NONE, type Range, sizeOf, union, valueAt } from "./ranges.ts";
 
 export interface Evaluator {
   /** The node must be closed. */
   evaluate(node: Node): Datum;
+  apply(symbol: FunctionSymbol, given: Datum[]): Datum;
   /** See `Support`. */
   supportOf(symbol: FunctionSymbol, known: readonly (Datum | undefined)[]): readonly Datum[][] | undefined;
 }
@@ -57,6 +58,7 @@ interface Usual {
 /** The candidates for one variable, whatever values the other open variables get. */
 class Candidates {
   readonly #evaluator: Evaluator;
+  /** It may also be a function of an open variable. */
   readonly #variable: Node;
 
   constructor(evaluator: Evaluator, variable: Node) {
@@ -68,7 +70,7 @@ class Candidates {
   of(node: Node, wanted: boolean): Range {
     tick();
     if (node.isClosed) return this.#evaluator.evaluate(node) === wanted ? ANY : NONE;
-    if (!node.free.includes(this.#variable)) return ANY;
+    if (!node.free.includes(this.#variable.free[0]!)) return ANY;
     const [first, second, third] = node.operands as [Node, Node, Node];
     switch (node.operator) {
       case "not":
@@ -90,7 +92,27 @@ class Candidates {
   #ofAll(conjuncts: readonly Node[]): Range {
     let range = ANY;
     for (const one of conjuncts) if (sizeOf(range) > FEW) range = intersection(range, this.of(one, true));
-    return range;
+    return range === ANY && this.#variable.term.sort === "Name" ? this.#ofTemplate(conjuncts) : range;
+  }
+
+  /** In `0 <= number(x) < n and x = text(number(x))`, the candidates for `x` are the texts of those for its numbers. */
+  #ofTemplate(conjuncts: readonly Node[]): Range {
+    const isOwnNumber = ({ term, free }: Node): boolean =>
+      term.sort === "Int" && free.length === 1 && free[0] === this.#variable;
+    const made = conjuncts
+      .filter(({ operator, operands }) => operator === "=" && operands.includes(this.#variable))
+      .flatMap(({ operands }) => operands)
+      .find(({ operator, operands }) => operator === "apply" && operands.every(isOwnNumber));
+    if (made === undefined) return ANY;
+    let tuples: Datum[][] = [[]];
+    for (const number of made.operands) {
+      const range = new Candidates(this.#evaluator, number).#ofAll(conjuncts);
+      if (sizeOf(range) === Infinity) return ANY;
+      spend(tuples.length * sizeOf(range));
+      const values = Array.from({ length: sizeOf(range) }, (_, i) => valueAt(range, i));
+      tuples = tuples.flatMap((tuple) => values.map((value) => [...tuple, value]));
+    }
+    return listed(tuples.map((tuple) => this.#evaluator.apply(made.term.details.symbol!, tuple)));
   }
 
   #ofAnyFalse(conjuncts: readonly Node[]): Range {

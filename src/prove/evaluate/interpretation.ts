@@ -142,14 +142,14 @@ export class Interpretation implements World, Evaluator {
         return !binding(open, [], () => this.#search(open, first, false));
       }
       default:
-        return this.#apply(
+        return this.apply(
           term.details.symbol!,
           operands.map((one) => this.evaluate(one)),
         );
     }
   }
 
-  #apply(symbol: FunctionSymbol, given: Datum[]): Datum {
+  apply(symbol: FunctionSymbol, given: Datum[]): Datum {
     const { meaning, isDefined, range } = symbol;
     if (meaning === undefined) {
       const table = this.#tables.get(symbol);

@@ -381,3 +381,16 @@ test("a message of the history does not excuse a misspelt field of the model's",
   const result = await prove(modelFrom(`withHistory(${source}, ${history})`), OPTIONS);
   expect(String(result)).toContain("ballot is not a field of this value");
 });
+
+test.for([
+  "Array.from({ length: nodes }, (_, i) => 'k' + i)",
+  "id.values().flatMap((i) => id.values().map((j) => ['k', i, '.', j].join('')))",
+])("a set may get all names that are made of a free bound: %s", async (names) => {
+  const source = sourceOf({
+    before: `const key = oneOf(...${names});`,
+    state: "free: set(key)",
+    parts: `properties: { fine: always(() => true) },
+      actions: { reset: action({}, (s) => { for (const one of key.values()) s.free.add(one); }) }`,
+  });
+  expect((await checked(instantiate(modelFrom(source)), { share: 0.04, sizes: 2 })).uncompared).toEqual([]);
+});
