@@ -64,12 +64,8 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
     ...features.map((one) => `--features=${one}`),
   ];
   const stamp = join(cargo.target, `muchado-stamp${bin === undefined ? "" : `-${bin}`}.json`);
-  for (const id of missedByCargo(stamp)) cargo.clean(id);
-  markChanges(cargo.target);
-  const { artifacts, libraries, linkable, linking, scripted } = cargo.build([
-    ...choice,
-    ...(existsSync(lock) ? ["--locked"] : []),
-  ]);
+  const words = [...choice, ...(existsSync(lock) ? ["--locked"] : [])];
+  const { artifacts, libraries, linkable, linking, scripted } = buildCurrent(cargo, words, stamp);
 
   const executable = onlyExecutable(artifacts, folder);
   const { path, digest: executableDigest } = keep(executable);
@@ -107,6 +103,20 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
   };
 }
 
+/** Builds again what Cargo may wrongly take for current.  @param stamp the path of that of the previous build */
+function buildCurrent(cargo: Cargo, words: readonly string[], stamp: string): ReturnType<Cargo["build"]> {
+  for (const id of missedByCargo(stamp)) cargo.clean(id);
+  markChanges(cargo.target);
+  const built = cargo.build(words);
+  // No stamp tells from which files a build that failed, or was for another binary, has compiled these.
+  const known = existsSync(stamp) ? readStamp(stamp).packages : [];
+  const reused = built.artifacts.filter(
+    (one) => isLocal(one) && one.fresh && !known.includes(one.package_id),
+  );
+  for (const id of new Set(reused.map((one) => one.package_id))) cargo.clean(id);
+  return reused.length === 0 ? built : cargo.build(words);
+}
+
 /** The packages of the previous build that can go stale, and the digests of its files. */
 interface Stamp {
   readonly packages: readonly string[];
@@ -133,6 +143,8 @@ const stamped = (files: readonly string[]): Stamped[] => files.map((file) => [fi
 
 const hasChanged = ([file, digest]: Stamped): boolean => existsSync(file) && digestOfFile(file) !== digest;
 
+const readStamp = (path: string): Stamp => JSON.parse(readFileSync(path, "utf8"));
+
 function writeStamp(path: string, stamp: Stamp): void {
   // Another run may read it at the same time.
   writeFileSync(`${path}.${process.pid}`, JSON.stringify(stamp));
@@ -147,7 +159,7 @@ function markChanges(target: string): void {
   for (const name of existsSync(target) ? readdirSync(target) : []) {
     if (!/^muchado-stamp.*\.json$/.test(name)) continue;
     const path = join(target, name);
-    const stamp: Stamp = JSON.parse(readFileSync(path, "utf8"));
+    const stamp = readStamp(path);
     if (!stamp.files.some(hasChanged)) continue;
     const { atime, mtime } = statSync(path);
     writeStamp(path, { ...stamp, files: stamp.files.map((one) => (hasChanged(one) ? [one[0], ""] : one)) });
@@ -158,7 +170,7 @@ function markChanges(target: string): void {
 /** The packages to build again, because Cargo notices no new library of C, no changed file with an old time, and no unwatched one. */
 function missedByCargo(path: string): readonly string[] {
   if (!existsSync(path)) return [];
-  const { packages, files, unwatched = {} }: Stamp = JSON.parse(readFileSync(path, "utf8"));
+  const { packages, files, unwatched = {} } = readStamp(path);
   const builtAt = statSync(path).mtimeMs;
   const isMissed = ([file]: Stamped): boolean => isLibrary(file) || statSync(file).mtimeMs <= builtAt;
   return [

@@ -252,6 +252,15 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect([reportIn(folder), first.run([start])]).toEqual(["Some(2)", { failure: "Some(1)" }]);
     });
 
+    test("follows a library that gets an old time before the first build that succeeds", () => {
+      const folder = packageOf({ "src/lib.rs": "pub const TERM: u8 = 1;", "src/main.rs": reporting("typo") });
+      expect(() => reportIn(folder)).toThrow("typo");
+      writeFileSync(join(folder, "src/main.rs"), reporting("small::TERM"));
+      writeFileSync(join(folder, "src/lib.rs"), "pub const TERM: u8 = 2;");
+      utimesSync(join(folder, "src/lib.rs"), 1, 1);
+      expect(reportIn(folder)).toBe("Some(2)");
+    });
+
     test("follows a library that comes back with its old time after a build that failed", () => {
       const [library, main] = ["pub const TERM: u8 = 1;", reporting("small::TERM")];
       const folder = packageOf({ "src/lib.rs": library, "src/main.rs": main });

@@ -13,6 +13,8 @@ export interface Artifact {
   readonly reason: "compiler-artifact";
   readonly package_id: string;
   readonly manifest_path: string;
+  /** Whether an earlier build has made it. */
+  readonly fresh: boolean;
   readonly executable: string | null;
   readonly profile: {
     readonly opt_level: string;
