@@ -18,6 +18,8 @@ import { whyRequestsAreUnseen } from "./verify/unseen-requests.ts";
 
 const SYMMETRIC =
   "the nodes differ only in their numbers, and no code, request or property names one, breaks a tie by their order or computes with them other than to go round the ring, so the first timer may as well fire at n1";
+const RECOVERS_IN_ANY_ORDER =
+  "the test of recovers, which goes through the nodes by their numbers, would end alike if it began at another";
 const SAME_TWICE =
   "a node does the same whenever it gets the same inputs: no order of a hash map, clock, random number or thread has a say";
 const REQUESTS_IN_ORDER =
@@ -141,6 +143,7 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
   const unseen = unread && world.requests.length > 0 ? whyRequestsAreUnseen(calls, reached) : undefined;
   const lost = [...calls.lost].sort().join(", ");
   const unobserved = unobservedFields(calls, reached, kept).join(", ");
+  const ofSymmetry = kept.includes("recovers") ? [SYMMETRIC, RECOVERS_IN_ANY_ORDER] : [SYMMETRIC];
   const assumed = [
     ...assumptions.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
     ...(lost === "" ? [] : [`what JSON leaves out of effects and observations does not matter: ${lost}`]),
@@ -152,7 +155,7 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
       hasObject: kept.includes("linearizable"),
     }),
     ...(names === "" ? [] : [`log entries with the same term and value are equal, whatever their ${names}`]),
-    ...(world.isSymmetric && asymmetry === undefined ? [SYMMETRIC] : []),
+    ...(world.isSymmetric && asymmetry === undefined ? ofSymmetry : []),
   ];
   return {
     vacuous: [

@@ -56,16 +56,18 @@ export class Attempt {
 
   /**
    * @param timeouts for each round without a steady leader, the node that times out at its end unless it has heard a leader
+   * @param first where the turns of the leaders begin
    * @returns whether the cluster recovers, or need not because too many voters are down
    */
-  succeeds(timeouts: readonly number[]): boolean {
+  succeeds(timeouts: readonly number[], first: number): boolean {
     const { cluster } = this;
+    const inTurn = [...cluster.up.filter((at) => at >= first), ...cluster.up.filter((at) => at < first)];
     if (this.#lacksQuorum()) return true;
     this.opening.push(...cluster.settle());
     for (let turn = 0; turn < timeouts.length && !this.isFinal; ) {
       this.rounds.push([]);
       cluster.led.clear();
-      for (let beat = 0; beat < BEATS; beat++) if (cluster.up.some((at) => this.#serves(at))) return true;
+      for (let beat = 0; beat < BEATS; beat++) if (inTurn.some((at) => this.#serves(at))) return true;
       this.#steady = cluster.up.some((at) => this.#isHeardByAll(at)) ? this.#steady + 1 : 0;
       if (this.#steady === 0) this.#timeOut(timeouts[turn++]!);
       // A change that was under way may have made a node that is down indispensable.
@@ -86,7 +88,7 @@ export class Attempt {
     return !canSpare(locals, this.#plan.needed);
   }
 
-  /** The members that are up, as a leader sees them. */
+  /** The members that are up, as a node sees them. */
   #followersOf(at: number): number[] {
     const members = membersOf(this.cluster.localOf(at));
     const all = members && [...votersOf(members), ...(members.learners ?? [])];
@@ -119,7 +121,14 @@ export class Attempt {
     const index = now.term === leader.term ? this.#indexOf(now, asked) : undefined;
     if (index === undefined || cluster.failed !== undefined) return false;
     const goal = { index, leader: now, appliedBefore: listedBy(asked!.before) };
-    return [at, ...this.#followersOf(at)].every((node) => hasReached(cluster.localOf(node), goal));
+    const followers = this.#followersOf(at);
+    // Followers that have come so far know the members as well as the leader, which may have lost one.
+    const listed = followers.flatMap((node) =>
+      membersOf(cluster.localOf(node)) ? this.#followersOf(node) : [],
+    );
+    return [...new Set([at, ...followers, ...listed])].every((node) =>
+      hasReached(cluster.localOf(node), goal),
+    );
   }
 
   #ask(at: number, reign: string): void {

@@ -85,11 +85,21 @@ class Memory {
     });
   }
 
+  /** Of several leaders, each beats first in one test. */
   #test(start: Start, down: readonly number[]): Answer {
+    const leaders = start.nodes.flatMap((node, at) => (node?.local.leads ? at : []));
+    for (const first of [0, ...leaders.slice(1)]) {
+      const answer = this.#testFrom(first, start, down);
+      if (answer !== true) return answer;
+    }
+    return true;
+  }
+
+  #testFrom(first: number, start: Start, down: readonly number[]): Answer {
     const failures: Attempt[] = [];
     for (const timeouts of timeoutOrders(start.nodes.flatMap((node, at) => (node ? at : [])))) {
       const attempt = new Attempt(this, start);
-      if (attempt.succeeds(timeouts)) return true;
+      if (attempt.succeeds(timeouts, first)) return true;
       failures.push(attempt);
       if (attempt.isFinal) break;
     }

@@ -61,6 +61,54 @@ test("a primary that hears of failed sends recovers, and finishes its jobs in or
   expect(remarks).toContainEqual(expect.stringMatching(/observations lack.*: applied$/));
 });
 
+/** Leaders tell their peers how much they have committed, and each peer does what `hear` says. */
+function counting(start: (node: number) => Counter, hear: (self: Counter, sender: Counter) => void) {
+  const host = plainHost<Counter>({
+    start: ({ node }) => start(node),
+    step(s, input, effects) {
+      if (input.kind === "message") return hear(s, input.message as unknown as Counter);
+      if (!s.leads) return;
+      if (input.kind === "request") effects.push({ kind: "answer", id: input.id, result: ++s.committed });
+      for (const to of s.peers) effects.push({ kind: "send", to, message: { ...s } });
+    },
+    observe: ({ term, leads, committed, peers, id }) => ({
+      term,
+      leads,
+      committed,
+      members: { voters: [0], learners: [id, ...peers].filter((node) => node > 0) },
+    }),
+  });
+  const recovery = { elects: [], keepsAlive: "heartbeat" };
+  const model = nodeModel({ name: "counting", about: "", host, timers: { heartbeat: 0 }, recovery });
+  return check(model, { properties: ["recovers"] });
+}
+
+type Counter = { id: number; term: number; leads: boolean; committed: number; peers: number[] };
+
+const peersOf = (id: number): number[] => [0, 1, 2].filter((node) => node !== id);
+
+test("a leader that has lost a member does not recover while its followers still list that", async () => {
+  const withPeers = (ofLeader: number[]) =>
+    counting(
+      (id) => ({ id, term: 1, leads: id === 0, committed: 0, peers: id === 0 ? ofLeader : peersOf(id) }),
+      (self, sender) => Object.assign(self, { committed: sender.committed }),
+    );
+  expect((await withPeers([1, 2])).counterexample).toBeUndefined();
+  expect((await withPeers([1])).counterexample?.name).toBe("recovers");
+});
+
+test("of two leaders, each beats first once", async () => {
+  const result = await counting(
+    (id) => ({ id, term: id + 1, leads: id < 2, committed: 0, peers: peersOf(id) }),
+    (self, sender) => {
+      // The first leader to be heard wins, and n1 fails if it is not that one.
+      if (self.id === 0 && self.leads) throw new Error("deposed");
+      Object.assign(self, { leads: false, term: sender.term, committed: sender.committed });
+    },
+  );
+  expect(String(result)).toContain("n1 fails: deposed");
+});
+
 test("what JSON loses is named although only the recovery sends it", async () => {
   const lossy = (host: Host): Host => ({
     run: (inputs) => ({ ...host.run(inputs), lost: inputs.at(-1)!.kind === "timer" ? ["Beat.hint"] : [] }),
