@@ -39,6 +39,9 @@ export function requireCommand(given: unknown, option: string): void {
     throw new TypeError(`${option} must list a program and its arguments, such as ["python3", "node.py"]`);
 }
 
+const BUILD_STAYS =
+  "nothing replaces what `build` has made before the search ends, not even the build of another target or of other bounds";
+
 function built({ command, build, assumptions = [], ...options }: ProgramOptions): Built {
   const folder = folderAt(options.folder ?? ".");
   const words = [...command, ...(build ?? [])];
@@ -53,7 +56,8 @@ function built({ command, build, assumptions = [], ...options }: ProgramOptions)
   const digest = digestOf(folder, sources(), portable);
   // Watching what the build writes would start it again and again.
   const files = sources().filter((file) => !outputs.includes(file));
-  return { command, folder, digest, files, assumptions: [...new Set([DUMP_IS_WHOLE, ...assumptions])] };
+  const assumed = [DUMP_IS_WHOLE, ...(build === undefined ? [] : [BUILD_STAYS]), ...assumptions];
+  return { command, folder, digest, files, assumptions: [...new Set(assumed)] };
 }
 
 function namedFiles(words: readonly string[], folder: string): string[] {

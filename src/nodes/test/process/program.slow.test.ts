@@ -108,6 +108,12 @@ describe("a build", () => {
     expect(host.prepare!().digest).not.toBe(copying("b").host.prepare!().digest);
   });
 
+  test("is assumed to stay in place", () => {
+    expect(copying("a").host.prepare!().assumptions).toContainEqual(
+      expect.stringContaining("`build` has made"),
+    );
+  });
+
   test("that fails, or lacks its tool or folder, says so", () => {
     const prepare = (options: object) => () => program({ command, ...options }).prepare!();
     expect(prepare({ build: ["sh", "-c", "echo broken >&2; false"] })).toThrow(/not be built:\n {2}broken$/);
