@@ -29,7 +29,9 @@ function makeSort(type: AnyType): string | undefined {
     const fields: readonly (readonly [string, AnyType])[] = type.fields;
     const isValue = ([, field]: (typeof fields)[number]): boolean =>
       field instanceof Scalar || isLikeValue(field);
-    const names = fields.map((field) => (isValue(field) ? field[0] : `${field[0]}: ${sortOf(field[1])}`));
+    const names = fields.map((field) =>
+      isValue(field) ? field[0] : `${field[0]}: ${sortOfField(field[1])}`,
+    );
     return `${fields.every(isValue) ? "value" : "record"} of ${names.sort()}`;
   }
   if (type instanceof ListPlace) return `list of ${type.item.size}`;
@@ -38,6 +40,10 @@ function makeSort(type: AnyType): string | undefined {
   const { item, isBag } = type;
   return `${isBag ? "bag" : "set"} of ${item.domain} ${item instanceof RecordValueType ? item.tag : ""}`;
 }
+
+/** An array of parts has no sort, but it tells its record from others. */
+const sortOfField = (type: AnyType): string | undefined =>
+  type instanceof RowsPlace ? `array of ${type.index.domain} of ${sortOfField(type.row)}` : sortOf(type);
 
 /** The types of the parts that can be equal to another part of the same state, or to a value. */
 export function typesWithEquals({ root, transitions }: Instance): ReadonlySet<AnyType> {

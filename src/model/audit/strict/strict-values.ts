@@ -120,7 +120,8 @@ export class StrictValues {
         `${name} is not a field of a sequence or subset, which is an array: it has length and the methods of arrays`,
       );
     }
-    if (isAskedByLibraries(name) || hasOptionalFields(value)) return;
+    // A map from the `values()` of a type finds no name for a view.
+    if (name === "undefined" || isAskedByLibraries(name) || hasOptionalFields(value)) return;
     const isMessage = "type" in value;
     if (isMessage && this.#shared.ofMessages.has(name)) return;
     const fields = Object.keys(value).filter((field) => !isMessage || field !== "type");

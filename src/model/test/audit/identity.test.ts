@@ -175,3 +175,14 @@ test("A map from the values of a type may give the name of a field, but a missin
   expect(() => auditTwoLevels(noting(voters.values()))).not.toThrow();
   expect(() => auditTwoLevels(noting([]))).toThrow("undefined is not a field of seen");
 });
+
+test("Records whose arrays have sets of different types are not taken for each other", () => {
+  const back = record({ inbox: array(2, set(range(0, 1))) });
+  const front = record({ inbox: array(2, set(range(5, 6))) });
+  const build = () =>
+    system({ back, front }, ({ always }) => ({
+      actions: {},
+      properties: { idle: always((s) => !s.back.inbox[0]!.has(0) && !s.front.inbox[0]!.has(5)) },
+    }));
+  expect(() => auditTwoLevels(build)).not.toThrow();
+});
