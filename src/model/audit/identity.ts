@@ -160,15 +160,15 @@ export class Sharing {
     );
   }
 
-  /** Whether an item of an array is equal to another item or constant, but not the same. It cannot stand for a sequence, in which it would be. */
+  /** Whether an item of an array is equal to another item, constant or value, but not the same. It cannot stand for a sequence, in which it would be. */
   #hasTwins(constant: object): boolean {
     if (!Array.isArray(constant)) return false;
     const items = [...new Set<unknown>(constant)];
     const contents = items.map((item) => contentOf(item));
     if (new Set(contents).size < items.length) return true;
-    return items.some(
-      (item, i) => typeof item === "object" && (this.#constantWith(contents[i]!) ?? item) !== item,
-    );
+    const standingFor = (content: string): object | undefined =>
+      this.#ofValues.get(content)?.shown ?? this.#constantWith(content);
+    return items.some((item, i) => typeof item === "object" && (standingFor(contents[i]!) ?? item) !== item);
   }
 
   #begin(shown: object, data: object, content: string | undefined): Group {

@@ -38,7 +38,7 @@ const MAX_REMEMBERED = 64;
 const MAX_CHOICES = 16_384;
 /** The work of running a body or a property, besides its reads. */
 const WORK_OF_RUN = 4;
-/** With other objects, a loop that compares them may never end. Such a run gets this much work. */
+/** With other objects, a loop that compares them may never end. Such a run gets this much more work than twice the own one. */
 const MAX_WORK_OF_RUN = 1_000_000;
 
 export class StateAudit {
@@ -48,6 +48,8 @@ export class StateAudit {
   repeatsStores = true;
   /** The work at which the current run is given up. */
   #mostWork = Infinity;
+  /** That of the latest run with the code's own objects. */
+  #workOfOwn = 0;
   /** Whether a property is asked about two states. */
   #isOfStep = false;
   /** Whether the current body has gone through the fields of the whole state. */
@@ -280,7 +282,8 @@ export class StateAudit {
     const sharing = new Sharing(identities, this.constants, own);
     this.#sharing = sharing;
     this.work += WORK_OF_RUN;
-    this.#mostWork = identities === "own" ? Infinity : this.work + MAX_WORK_OF_RUN;
+    const start = this.work;
+    this.#mostWork = identities === "own" ? Infinity : start + 2 * this.#workOfOwn + MAX_WORK_OF_RUN;
     this.#stored.clear();
     alarm.error = undefined;
     try {
@@ -293,7 +296,10 @@ export class StateAudit {
     } finally {
       this.#mostWork = Infinity;
       this.#sizes.take();
-      if (identities === "own") this.constants.release();
+      if (identities === "own") {
+        this.#workOfOwn = this.work - start;
+        this.constants.release();
+      }
     }
   }
 

@@ -186,3 +186,29 @@ test("Records whose arrays have sets of different types are not taken for each o
     }));
   expect(() => auditTwoLevels(build)).not.toThrow();
 });
+
+test("A value that was read before a store is the equal item of the sequence that was stored", () => {
+  const entry = record({ term: range(0, 1) });
+  const build = () =>
+    system({ log: sequence(entry, 1), awaited: option(entry), isFound: flag() }, ({ action }) => ({
+      actions: {
+        await: action({}, (s) => void Object.assign(s, { awaited: { term: 1 } })),
+        append: action({}, (s) => {
+          const { awaited } = s;
+          s.log = [{ term: 1 }];
+          s.isFound = s.log.at(-1) === awaited;
+        }),
+      },
+      properties: {},
+    }));
+  expect(() => auditTwoLevels(build)).not.toThrow();
+});
+
+test("A property may read equal parts more than a million times", () => {
+  const readsOften = (s: State<typeof alike>): boolean => {
+    let alikeReads = 0;
+    for (let i = 0; i < 600_000; i++) alikeReads += Number(s.votes.get(0) === s.acks.get(0));
+    return alikeReads > 0;
+  };
+  expect(told(readsOften)).toBeUndefined();
+});
