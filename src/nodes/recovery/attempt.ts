@@ -121,13 +121,12 @@ export class Attempt {
     const index = now.term === leader.term ? this.#indexOf(now, asked) : undefined;
     if (index === undefined || cluster.failed !== undefined) return false;
     const goal = { index, leader: now, appliedBefore: listedBy(asked!.before) };
+    const isThere = (node: number): boolean => hasReached(cluster.localOf(node), goal);
     const followers = this.#followersOf(at);
+    if (![at, ...followers].every(isThere)) return false;
     // Followers that have come so far know the members as well as the leader, which may have lost one.
-    const listed = followers.flatMap((node) =>
-      membersOf(cluster.localOf(node)) ? this.#followersOf(node) : [],
-    );
-    return [...new Set([at, ...followers, ...listed])].every((node) =>
-      hasReached(cluster.localOf(node), goal),
+    return followers.every(
+      (node) => !membersOf(cluster.localOf(node)) || this.#followersOf(node).every(isThere),
     );
   }
 

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { check } from "../../embed/check.ts";
 import { type Host, type NodeOptions, type NodeState, nodeModel } from "../nodes.ts";
-import { plainHost } from "./fixtures/plain-host.ts";
+import { failingHost, plainHost } from "./fixtures/plain-host.ts";
 
 const modelOf = (host: Host, options: Partial<NodeOptions> = {}) =>
   nodeModel({
@@ -123,14 +123,7 @@ test("a leader is named that changes its members and its term as it steps down",
 });
 
 test("a failure whose text has a time violates no-trap", async () => {
-  let time = 0;
-  const host = plainHost({
-    start: () => ({}),
-    step() {
-      throw new Error(`fatal at ${time++}`);
-    },
-    observe: () => ({}),
-  });
+  const host = failingHost();
   const { counterexample } = await check(modelOf({ ...host, isDeterministic: false }));
   expect(counterexample?.name).toBe("no-trap");
 });

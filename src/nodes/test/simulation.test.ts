@@ -4,7 +4,7 @@ import { finish } from "../../explore/paths/interruptible.ts";
 import { instantiate } from "../../model/instance.ts";
 import { simulate } from "../../simulate/simulate.ts";
 import { nodeModel } from "../nodes.ts";
-import { plainHost } from "./fixtures/plain-host.ts";
+import { failingHost } from "./fixtures/plain-host.ts";
 import { type Mistake, smallRaft } from "./fixtures/small-raft.ts";
 
 async function simulated(mistake: Mistake | undefined, runs: number, from = 0) {
@@ -40,14 +40,7 @@ test("they find a crash within a call, shrink the run, and repeat it by its numb
 });
 
 test("another instance can follow a run that ends in a failure whose text has a time", async () => {
-  let time = 0;
-  const host = plainHost({
-    start: () => ({}),
-    step() {
-      throw new Error(`fatal at ${time++}`);
-    },
-    observe: () => ({}),
-  });
+  const host = failingHost();
   const failing = nodeModel({ name: "failing", about: "", host, nodes: 2, timers: { tick: 1 } });
   const options = { properties: ["no-trap"], strategy: "mixed", steps: 5, seed: 1, from: 0, to: 1 } as const;
   const { states, actions } = (await simulate(instantiate(failing), options)).violation!;

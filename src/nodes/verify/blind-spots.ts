@@ -1,7 +1,7 @@
 /** Finds what the calls of a search do where the properties cannot follow. The verdict assumes that it does not matter. */
 
 import { membersOf } from "../../refine/members.ts";
-import { committedCount } from "../../refine/observation.ts";
+import { committedCount, lengthOf } from "../../refine/observation.ts";
 import { isSameData } from "../../schema/plain/same.ts";
 import type { Call, Calls } from "../calls/calls.ts";
 import type { Local } from "../calls/values.ts";
@@ -101,8 +101,6 @@ const changesMembers = ({ before, after }: Step): boolean =>
 
 /** It cannot be told from a leader that a later one deposes, and that gets other members from it. */
 const stepsDown = ({ before, after }: Step): boolean => before.leads === true && !after.leads;
-
-const lengthOf = ({ compacted = 0, log = [] }: Local): number => compacted + log.length;
 
 /** The observer knows where a change stands in the log only if it is the one new entry, and cannot tell whether a commit came before it. */
 const escapesRules = ({ before, after }: Step): boolean =>

@@ -68,28 +68,30 @@ const HEAD_OF_CHANNEL = keyOf(["from", "to", "message"]);
 
 /** An object may come from the state if it has the fields of one of its types, as `s.lease ?? { age: 0 }` does. */
 function spellingTest(instance: Instance): (absence: Absence) => boolean {
+  const { fields: parts, keys } = instance.root;
   const [root, ...ofParameters] = typesOf(instance);
-  const ofModel = instance.root.fields.flatMap(([name, type]) =>
-    instance.root.keys.includes(name) ? type : [],
-  );
-  const [records, ownRecords] = [
-    recordsIn([root!, ...ofParameters]),
-    recordsIn([...ofModel, ...ofParameters]),
-  ];
-  const forms = new Set([HEAD_OF_CHANNEL, ...records.map((type) => keyOf(fieldsOf(type)))]);
-  // Code that receives several types of message may ask for a field that only another one has. The model's code knows no history.
-  const ofMessagesLike = (fields: readonly string[]): string[] => {
-    const isOfModel = ownRecords.some((type) => keyOf(fieldsOf(type)) === keyOf(fields));
-    return (isOfModel ? ownRecords : records).filter(({ tag }) => tag !== undefined).flatMap(fieldsOf);
+  const withoutHistory = parts.flatMap(([name, type]) => (keys.includes(name) ? type : []));
+  const [all, own] = [recordsIn([root!, ...ofParameters]), recordsIn([...withoutHistory, ...ofParameters])];
+  return ({ name = "", isStored, fields }) => {
+    const form = keyOf(fields);
+    // Code that receives several types of message may ask for a field that only another one has. The model's code knows no history.
+    const { ofMessages } = own.forms.has(form) ? own : all;
+    return (
+      (isStored || form === HEAD_OF_CHANNEL || all.forms.has(form)) &&
+      !isAskedByLibraries(name) &&
+      !(fields.includes("type") && ofMessages.has(name))
+    );
   };
-  return ({ name = "", isStored, fields }) =>
-    (isStored || forms.has(keyOf(fields))) &&
-    !isAskedByLibraries(name) &&
-    !(fields.includes("type") && ofMessagesLike(fields).includes(name));
 }
 
-const recordsIn = (types: readonly AnyType[]): RecordValueType<object>[] =>
-  types.flatMap(typesIn).filter((type) => type instanceof RecordValueType);
+/** The keys of the records in some types, and the fields of those that are messages. */
+function recordsIn(types: readonly AnyType[]): { forms: Set<string>; ofMessages: Set<string> } {
+  const records = types.flatMap(typesIn).filter((type) => type instanceof RecordValueType);
+  return {
+    forms: new Set(records.map((type) => keyOf(fieldsOf(type)))),
+    ofMessages: new Set(records.filter(({ tag }) => tag !== undefined).flatMap(fieldsOf)),
+  };
+}
 
 const fieldsOf = ({ tag, fields }: RecordValueType<object>): string[] => [
   ...(tag === undefined ? [] : ["type"]),
