@@ -22,7 +22,7 @@ class Disk extends NopRaftStore {
 
   public void persistLogEntries(List<LogEntry> added) { entries.addAll(added); }
 
-  public void truncateLogEntriesFrom(long index) { entries.removeIf(entry -> entry.getIndex() >= index); }
+  public void truncateLogEntriesFrom(long first) { entries.removeIf(entry -> entry.getIndex() >= first); }
 
   public void persistSnapshotChunk(SnapshotChunk chunk) { this.chunk = chunk; }
 

@@ -28,7 +28,9 @@ test("without Go, a harness tells where to get it", () => {
 
 describe.skipIf(lacksGo)("with Go", () => {
   testHost("a harness", () => goProgram({ folder, callSeconds: 2 }));
-  const host = goProgram({ folder, callSeconds: 2 });
+  // Only calls that never return get a short limit: a busy machine takes seconds to fill a stack.
+  const host = goProgram({ folder, callSeconds: 60 });
+  const impatient = goProgram({ folder, callSeconds: 2 });
 
   test("the package passes its own tests", () => {
     const own = fileURLToPath(new URL("../../../../../harness/go", import.meta.url));
@@ -38,18 +40,25 @@ describe.skipIf(lacksGo)("with Go", () => {
   test.for([
     ["fail", "panic: broken on purpose in 0x…"],
     ["nil", "panic: runtime error: invalid memory address or nil pointer dereference"],
-    ["hang", "main.(*adder).spin did not return"],
     ["goroutine", "the program exited with code 2: panic: in the background"],
   ])("the failure of %s has its place", ([timer, what]) => {
     expect(host.run(firing(timer!))).toEqual({ failure: `${what} at ${placeOf(timer!)}` });
   });
 
   test.for([
-    ["block", /^main.\(\*adder\).Timer did not return at main.go:\d+$/],
     ["recurse", /^the program exited with code 2: fatal error: stack overflow at main.go:\d+$/],
     ["exit", /^the program exited with code 3$/],
   ] as const)("%s is a failure", ([timer, failure]) => {
     expect(host.run(firing(timer))).toEqual({ failure: expect.stringMatching(failure) });
+  });
+
+  test("a call that spins or blocks is a failure", () => {
+    expect(impatient.run(firing("hang"))).toEqual({
+      failure: `main.(*adder).spin did not return at ${placeOf("hang")}`,
+    });
+    expect(impatient.run(firing("block"))).toEqual({
+      failure: expect.stringMatching(/^main.\(\*adder\).Timer did not return at main.go:\d+$/),
+    });
   });
 
   test("a node may print, and words its messages", () => {
