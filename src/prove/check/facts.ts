@@ -69,7 +69,7 @@ export class Facts {
   #seemsFalse(fact: Node, source: Source): boolean {
     if (fact.operator === "and") return fact.operands.some((part) => this.#seemsFalse(part, source));
     if (fact.operator !== "forall") return source.world.evaluate(fact) === false;
-    const [body, all] = [fact.operands[0]!, fact.term.details.bound!.map(nodeOf)];
+    const [body, all] = [fact.operands[0]!, fact.bound];
     return binding(all, [], () => {
       for (let open = all; open.length > 0; open = open.filter(({ datum }) => datum === undefined)) {
         const { variable, range } = narrowest(source.world, open, body, false);

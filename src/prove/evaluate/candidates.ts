@@ -6,7 +6,7 @@
 import type { Datum } from "../logic/data.ts";
 import type { FunctionSymbol } from "../logic/term.ts";
 import { spend, tick } from "../logic/work.ts";
-import { binding, type Node, nodeOf } from "./node.ts";
+import { binding, type Node } from "./node.ts";
 import { ANY, intersection, listed, NONE, type Range, sizeOf, union, valueAt } from "./ranges.ts";
 
 export interface Evaluator {
@@ -34,7 +34,8 @@ export function narrowest(
   wanted: boolean,
 ): Choice {
   let best: Choice | undefined;
-  for (const variable of open) {
+  for (let i = 0; i < open.length; i++) {
+    const variable = open[i]!;
     const range =
       variable.term.sort === "Bool" ? [false, true] : new Candidates(evaluator, variable).of(formula, wanted);
     if (best === undefined || sizeOf(range) < sizeOf(best.range)) best = { variable, range };
@@ -71,7 +72,7 @@ class Candidates {
     tick();
     if (node.isClosed) return this.#evaluator.evaluate(node) === wanted ? ANY : NONE;
     if (!node.free.includes(this.#variable.free[0]!)) return ANY;
-    const [first, second, third] = node.operands as [Node, Node, Node];
+    const { 0: first, 1: second, 2: third } = node.operands as [Node, Node, Node];
     switch (node.operator) {
       case "not":
         return this.of(first, !wanted);
@@ -80,7 +81,7 @@ class Candidates {
       case "ite":
         return union(this.#ofBoth(first, true, second, wanted), this.#ofBoth(first, false, third, wanted));
       case "forall":
-        return wanted ? ANY : this.#ofCounterexamples(node.term.details.bound!.map(nodeOf), first);
+        return wanted ? ANY : this.#ofCounterexamples(node.bound, first);
       case "apply":
         return wanted ? this.#ofSupport(node) : ANY;
       default:
@@ -91,7 +92,8 @@ class Candidates {
 
   #ofAll(conjuncts: readonly Node[]): Range {
     let range = ANY;
-    for (const one of conjuncts) if (sizeOf(range) > FEW) range = intersection(range, this.of(one, true));
+    for (let i = 0; i < conjuncts.length && sizeOf(range) > FEW; i++)
+      range = intersection(range, this.of(conjuncts[i]!, true));
     return range === ANY && this.#variable.term.sort === "Name" ? this.#ofTemplate(conjuncts) : range;
   }
 
@@ -112,12 +114,13 @@ class Candidates {
       const values = Array.from({ length: sizeOf(range) }, (_, i) => valueAt(range, i));
       tuples = tuples.flatMap((tuple) => values.map((value) => [...tuple, value]));
     }
-    return listed(tuples.map((tuple) => this.#evaluator.apply(made.term.details.symbol!, tuple)));
+    return listed(tuples.map((tuple) => this.#evaluator.apply(made.symbol!, tuple)));
   }
 
   #ofAnyFalse(conjuncts: readonly Node[]): Range {
     let range = NONE;
-    for (const one of conjuncts) if (range !== ANY) range = union(range, this.of(one, false));
+    for (let i = 0; i < conjuncts.length && range !== ANY; i++)
+      range = union(range, this.of(conjuncts[i]!, false));
     return range;
   }
 
@@ -146,11 +149,11 @@ class Candidates {
   }
 
   /** Where a symbol is neither false nor 0. */
-  #ofSupport({ term, operands }: Node): Range {
+  #ofSupport({ symbol, operands }: Node): Range {
     const known = operands.map((one) => (one.isClosed ? this.#evaluator.evaluate(one) : undefined));
     const lines = operands.map((one) => this.#lineOf(one));
     const at = lines.findIndex((line) => line !== undefined && line.factor !== 0);
-    const tuples = at < 0 ? undefined : this.#evaluator.supportOf(term.details.symbol!, known);
+    const tuples = at < 0 ? undefined : this.#evaluator.supportOf(symbol!, known);
     if (tuples === undefined) return ANY;
     if (operands[at] === this.#variable) return listed(tuples.map((tuple) => tuple[at]!));
     const { factor, offset } = lines[at]!;
@@ -158,19 +161,23 @@ class Candidates {
   }
 
   #ofComparison({ operator, operands }: Node, wanted: boolean): Range {
-    const [left, right] = operands as [Node, Node];
+    const left = operands[0]!;
+    const right = operands[1]!;
     if (left.term.sort !== "Int") {
       const other = left === this.#variable ? right : right === this.#variable ? left : undefined;
       return wanted && other?.isClosed ? [this.#evaluator.evaluate(other)] : ANY;
     }
-    const [a, b] = [this.#lineOf(left), this.#lineOf(right)];
+    const a = this.#lineOf(left);
+    const b = this.#lineOf(right);
     if (a === undefined || b === undefined) {
-      const [one, other] = [this.#usualOf(left), this.#usualOf(right)];
+      const one = this.#usualOf(left);
+      const other = this.#usualOf(right);
       if (one === undefined || other === undefined) return ANY;
       const holds = operator === "=" ? one.datum === other.datum : one.datum <= other.datum;
       return holds === wanted ? ANY : union(one.except, other.except);
     }
-    const [factor, limit] = [a.factor - b.factor, b.offset - a.offset];
+    const factor = a.factor - b.factor;
+    const limit = b.offset - a.offset;
     if (factor === 0) return ANY;
     if (operator === "=") return !wanted ? ANY : limit % factor === 0 ? [limit / factor + 0] : NONE;
     return wanted ? atMost(factor, limit) : atMost(-factor, -limit - 1);
@@ -180,11 +187,13 @@ class Candidates {
     if (node === this.#variable) return { factor: 1, offset: 0 };
     if (node.isClosed) return { factor: 0, offset: this.#evaluator.evaluate(node) as number };
     if (node.operator !== "sum") return undefined;
-    const { factors, value } = node.term.details;
-    let [factor, offset] = [0, value as number];
-    for (const [i, operand] of node.operands.entries()) {
-      if (operand === this.#variable) factor += factors![i]!;
-      else if (operand.isClosed) offset += factors![i]! * (this.#evaluator.evaluate(operand) as number);
+    const { operands, factors } = node;
+    let factor = 0;
+    let offset = node.offset;
+    for (let i = 0; i < operands.length; i++) {
+      const operand = operands[i]!;
+      if (operand === this.#variable) factor += factors[i]!;
+      else if (operand.isClosed) offset += factors[i]! * (this.#evaluator.evaluate(operand) as number);
       else return undefined;
     }
     return { factor, offset };
@@ -195,11 +204,11 @@ class Candidates {
     if (node.isClosed) return { datum: this.#evaluator.evaluate(node), except: NONE };
     if (node.operator === "apply") return finite(0, this.#ofSupport(node));
     if (node.operator === "sum") {
-      let [datum, except] = [node.term.details.value as number, NONE];
+      let [datum, except] = [node.offset, NONE];
       for (const [i, operand] of node.operands.entries()) {
         const part = this.#usualOf(operand);
         if (part === undefined) return undefined;
-        datum += node.term.details.factors![i]! * (part.datum as number);
+        datum += node.factors[i]! * (part.datum as number);
         except = union(except, part.except);
       }
       return { datum, except };

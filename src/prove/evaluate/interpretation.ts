@@ -45,7 +45,8 @@ export class Interpretation implements World, Evaluator {
 
   assign(symbol: FunctionSymbol, table: Table): void {
     this.#tables.set(symbol, table);
-    [this.#ofState, this.#ofChoice] = [new Epoch(), new Epoch()];
+    this.#ofState = new Epoch();
+    this.#ofChoice = new Epoch();
   }
 
   /** Gives values to some constants, such as the parameters of a step. */
@@ -67,7 +68,8 @@ export class Interpretation implements World, Evaluator {
   }
 
   solutions(variables: readonly Term[], condition: Term, most = Infinity): Datum[][] {
-    const [open, found] = [variables.map(nodeOf), [] as Datum[][]];
+    const open = variables.map(nodeOf);
+    const found: Datum[][] = [];
     const isEnough = (): boolean => found.push(open.map(({ datum }) => datum!)) >= most;
     binding(open, [], () => this.#search(open, nodeOf(condition), true, isEnough));
     return found;
@@ -80,7 +82,9 @@ export class Interpretation implements World, Evaluator {
   supportOf(symbol: FunctionSymbol, known: readonly (Datum | undefined)[]): readonly Datum[][] | undefined {
     const fits = (tuple: readonly Datum[]): boolean => {
       tick();
-      return known.every((one, i) => one === undefined || isSameDatum(one, tuple[i]!));
+      for (let i = 0; i < known.length; i++)
+        if (known[i] !== undefined && !isSameDatum(known[i]!, tuple[i]!)) return false;
+      return true;
     };
     return (this.#tables.get(symbol)?.support ?? symbol.support?.(this, known))?.filter(fits);
   }
@@ -111,13 +115,14 @@ export class Interpretation implements World, Evaluator {
     return node.datum;
   }
 
-  #compute({ term, operator, operands }: Node): Datum {
+  #compute(node: Node): Datum {
+    const { operator, operands } = node;
     const first = operands[0]!;
     switch (operator) {
       case "not":
         return !this.evaluate(first);
       case "and":
-        for (const one of operands) if (!this.evaluate(one)) return false;
+        for (let i = 0; i < operands.length; i++) if (!this.evaluate(operands[i]!)) return false;
         return true;
       case "ite":
         return this.evaluate(operands[this.evaluate(first) ? 1 : 2]!);
@@ -126,27 +131,30 @@ export class Interpretation implements World, Evaluator {
       case "<=":
         return this.evaluate(first) <= this.evaluate(operands[1]!);
       case "sum": {
-        let total = term.details.value as number;
+        let total = node.offset;
         for (let i = 0; i < operands.length; i++)
-          total = exact(total + exact(term.details.factors![i]! * (this.evaluate(operands[i]!) as number)));
+          total = exact(total + exact(node.factors[i]! * (this.evaluate(operands[i]!) as number)));
         return total + 0;
       }
       case "div":
       case "mod": {
-        const [top, divisor] = [this.evaluate(first), operands[1]!.datum] as [number, number];
+        const top = this.evaluate(first) as number;
+        const divisor = operands[1]!.datum as number;
         const quotient = Math.floor(top / divisor);
         return operator === "div" ? quotient : top - exact(quotient * divisor);
       }
-      case "forall": {
-        const open = term.details.bound!.map(nodeOf);
-        return !binding(open, [], () => this.#search(open, first, false));
+      case "forall":
+        return !this.#hasCounterexample(node);
+      default: {
+        const given: Datum[] = [];
+        for (let i = 0; i < operands.length; i++) given.push(this.evaluate(operands[i]!));
+        return this.apply(node.symbol!, given);
       }
-      default:
-        return this.apply(
-          term.details.symbol!,
-          operands.map((one) => this.evaluate(one)),
-        );
     }
+  }
+
+  #hasCounterexample({ bound, operands }: Node): boolean {
+    return binding(bound, [], () => this.#search(bound, operands[0]!, false));
   }
 
   apply(symbol: FunctionSymbol, given: Datum[]): Datum {
@@ -168,10 +176,12 @@ export class Interpretation implements World, Evaluator {
   }
 
   #once<T>(owner: object, key: string, compute: () => T): T {
-    for (const epoch of [this.#ofState, this.#ofChoice]) {
-      const known = epoch.results.get(owner)?.get(key);
-      if (known !== undefined && epoch === this.#ofChoice) this.#uses++;
-      if (known !== undefined) return known as T;
+    const ofState = this.#ofState.results.get(owner)?.get(key);
+    if (ofState !== undefined) return ofState as T;
+    const ofChoice = this.#ofChoice.results.get(owner)?.get(key);
+    if (ofChoice !== undefined) {
+      this.#uses++;
+      return ofChoice as T;
     }
     const uses = this.#uses;
     const result = compute();

@@ -1,6 +1,6 @@
 /** Sets of values that a variable may have: a list, or an interval whose ends may be infinite. */
 
-import { type Datum, keyOf } from "../logic/data.ts";
+import type { Datum } from "../logic/data.ts";
 
 export type Range = readonly Datum[] | Interval;
 
@@ -14,7 +14,7 @@ export const ANY: Range = { low: -Infinity, high: Infinity };
 export const NONE: Range = [];
 
 const isInterval = (range: Range): range is Interval => !Array.isArray(range);
-const keyFor = (datum: Datum): Datum => (typeof datum === "object" ? keyOf([datum]) : datum);
+const keyFor = (datum: Datum): Datum => (typeof datum === "object" ? datum.key : datum);
 
 export const sizeOf = (range: Range): number =>
   isInterval(range) ? Math.max(0, range.high - range.low + 1) : range.length;
@@ -23,8 +23,12 @@ export const sizeOf = (range: Range): number =>
 export const valueAt = (range: Range, position: number): Datum =>
   isInterval(range) ? range.low + position : range[position]!;
 
-export const listed = (data: readonly Datum[]): Range =>
-  data.length < 2 ? data : [...new Map(data.map((one) => [keyFor(one), one])).values()];
+/** The different values among some of one sort. */
+export function listed(data: readonly Datum[]): Range {
+  if (data.length < 2) return data;
+  if (typeof data[0] !== "object") return [...new Set(data)];
+  return [...new Map(data.map((one) => [keyFor(one), one])).values()];
+}
 
 export function intersection(a: Range, b: Range): Range {
   if (a === ANY || b === ANY) return a === ANY ? b : a;
@@ -41,7 +45,7 @@ export function intersection(a: Range, b: Range): Range {
 export function union(a: Range, b: Range): Range {
   if (a === ANY || sizeOf(b) === 0) return a;
   if (b === ANY || sizeOf(a) === 0) return b;
-  if (!isInterval(a) && !isInterval(b)) return listed([...a, ...b]);
+  if (!isInterval(a) && !isInterval(b)) return listed(a.concat(b));
   const ends = [a, b].flatMap((one) => (isInterval(one) ? [one.low, one.high] : (one as number[])));
   return { low: Math.min(...ends), high: Math.max(...ends) };
 }
