@@ -12,5 +12,9 @@ if (process.argv[2] !== "linearize") {
   // An engine complains of flags that it does not know, and cannot be asked for them without starting it a second time.
   if (Number.parseInt(process.versions.v8, 10) === 11) setFlagsFromString("--interrupt-budget=500000");
 }
-// The solver's thread sets this. If that changed it, the engine's compiled code would no longer fit.
-if (process.argv[2] === "prove") setFlagsFromString("--wasm-tiering-budget=200000000");
+if (process.argv[2] === "prove") {
+  // The solver's thread sets this. If that changed it, the engine's compiled code would no longer fit.
+  setFlagsFromString("--wasm-tiering-budget=200000000");
+  // A proof calls few of the solver's functions, and V8 still validates each before its first call.
+  setFlagsFromString("--wasm-lazy-validation");
+}
