@@ -10,7 +10,7 @@ import {
   withHistory,
 } from "../src/index.ts";
 import { chainProof } from "./invariants/chain-replication.ts";
-import { synodInvariant } from "./invariants/paxos.ts";
+import { synodInvariant, synodRestsOn } from "./invariants/paxos.ts";
 import { casPaxosInvariant, multiPaxosInvariant, singlePaxosInvariant } from "./invariants/paxos-family.ts";
 import { raftProof } from "./invariants/raft.ts";
 import { twoPhaseInvariant } from "./invariants/two-phase-commit.ts";
@@ -26,7 +26,7 @@ const only =
 
 const PROOFS: { readonly [protocol: string]: Addition<Proof> } = {
   "two-phase-commit": only(twoPhaseInvariant),
-  paxos: only(synodInvariant),
+  paxos: (bounds) => ({ invariant: synodInvariant(bounds), restsOn: synodRestsOn }),
   "single-paxos": only(singlePaxosInvariant),
   "multi-paxos": only(multiPaxosInvariant),
   "cas-paxos": only(casPaxosInvariant),
