@@ -86,8 +86,13 @@ const OPTIONS = [
   ...["__stack_pointer", "__data_end", "__heap_base"].map((name) => `-Wl,--export-if-defined=${name}`),
 ];
 
-/** Gives each check its own trap, so the report can name its reason and line. Older compilers have one trap for a function. */
-const PRECISE = ["-fno-sanitize-merge"];
+/** Options that older compilers lack, the newest first. */
+const PRECISE = [
+  // Each check gets its own trap, so the report can name its reason and line.
+  "-fno-sanitize-merge",
+  // Otherwise the index of a struct's last array is not checked, whatever its length.
+  "-fstrict-flex-arrays=1",
+];
 
 /** Prints the syntax tree of a file, with the type of each expression. */
 const PRINTS_TREE = [...COMPILER_OPTIONS, "-fsyntax-only", "-w", ...["-Xclang", "-ast-dump=json"]];
@@ -257,7 +262,7 @@ function compileWithClang({ texts, command, treeCommands }: Compilation): Made |
       join(folder, "probe.c"),
       "#include <string.h>\nvoid *probe(void *p) { return memset(p, 0, 9); }\n",
     );
-    const known = [PRECISE, []].find(
+    const known = [PRECISE, PRECISE.slice(1), []].find(
       (more) => clang([...OPTIONS, ...more, "-o", OUT, "probe.c"]).status === 0,
     );
     if (known === undefined) return undefined;

@@ -3,7 +3,8 @@
  * code; its actions are the functions that the code exports.
  */
 
-import { noteForeignCode, noteForeignWarnings } from "../model/foreign-code.ts";
+import { fieldsReadBy } from "../model/fields-read.ts";
+import { noteForeignAssumptions, noteForeignCode, noteForeignWarnings } from "../model/foreign-code.ts";
 import {
   type Action,
   type Fault,
@@ -14,6 +15,7 @@ import {
   system,
   type Vocabulary,
 } from "../model/model.ts";
+import { isOfProgress } from "../model/property.ts";
 import { ONE_OBJECT, requireNoMore } from "../schema/arguments.ts";
 import { handlesOutOfRange } from "../schema/drafts/errors.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
@@ -22,12 +24,13 @@ import { array, type Fields, interned, type Messages, type MessageTypes } from "
 import type { RecordPlace } from "../schema/types/record.ts";
 import type { RecordValueType } from "../schema/types/record-values.ts";
 import type { SetPlace } from "../schema/types/set.ts";
-import type { NodeType } from "../schema/types/values.ts";
+import { NodeType } from "../schema/types/values.ts";
 import { unwrapped } from "../schema/types/wide.ts";
+import { assumptionsOf } from "./assumptions.ts";
 import { argumentCalls, type CallOf, type Choice, messageCalls } from "./choice-calls.ts";
 import { codeDigest, compile } from "./compile.ts";
 import { type CompiledNodes, checkCompiledNodes } from "./compiled-nodes.ts";
-import { type CrashPoint, crashPrefixesOf, showPoint } from "./crash-point.ts";
+import { beforeEachEffect, beforeLastStore, type CrashPoint, showPoint } from "./crash-point.ts";
 import { durableFields } from "./durable-fields.ts";
 import { NodePlace, packedBitsOf } from "./node-place.ts";
 import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, NodeRunner } from "./node-runner.ts";
@@ -111,9 +114,11 @@ class CompiledNodeActions {
   #runner!: NodeRunner;
   #steps!: NodeSteps;
   #restarts!: RestartCrashes;
+  #prefixesOf = beforeLastStore;
   /** The functions with which nodes restart. */
   readonly #restartNames: string[] = [];
-  /** The names of faults, by their parameter `point`. */
+  /** The parameter `point` of each crash, and the names of those among the faults. */
+  readonly #points = new Set<unknown>();
   readonly #faultNames = new Map<unknown, string>();
   readonly #nodes: NodeType;
   /** The type of a node's durable fields. */
@@ -158,6 +163,7 @@ class CompiledNodeActions {
   #load(calls: readonly (readonly [string, Call])[]): void {
     const {
       code,
+      state,
       struct = "node",
       fixed = {},
       senders = {},
@@ -181,13 +187,38 @@ class CompiledNodeActions {
       persist: [persist],
       host,
     });
-    this.#steps = new NodeSteps(this.#runner);
-    this.#restarts = new RestartCrashes(this.#runner, this.#durable, this.#isTaken);
+    this.#steps = new NodeSteps(this.#runner, this.#prefixesOf);
+    this.#restarts = new RestartCrashes(this.#runner, this.#durable, this.#isTaken, this.#prefixesOf);
     const { warnings, structs } = this.#runner;
     const widths = built.findings
       ? sourceWarnings(built.findings, this.#largestInput(calls))
       : fieldWarnings(structs);
-    noteForeignWarnings(this.#node, [...warnings, ...widths, ...this.#lostBroadcasts()]);
+    noteForeignWarnings(this.#node, [
+      ...warnings,
+      ...widths,
+      ...this.#lostBroadcasts(),
+      ...this.#oddAddresses(),
+    ]);
+    const facts = {
+      module: built.module,
+      crashes: [...this.#faultNames.values()],
+      volatileFields: Object.keys(state).filter((name) => !(name in durableFields(state))),
+      crashesAnywhere: this.#prefixesOf !== beforeLastStore,
+    };
+    noteForeignAssumptions(this.#node, (run) => assumptionsOf(facts, run));
+  }
+
+  /** A struct's `from` may as well be the start of a range of the log. */
+  #oddAddresses(): string[] {
+    const meanings = { from: "never gets the message", to: "alone gets the message" };
+    return Object.entries(this.#messages).flatMap(([type, fields]) =>
+      ("to" in fields ? (["to"] as const) : (["from"] as const))
+        .filter((name) => name in fields && !(unwrapped(fields[name]!) instanceof NodeType))
+        .map(
+          (name) =>
+            `${type}.${name} is not of a type of nodes, and the node with that number ${meanings[name]}: rename the field unless it is an address`,
+        ),
+    );
   }
 
   #lostBroadcasts(): string[] {
@@ -249,6 +280,7 @@ class CompiledNodeActions {
           ),
           { nodesIn: ({ node }: CrashPoint) => [node] },
         );
+        this.#points.add(point);
         return fault(
           { point },
           (s, choice) =>
@@ -263,7 +295,8 @@ class CompiledNodeActions {
   /** Builds the bodies of the calls, and adds the property `no-trap`. */
   complete(made: Parts<unknown>, { always }: Vocabulary<unknown>): Parts<unknown> {
     for (const [name, { parameters }] of Object.entries(made.faults ?? {}))
-      this.#faultNames.set(parameters.point, name);
+      if (this.#points.has(parameters.point)) this.#faultNames.set(parameters.point, name);
+    if (isEveryMessageSeen(made)) this.#prefixesOf = beforeEachEffect(this.#isTaken);
     const named = Object.entries(made.actions).filter(
       (entry): entry is [string, Call] => "callsOf" in entry[1],
     );
@@ -317,19 +350,16 @@ class CompiledNodeActions {
     }
   }
 
-  /**
-   * The crash points that matter: between two calls, and inside a call after its first effect and before its last store. A
-   * later crash is the same as one between calls in which the last messages are lost.
-   */
+  /** The crash points that matter: between two calls, and after some effects of a call. */
   #crashPoints(s: Draft): readonly CrashPoint[] {
     if (s.trap !== "") return [];
-    if (!isPlain(s) && !this.#steps.storesLate) return this.#idlePoints;
+    if (!isPlain(s) && !this.#steps.canBeCut) return this.#idlePoints;
     const points = [...this.#idlePoints];
     for (const { parameters, callOf } of this.#calls) {
       for (const choice of this.#choices(s, Object.entries(parameters))) {
         const call = callOf(choice);
         if (call === undefined) continue;
-        for (const effects of crashPrefixesOf(this.#steps.probe(draftsOf(s, call.at), call))) {
+        for (const effects of this.#prefixesOf(this.#steps.probe(draftsOf(s, call.at), call), call)) {
           const during = { call, message: this.#print(call), effects };
           points.push({ at: call.at, node: this.#nodes.print(call.at), during });
         }
@@ -378,6 +408,12 @@ class CompiledNodeActions {
       throw error;
     }
   }
+}
+
+/** Whether a property can tell a message that was never sent from one that never arrives. */
+function isEveryMessageSeen({ properties, extraProperties }: Parts<unknown>): boolean {
+  const all = { ...properties, ...extraProperties };
+  return Object.values(all).some((one) => one && isOfProgress(one)) || fieldsReadBy(all).has("network");
 }
 
 const draftsOf = ({ nodes, disk }: Draft, at: number): NodeDrafts => ({ node: nodes[at]!, disk: disk?.[at] });

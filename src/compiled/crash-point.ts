@@ -17,16 +17,25 @@ export interface CrashPoint {
 
 export type Restarts = readonly (readonly Effect[])[];
 
-/**
- * The prefixes of a call's effects at which it can crash. A crash after the last store equals one between calls, with lost
- * messages.
- */
-export function crashPrefixesOf(effects: readonly Effect[]): (readonly Effect[])[] {
-  const last = effects.findLastIndex(({ kind }) => kind === "persist");
-  const cuts = [];
-  for (let done = 1; done <= last; done++) cuts.push(effects.slice(0, done));
-  return cuts;
-}
+/** The prefixes of a call's effects at which it can crash, other than as between two calls. */
+export type CrashPrefixes = (effects: readonly Effect[], call: HandlerCall) => (readonly Effect[])[];
+
+const prefixesOf = (effects: readonly Effect[], least: number, most: number): (readonly Effect[])[] =>
+  Array.from({ length: most - least + 1 }, (_, i) => effects.slice(0, least + i));
+
+/** Enough if a message that never arrives is as good as one that was never sent. */
+export const beforeLastStore: CrashPrefixes = (effects) =>
+  prefixesOf(
+    effects,
+    1,
+    effects.findLastIndex(({ kind }) => kind === "persist"),
+  );
+
+/** @param isTaken whether a call removes its message from the network, so that a crash before its first effect loses it */
+export const beforeEachEffect =
+  (isTaken: boolean): CrashPrefixes =>
+  (effects, { message }) =>
+    prefixesOf(effects, isTaken && message !== undefined ? 0 : 1, effects.length - 1);
 
 export function showPoint({ node, during, restarts = [] }: CrashPoint): string {
   const again = restarts.map((effects) => `, and again in its restart ${showEffects(effects)}`).join("");
@@ -37,4 +46,6 @@ export function showPoint({ node, during, restarts = [] }: CrashPoint): string {
 }
 
 const showEffects = (effects: readonly Effect[]): string =>
-  `once it ${effects.map((effect) => (effect.kind === "send" ? `sends ${effect.type}` : "persists")).join(", ")}`;
+  effects.length === 0
+    ? "before it sends or persists"
+    : `once it ${effects.map((effect) => (effect.kind === "send" ? `sends ${effect.type}` : "persists")).join(", ")}`;

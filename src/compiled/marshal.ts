@@ -12,6 +12,7 @@ import { SubsetType } from "../schema/types/subset.ts";
 import { EnumerationType, FlagType, RangeType, SequenceType } from "../schema/types/values.ts";
 import { unwrapped } from "../schema/types/wide.ts";
 import { loadBits, markBits, storeBits } from "./bit-fields.ts";
+import { bitSetOf } from "./bit-sets.ts";
 import { type CField, type CStruct, type CType, isCNumber } from "./debug/c-type.ts";
 
 /** Fills a buffer beyond its length. Correct code never reads those bytes. */
@@ -37,6 +38,8 @@ interface Pair {
 }
 
 export class Marshal {
+  /** Doubts about the fields that it has paired. */
+  readonly warnings = new Set<string>();
   readonly #bound: unknown[] = [];
 
   write(type: AnyType, struct: CStruct, omitted: Omitted = []): Write {
@@ -160,8 +163,9 @@ export class Marshal {
     if (type instanceof FlagType) return `(${value} ? 1 : 0)`;
     if (type instanceof EnumerationType)
       return `${this.#bind(new Map(namesOf(path, type, c)))}.get(${value})`;
-    if (type instanceof SubsetType) return `maskOf(${value})`;
-    return value;
+    if (!(type instanceof SubsetType)) return value;
+    const mask = `${this.#bind(bitSetOf(path, type, widthOf(c)))}.maskOf(${value})`;
+    return c.size === 8 && !bitField(c) ? mask : `Number(${mask})`;
   }
 
   #read({ path, type, c, length, offset }: Pair, place: string): string {
@@ -179,13 +183,20 @@ export class Marshal {
       return `({ ${fields.join(", ")} })`;
     }
     requireNumber(path, type, c);
+    if (type instanceof SubsetType)
+      return `${this.#bind(bitSetOf(path, type, widthOf(c)))}.elementsOf(${loadExactly(asHeld(type, c), place)})`;
     const number = load(asHeld(type, c), place);
     if (type instanceof FlagType) return `flagOf(${number})`;
     if (type instanceof EnumerationType) {
-      const names = this.#bind(new Map(namesOf(path, type, c).map(([name, code]) => [code, name])));
-      return `(${names}.get(${number}) ?? ${number})`;
+      const all = namesOf(path, type, c);
+      const names = new Map(all.map(([name, code]) => [code, name]));
+      for (const [name, code] of all)
+        if (names.get(code) !== name)
+          this.warnings.add(
+            `${name} has the value of ${names.get(code)}, so the model never sees it in ${path}: list only one of the two`,
+          );
+      return `(${this.#bind(names)}.get(${number}) ?? ${number})`;
     }
-    if (type instanceof SubsetType) return `elementsOf(${number})`;
     return number;
   }
 
@@ -273,13 +284,6 @@ const SUPPORT = {
     return Array.from({ length: count }, (_, i) => read(place + i * size));
   },
   flagOf: (number: number): unknown => (number === 0 ? false : number === 1 ? true : number),
-  maskOf: (elements: readonly number[]): number =>
-    elements.reduce((mask, element) => mask | (1 << element), 0),
-  elementsOf(mask: number): number[] {
-    const elements = [];
-    for (let element = 0; element < 32; element++) if ((mask >>> element) & 1) elements.push(element);
-    return elements;
-  },
 };
 
 function fieldsOf(type: AnyType): readonly (readonly [string, AnyType])[] {
@@ -311,7 +315,7 @@ function asStruct(path: string, c: CType): CStruct {
 
 function nameOf(c: CType): string {
   if (c.kind === "integer")
-    return `${c.isSigned ? "" : "un"}signed number of ${c.bits?.width ?? 8 * c.size} bits`.replace(
+    return `${c.isSigned ? "" : "un"}signed number of ${widthOf(c)} bits`.replace(
       /^/,
       c.isSigned ? "a " : "an ",
     );
@@ -333,28 +337,30 @@ function requireNumber(path: string, type: AnyType, c: CType): void {
   if (c.kind !== "integer" && c.kind !== "enum")
     throw new TypeError(`${path} is ${type.domain} in the model, and ${nameOf(c)} in the code`);
   if (!(type instanceof RangeType)) return;
-  const bits = (c.bits?.width ?? 8 * c.size) - (c.isSigned ? 1 : 0);
+  const bits = widthOf(c) - (c.isSigned ? 1 : 0);
   const [low, high] = [c.isSigned ? -(2 ** bits) : 0, 2 ** bits - 1];
   if (type.low < low || type.high > high)
     throw new TypeError(`${path} is ${type.domain} in the model, and the code has room for ${low}..${high}`);
 }
 
-/** The names of an enumeration with their numbers. If the C type is a plain integer, they count from 0. */
+/** The names of an enumeration with their numbers, one or more for each. If the C type is a plain integer, they count from 0. */
 function namesOf(path: string, { names }: EnumerationType<string>, c: CType): [string, number][] {
   if (c.kind !== "enum") return names.map((name, i) => [name, i]);
   const stray = [...names].find((name) => !c.names.some((one) => one.name === name));
-  if (stray !== undefined || c.names.length !== names.length)
+  const listed = c.names.filter(({ name }) => names.includes(name));
+  const unnamed = c.names.find(({ value }) => !listed.some((one) => one.value === value));
+  if (stray !== undefined || unnamed !== undefined)
     throw new TypeError(
       `${path} is ${names.join(" | ")} in the model, and ${c.names.map(({ name }) => name).join(" | ")} in the code`,
     );
-  return c.names.map(({ name, value }) => [name, value]);
+  return listed.map(({ name, value }) => [name, value]);
 }
 
-/** A flag or a set is a pattern of bits, also in a signed bit field: `int leads : 1` reads as -1 in C. */
+/** A flag or a set is a pattern of bits, also in a signed field: `int leads : 1` reads as -1 in C. */
 const asHeld = (type: AnyType, c: CType): CType =>
-  isCNumber(c) && c.bits && (type instanceof FlagType || type instanceof SubsetType)
-    ? { ...c, isSigned: false }
-    : c;
+  isCNumber(c) && (type instanceof FlagType || type instanceof SubsetType) ? { ...c, isSigned: false } : c;
+
+const widthOf = (c: CType): number => (isCNumber(c) && c.bits ? c.bits.width : 8 * c.size);
 
 const accessor = (c: CType): string => `${isCNumber(c) && c.isSigned ? "Int" : "Uint"}${8 * c.size}`;
 
@@ -369,10 +375,12 @@ function store({ path, c }: Pick<Pair, "path" | "c">, place: string, value: stri
   return `m.set${accessor(c)}(${place}, ${value}, true);`;
 }
 
-function load(c: CType, place: string): string {
+/** The source of a number, which is a `bigint` for a whole field of 64 bits. */
+function loadExactly(c: CType, place: string): string {
   const field = bitField(c);
   if (field) return `loadBits(m, ${place}, ${field})`;
-  return c.size === 8
-    ? `Number(m.getBig${accessor(c)}(${place}, true))`
-    : `m.get${accessor(c)}(${place}, true)`;
+  return `m.get${c.size === 8 ? "Big" : ""}${accessor(c)}(${place}, true)`;
 }
+
+const load = (c: CType, place: string): string =>
+  c.size === 8 ? `Number(${loadExactly(c, place)})` : loadExactly(c, place);

@@ -158,6 +158,7 @@ export class NodeRunner {
       const { offset, type } = layout.fields.find((field) => field.name === name)!;
       return { name, write, of, mask: markBits(new Uint8Array(offset + type.size), offset, type) };
     });
+    this.warnings.push(...marshal.warnings);
     this.#disk = new DataView(new ArrayBuffer(2 * this.#size));
     this.#diskBytes = new Uint8Array(this.#disk.buffer);
     this.#initial = new Uint8Array(this.#size);

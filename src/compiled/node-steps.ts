@@ -1,7 +1,7 @@
 /** Memoizes the steps of nodes: the compiled code runs only the first time for each state and input. */
 
 import { CallMemo, type Calls } from "./call-memo.ts";
-import { crashPrefixesOf } from "./crash-point.ts";
+import type { CrashPrefixes } from "./crash-point.ts";
 import { type NodeBits, packedBitsOf } from "./node-place.ts";
 import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, type NodeRunner } from "./node-runner.ts";
 import { Trap } from "./trap.ts";
@@ -18,19 +18,21 @@ const IDLE: Outcome = { after: undefined, effects: NOTHING, trap: undefined };
 
 export class NodeSteps {
   /**
-   * Whether any call so far has stored something after another effect. Only then does a crash during a call matter. The search
-   * tries a state's actions before its faults, so the flag is set before a crash needs it.
+   * Whether a crash during any call so far would matter. The search tries a state's actions before its faults, so the flag is
+   * set before a crash needs it.
    */
-  storesLate = false;
+  canBeCut = false;
   readonly #runner: NodeRunner;
+  readonly #prefixesOf: CrashPrefixes;
   readonly #memo = new CallMemo<Outcome>();
   /** For each node, the bits of its latest state and the cached calls for them. Most calls follow one on the same state. */
   readonly #last: { bits: number[]; calls: Calls<Outcome> }[] = [];
   /** A spare array for the bits of the current state. */
   #free: number[] = [];
 
-  constructor(runner: NodeRunner) {
+  constructor(runner: NodeRunner, prefixesOf: CrashPrefixes) {
     this.#runner = runner;
+    this.#prefixesOf = prefixesOf;
   }
 
   /** Calls a handler, or restarts a crashed node with it.  @throws Trap, possibly after changing part of the drafts */
@@ -99,7 +101,7 @@ export class NodeSteps {
 
   #make(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean): readonly Effect[] {
     const effects = isRestart ? this.#runner.restart(drafts, call) : this.#runner.call(drafts, call);
-    this.storesLate ||= crashPrefixesOf(effects).length > 0;
+    this.canBeCut ||= this.#prefixesOf(effects, call).length > 0;
     return effects;
   }
 }

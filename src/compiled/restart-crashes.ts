@@ -6,7 +6,7 @@
 import { handlesOutOfRange } from "../schema/drafts/errors.ts";
 import type { RecordPlace } from "../schema/types/record.ts";
 import { CallMemo } from "./call-memo.ts";
-import { type CrashPoint, crashPrefixesOf, type Restarts } from "./crash-point.ts";
+import type { CrashPoint, CrashPrefixes, Restarts } from "./crash-point.ts";
 import { packedBitsOf } from "./node-place.ts";
 import type { Effect, NodeRunner } from "./node-runner.ts";
 
@@ -18,12 +18,19 @@ export class RestartCrashes {
   readonly #durable: RecordPlace<object, unknown>;
   /** Whether the network keeps duplicates of a message. */
   readonly #isCounted: boolean;
+  readonly #prefixesOf: CrashPrefixes;
   readonly #memo = new CallMemo<readonly Restarts[]>();
 
-  constructor(runner: NodeRunner, durable: RecordPlace<object, unknown>, isCounted: boolean) {
+  constructor(
+    runner: NodeRunner,
+    durable: RecordPlace<object, unknown>,
+    isCounted: boolean,
+    prefixesOf: CrashPrefixes,
+  ) {
     this.#runner = runner;
     this.#durable = durable;
     this.#isCounted = isCounted;
+    this.#prefixesOf = prefixesOf;
   }
 
   /** The given crash points, followed by each of them with every sequence of further crashes in the function `restart`. */
@@ -57,14 +64,13 @@ export class RestartCrashes {
 
   /** Searches breadth first. Among sequences that store and send the same, it keeps the one with the fewest crashes. */
   #find({ at, during }: CrashPoint, handler: string, disk: object): readonly Restarts[] {
+    const call = { handler, at, values: [] };
     const first = this.#stored(disk, during?.effects ?? []);
     const found = [{ disk: first, restarts: [] as Restarts }];
     const seen = new Set([JSON.stringify([first, []])]);
     for (const before of found) {
       if (before.disk === undefined || before.restarts.length > MAX_IN_A_ROW) continue;
-      for (const cut of crashPrefixesOf(
-        this.#runner.probeRestart(before.disk, { handler, at, values: [] }),
-      )) {
+      for (const cut of this.#prefixesOf(this.#runner.probeRestart(before.disk, call), call)) {
         const next = { disk: this.#stored(before.disk, cut), restarts: [...before.restarts, cut] };
         const sent = next.restarts.flat().flatMap((one) => (one.kind === "send" ? JSON.stringify(one) : []));
         const key = JSON.stringify([next.disk, (this.#isCounted ? sent : [...new Set(sent)]).sort()]);

@@ -1,6 +1,6 @@
 /**
- * Tracks code that a system runs from outside its module. Its digest and warnings are attached to the part of the state that it
- * changes, because that part survives when the system is embedded in a larger one.
+ * Tracks code that a system runs from outside its module. Its digest, warnings and assumptions are attached to the part of
+ * the state that it changes, because that part survives when the system is embedded in a larger one.
  */
 
 import type { AnyType } from "../schema/drafts/type.ts";
@@ -9,6 +9,13 @@ import { RecordPlace } from "../schema/types/record.ts";
 
 const digests = new WeakMap<AnyType, string>();
 const warnings = new WeakMap<AnyType, readonly string[]>();
+const assumptions = new WeakMap<AnyType, (run: RunChoice) => readonly string[]>();
+
+/** The properties that a run checks, and the budgets of its faults. */
+export interface RunChoice {
+  readonly properties: readonly string[];
+  readonly budgets: { readonly [fault: string]: number };
+}
 
 /** The files from which this thread has read such code. */
 export const foreignFiles = new Set<string>();
@@ -27,11 +34,20 @@ export function noteForeignWarnings(part: AnyType, texts: readonly string[]): vo
   warnings.set(part, texts);
 }
 
+export function noteForeignAssumptions(part: AnyType, of: (run: RunChoice) => readonly string[]): void {
+  assumptions.set(part, of);
+}
+
 /** The digests attached to the parts of a state, in order. */
 export const foreignCodeIn = (type: AnyType): string[] => notesIn(digests, type);
 
 /** The warnings attached to the parts of a state, each once. */
 export const foreignWarningsIn = (type: AnyType): string[] => [...new Set(notesIn(warnings, type).flat())];
+
+/** The assumptions attached to the parts of a state, each once. */
+export const foreignAssumptionsIn = (type: AnyType, run: RunChoice): string[] => [
+  ...new Set(notesIn(assumptions, type).flatMap((of) => of(run))),
+];
 
 function notesIn<Note>(notes: WeakMap<AnyType, Note>, type: AnyType): Note[] {
   const own = notes.get(type);

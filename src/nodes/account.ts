@@ -1,10 +1,10 @@
 /** Words what a verdict on black-box nodes rests on: the runs that it leaves out, and its assumptions. */
 
+import { ANY_FIELD } from "../model/fields-read.ts";
 import type { Account } from "../model/model.ts";
 import { majorityOf, membersOf } from "../refine/members.ts";
 import type { Nodes } from "./calls/calls.ts";
 import type { Local } from "./calls/values.ts";
-import { ANY_FIELD } from "./fields-read.ts";
 import { lostInPrinting, misprintedIn } from "./hosts/exact-json.ts";
 import { DUMP_IS_WHOLE } from "./hosts/host.ts";
 import { type Plan, recoveryAssumption } from "./recovery/plan.ts";

@@ -2,6 +2,7 @@
 
 import { blackBoxes } from "../model/black-box.ts";
 import { isOff } from "../model/chosen-bounds.ts";
+import { fieldsReadBy } from "../model/fields-read.ts";
 import { foreignFiles, noteForeignCode } from "../model/foreign-code.ts";
 import { BoundsError, type Model, type System, system, type Vocabulary, vocabulary } from "../model/model.ts";
 import { packedSteps } from "../model/packed-steps.ts";
@@ -17,7 +18,6 @@ import { accountOf, assumptionsOf } from "./account.ts";
 import { checkedRun } from "./calls/checked-run.ts";
 import { UnreadFields } from "./calls/unread-fields.ts";
 import { type Delivery, deliveryType, type Local, LocalType, MAX_VALUES } from "./calls/values.ts";
-import { fieldsReadBy } from "./fields-read.ts";
 import type { Host } from "./hosts/host.ts";
 import {
   atBounds,

@@ -3,6 +3,7 @@
 import { stateMapOf } from "../explore/dead/state-map.ts";
 import type { Exploration } from "../explore/explore.ts";
 import { type IdGroup, leavesIn, namesOf } from "../explore/reduce/symmetry.ts";
+import { foreignAssumptionsIn } from "../model/foreign-code.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { isProgram } from "../model/packed-steps.ts";
 import { internedIn } from "../schema/parts.ts";
@@ -41,7 +42,7 @@ export function describeReductions(
 
 /**
  * What a verdict rests on that was tested and not proved, in words that a user can check against the model: the assumptions
- * of the reductions, and those among the model's `remarks`. A violation is replayed, so it rests on none.
+ * of the reductions and of compiled code, and those among the model's `remarks`. A violation is replayed, so it rests on none.
  */
 export function assumptionsOf(
   instance: Instance,
@@ -68,6 +69,7 @@ export function assumptionsOf(
   return [
     ...(isProgram(instance) ? [] : declared),
     ...new Set(limited),
+    ...foreignAssumptionsIn(instance.root, { properties, budgets: instance.budgets }),
     ...remarks.flatMap((remark) => (remark.startsWith(ASSUMED) ? remark.slice(ASSUMED.length) : [])),
   ];
 }

@@ -12,6 +12,7 @@ export const TAG = {
   structureType: 0x13,
   typedef: 0x16,
   unionType: 0x17,
+  inheritance: 0x1c,
   inlinedSubroutine: 0x1d,
   subrangeType: 0x21,
   baseType: 0x24,

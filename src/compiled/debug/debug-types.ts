@@ -13,6 +13,8 @@ export interface NamedType {
 
 const QUALIFIERS: readonly number[] = [TAG.constType, TAG.volatileType, TAG.restrictType, TAG.atomicType];
 const POINTERS: readonly number[] = [TAG.pointerType, TAG.referenceType];
+/** A base of C++ is like a member without a name. */
+const MEMBERS: readonly number[] = [TAG.member, TAG.inheritance];
 
 export class Types {
   readonly #entries: Entries;
@@ -96,7 +98,9 @@ export class Types {
       case TAG.structureType: {
         if (values.has(AT.declaration))
           return { kind: "other", size, what: `the undefined struct ${name}`, declared: name };
-        const fields = children.filter(({ tag }) => tag === TAG.member).flatMap((one) => this.#fields(one));
+        const fields = children
+          .filter(({ tag }) => MEMBERS.includes(tag))
+          .flatMap((one) => this.#fields(one));
         const place = this.#placeOf(entry);
         return { kind: "struct", name, size, fields, ...(place && { place }) };
       }

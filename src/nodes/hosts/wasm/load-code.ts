@@ -8,7 +8,6 @@ import {
   type Sources,
   sourceFiles,
 } from "../../../compiled/compile.ts";
-import { sectionsOf } from "../../../compiled/wasm/wasm-sections.ts";
 import { CompileError, sourceAt } from "../../../toolchain/sources.ts";
 import { HostError } from "../host.ts";
 
@@ -41,20 +40,6 @@ function readModule(path: string): LoadedCode {
   } catch {
     throw new HostError(`${path} cannot be read: build the module first`);
   }
-}
-
-/** Whether a module names no producers, or Rust among them or in its symbols, or has a path of Rust's standard library. */
-export function mayBeOfRust(module: Uint8Array): boolean {
-  const bytes = Buffer.from(module.buffer, module.byteOffset, module.byteLength);
-  const producers = sectionsOf(module).filter(({ name }) => name === "producers");
-  const isNamed = producers.some(({ start, end }) =>
-    /\brustc?\b/i.test(bytes.toString("latin1", start, end)),
-  );
-  return (
-    producers.length === 0 ||
-    isNamed ||
-    ["/rustc/", "library/core/src/", "rust_begin_unwind"].some((text) => bytes.includes(text))
-  );
 }
 
 const FOLDER = "muchado-runtime";

@@ -1,10 +1,11 @@
 /** The host for C, C++, Rust and whatever else compiles to WebAssembly. A node's state is its memory without the stack. */
 
+import { assumptionsOfRust } from "../../../compiled/assumptions.ts";
 import { Trap } from "../../../compiled/trap.ts";
 import { requireOptions } from "../../../schema/arguments.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
 import { type KnownState, KnownStates } from "./known-states.ts";
-import { type Code, loadCode, mayBeOfRust } from "./load-code.ts";
+import { type Code, loadCode } from "./load-code.ts";
 import { WasmNode } from "./wasm-node.ts";
 
 /** The options of `webassembly`. */
@@ -30,9 +31,6 @@ const MAX_ROUNDS = 2 ** 31 - 1;
 const CACHE_BYTES = 64 * 2 ** 20;
 
 /** Muchado does not build such a module, and cannot tell from it which of its crates have the checks. */
-const ASSUMPTION_OF_RUST =
-  "any Rust code was built with overflow checks and debug assertions, or none of them would fail";
-
 /** The standard libraries return an error without asking the host, and the code may ignore that. */
 const ASSUMPTION_OF_SYSTEM =
   "the code does the same where files open, threads start, memory grows beyond 256 MB, a wait blocks, and a held lock blocks or refuses; here none of them does";
@@ -68,7 +66,7 @@ export function webassembly(options: WebAssemblyOptions): Host {
       ASSUMPTION_OF_SYSTEM,
       ASSUMPTION_OF_MEMORY,
       ASSUMPTION_OF_TARGET,
-      ...(mayBeOfRust(module) ? [ASSUMPTION_OF_RUST] : []),
+      ...assumptionsOfRust(module),
     ];
     loaded = { node, prepared: { digest, files, assumptions } };
     return loaded;
