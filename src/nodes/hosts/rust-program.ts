@@ -1,14 +1,6 @@
 /** Runs nodes in a Rust program that is written with the crate in `harness/rust`. */
 
-import {
-  existsSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  statSync,
-  utimesSync,
-  writeFileSync,
-} from "node:fs";
+import { existsSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { requireOptions } from "../../schema/arguments.ts";
 import { DUMP_IS_WHOLE, type Host, HostError } from "./host.ts";
@@ -65,7 +57,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
   ];
   const stamp = join(cargo.target, `muchado-stamp${bin === undefined ? "" : `-${bin}`}.json`);
   const words = [...choice, ...(existsSync(lock) ? ["--locked"] : [])];
-  const { artifacts, libraries, linkable, linking, scripted } = buildCurrent(cargo, words, stamp);
+  const { artifacts, libraries, linkable, linking, scripted } = buildCurrent(cargo, words, { stamp, folder });
 
   const executable = onlyExecutable(artifacts, folder);
   const { path, digest: executableDigest } = keep(executable);
@@ -103,15 +95,23 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
   };
 }
 
-/** Builds again what Cargo may wrongly take for current.  @param stamp the path of that of the previous build */
-function buildCurrent(cargo: Cargo, words: readonly string[], stamp: string): ReturnType<Cargo["build"]> {
+/** Builds again what Cargo may wrongly take for current. `stamp` is the path of that of the previous build. */
+function buildCurrent(
+  cargo: Cargo,
+  words: readonly string[],
+  { stamp, folder }: { readonly stamp: string; readonly folder: string },
+): ReturnType<Cargo["build"]> {
   for (const id of missedByCargo(stamp)) cargo.clean(id);
   markChanges(cargo.target);
   const built = cargo.build(words);
-  // No stamp tells from which files a build that failed, or was for another binary, has compiled these.
-  const known = existsSync(stamp) ? readStamp(stamp).packages : [];
+  // No stamp tells from which files a build that failed, or was for another binary, has compiled a new package or file.
+  const { packages = [], files = [] }: Partial<Stamp> = existsSync(stamp) ? readStamp(stamp) : {};
+  const known = new Set(files.map(([file]) => file));
+  const hasNewFile = sourcesOf(onlyExecutable(built.artifacts, folder), folder).some(
+    (file) => !known.has(file) && !file.startsWith(cargo.target + sep),
+  );
   const reused = built.artifacts.filter(
-    (one) => isLocal(one) && one.fresh && !known.includes(one.package_id),
+    (one) => isLocal(one) && one.fresh && (hasNewFile || !packages.includes(one.package_id)),
   );
   for (const id of new Set(reused.map((one) => one.package_id))) cargo.clean(id);
   return reused.length === 0 ? built : cargo.build(words);
@@ -126,6 +126,9 @@ interface Stamp {
 }
 
 type Stamped = readonly [path: string, digest: string];
+
+/** In place of the digest of a file that has changed before a later build. */
+const CHANGED = "";
 
 /** A package's folder may also hold data or checkpoints. */
 const MAX_READ_BYTES = 2 ** 26;
@@ -161,9 +164,10 @@ function markChanges(target: string): void {
     const path = join(target, name);
     const stamp = readStamp(path);
     if (!stamp.files.some(hasChanged)) continue;
-    const { atime, mtime } = statSync(path);
-    writeStamp(path, { ...stamp, files: stamp.files.map((one) => (hasChanged(one) ? [one[0], ""] : one)) });
-    utimesSync(path, atime, mtime);
+    writeStamp(path, {
+      ...stamp,
+      files: stamp.files.map((one) => (hasChanged(one) ? [one[0], CHANGED] : one)),
+    });
   }
 }
 
@@ -172,7 +176,8 @@ function missedByCargo(path: string): readonly string[] {
   if (!existsSync(path)) return [];
   const { packages, files, unwatched = {} } = readStamp(path);
   const builtAt = statSync(path).mtimeMs;
-  const isMissed = ([file]: Stamped): boolean => isLibrary(file) || statSync(file).mtimeMs <= builtAt;
+  const isMissed = ([file, digest]: Stamped): boolean =>
+    digest === CHANGED || isLibrary(file) || statSync(file).mtimeMs <= builtAt;
   return [
     ...(files.filter(hasChanged).some(isMissed) ? packages : []),
     ...Object.keys(unwatched).filter((id) => unwatched[id]!.some(hasChanged)),

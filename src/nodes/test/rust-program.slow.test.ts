@@ -1,5 +1,14 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readdirSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  renameSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, describe, expect, test, vi } from "vitest";
@@ -270,6 +279,41 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       writeFileSync(join(folder, "src/lib.rs"), library);
       utimesSync(join(folder, "src/lib.rs"), 1, 1);
       expect(reportIn(folder)).toBe("Some(1)");
+    });
+
+    test("follows a backup that is moved back after a build that failed", () => {
+      const main = reporting("small::TERM");
+      const folder = packageOf({ "src/lib.rs": "pub const TERM: u8 = 1;", "src/main.rs": main });
+      const [library, backup] = [join(folder, "src/lib.rs"), join(folder, "lib.bak")];
+      expect(reportIn(folder)).toBe("Some(1)");
+      copyFileSync(library, backup);
+      writeFileSync(library, "pub const TERM: u8 = 2;");
+      writeFileSync(join(folder, "src/main.rs"), reporting("typo"));
+      expect(() => reportIn(folder)).toThrow("typo");
+      writeFileSync(join(folder, "src/main.rs"), main);
+      renameSync(backup, library);
+      expect(reportIn(folder)).toBe("Some(1)");
+    });
+
+    test("follows a new module that was compiled for another binary", () => {
+      const main = reporting("small::TERM");
+      const library =
+        '#[cfg(feature = "wide")] mod wide; #[cfg(feature = "wide")] pub use wide::TERM; #[cfg(not(feature = "wide"))] pub const TERM: u8 = 1;';
+      const folder = packageOf({
+        "Cargo.toml": `${manifestOf("small")}[features]\nwide = []\n`,
+        "src/lib.rs": library,
+        "src/wide.rs": "pub const TERM: u8 = 2;",
+        "src/bin/a.rs": main,
+        "src/bin/b.rs": main,
+      });
+      const report = (bin: string, features: string[]) => rustProgram({ folder, bin, features }).run([start]);
+      expect([report("a", []), report("b", ["wide"])]).toEqual([
+        { failure: "Some(1)" },
+        { failure: "Some(2)" },
+      ]);
+      writeFileSync(join(folder, "src/wide.rs"), "pub const TERM: u8 = 3;");
+      utimesSync(join(folder, "src/wide.rs"), 1, 1);
+      expect(report("a", ["wide"])).toEqual({ failure: "Some(3)" });
     });
 
     test("shows the compiler's errors", () => {
