@@ -64,11 +64,14 @@ test("what JSON leaves out of settings and requests is named", async () => {
   ]);
 });
 
-test("a stand-in within a message is named if a property reads the network", async () => {
+test.for([
+  { message: { voters: { $Set: [0] } }, named: "$Set" },
+  { message: { $call: 1, body: {} }, named: "$call" },
+])("$named within a message is named if a property reads the network", async ({ message, named }) => {
   const host = plainHost({
     start: () => ({}),
     step: (_, { kind }, effects) => {
-      if (kind === "timer") effects.push({ kind: "send", to: 1, message: { voters: { $Set: [0] } } });
+      if (kind === "timer") effects.push({ kind: "send", to: 1, message });
     },
     observe: () => ({}),
   });
@@ -76,7 +79,7 @@ test("a stand-in within a message is named if a property reads the network", asy
     read: always((s) => "network" in s),
   });
   const { remarks } = await check(modelOf(host, { properties }));
-  expect(remarks!.join()).toContain("do not work: $Set in messages");
+  expect(remarks!.join()).toContain(`do not work: ${named} in messages`);
 });
 
 type Counting = NodeState & { readonly spent: { readonly crash: number } };
@@ -109,6 +112,20 @@ test("a stand-in within an answer is named if there is an object", async () => {
   const object = { initial: 0, apply: () => [0, { $Set: [0] }], key: String };
   const { remarks } = await check(modelOf(host, { request: 1, requests: () => [["read"]], object } as never));
   expect(remarks!.join()).toContain("do not work: $Set in results");
+});
+
+test("a leader is named that answers in a new term before it stores it", async () => {
+  const host = plainHost({
+    start: ({ node }) => ({ term: 1, leads: node === 0 }),
+    step(self, { kind }, effects) {
+      if (kind !== "request" || !self.leads) return;
+      self.term = 2;
+      effects.push({ kind: "answer", id: 1, result: 2 }, { kind: "store", values: { term: 2 } });
+    },
+    observe: (self) => self,
+  });
+  const { remarks } = await check(modelOf(host, { request: 1, faults: { crash: 1 } }));
+  expect(remarks!.join()).toContain("where a node commits or takes the lead");
 });
 
 test("a leader is named that changes its members and its term as it steps down", async () => {

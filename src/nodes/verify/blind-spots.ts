@@ -110,7 +110,8 @@ const escapesRules = ({ before, after }: Step): boolean =>
 /** The observer does not see the commit of a call that a crash interrupts, nor a leader that has only answered. */
 function tellsEarly({ before, after, effects }: Step, { isEveryMessageDue }: World): boolean {
   const commits = progressOf(after) > progressOf(before);
-  if (!commits && (before.leads || !after.leads)) return false;
+  const takesLead = after.leads && (!before.leads || before.term !== after.term);
+  if (!commits && !takesLead) return false;
   const kinds = effects.map((effect) => (typeof effect === "number" ? "send" : effect.kind));
   // Another node may pass a message on to a client.
   const told = kinds.findIndex((kind) => kind === "answer" || (commits && kind === "send"));
@@ -119,7 +120,7 @@ function tellsEarly({ before, after, effects }: Step, { isEveryMessageDue }: Wor
   return later.some((kind) => kind === "store" || (isEveryMessageDue && kind !== "answer"));
 }
 
-/** `$Set in votes`: hosts write what JSON lacks as an object with one such key. */
+/** `$Set in votes`: hosts write what JSON lacks, and wrap calls, as an object with such a key. */
 function standInsOf(
   calls: Calls,
   reached: readonly Local[],
@@ -131,9 +132,9 @@ function standInsOf(
   const found = new Set<string>();
   const search = (value: unknown, within: string): void => {
     if (typeof value !== "object" || value === null) return;
-    const keys = Object.keys(value);
-    if (keys.length === 1 && keys[0]!.startsWith("$")) found.add(`${keys[0]} in ${within}`);
-    else for (const part of Object.values(value)) search(part, within);
+    const key = Object.keys(value).find((one) => one.startsWith("$"));
+    if (key !== undefined) found.add(`${key} in ${within}`);
+    for (const part of Object.values(value)) search(part, within);
   };
   for (const { _host, ...fields } of hasOwnProperties ? reached : [])
     for (const [name, value] of Object.entries(fields)) search(value, name);
