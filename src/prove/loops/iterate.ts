@@ -22,6 +22,7 @@ import { existsFor, firstIn, renamed, replacedIn, type Segment, variablesOf } fr
 import { firstOf, NEVER, replaced, termsOf } from "../values/value.ts";
 import { type Ending, joinedWrite, repeatEffects, sharedIn } from "./effects.ts";
 import { type Fold, fold } from "./fold.ts";
+import { withSubsetsOf } from "./nested-subsets.ts";
 import { type Body, type Exit, generalPass, NO_EXIT, type Pass, replacedPass } from "./pass.ts";
 import { Trace } from "./trace.ts";
 
@@ -37,7 +38,7 @@ export function iterate(list: List, body: Body): Exit {
 
 /** {@link iterate} for a loop that the model has written, which the check of the translation wants to see with several lengths. */
 export function iterateAsWritten(list: List, body: Body): Exit {
-  const { exit, counts } = loopOver(list, body);
+  const { exit, counts } = withSubsetsOf(list, () => loopOver(list, body));
   noteIterations(list, () => plus(...counts.map((count) => count())));
   return exit;
 }

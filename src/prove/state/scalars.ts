@@ -344,12 +344,14 @@ export function familyOf(scalar: Scalar, test: (terms: Tuple) => Term): Segment 
 }
 
 /** `type.values()` */
-export function allValues(scalar: Scalar): List {
+export function allValues(scalar: Scalar, subsets?: Term): List {
   if (scalar.isUnlimited)
     refuse("a proof cannot list all sequences of a type: go through those in the state");
   return new List(
     scalar.items?.() ??
-      scalar.few?.map((terms) => single(scalar.shape.inflate(terms))) ?? [familyOf(scalar, scalar.allows)],
+      scalar.few?.map((terms) => single(scalar.shape.inflate(terms))) ?? [
+        { ...familyOf(scalar, scalar.allows), subsets },
+      ],
   );
 }
 

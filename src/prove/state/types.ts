@@ -94,8 +94,12 @@ const METHODS = methods("a type", instanceOf(Type), {
   values: [
     "",
     ({ scalar }) => {
-      noteExtent(scalar.count());
-      return allValues(scalar);
+      const count = scalar.count();
+      noteExtent(count);
+      return allValues(
+        scalar,
+        scalar.shape.sorts.includes("Set") && count.free.length === 0 ? count : undefined,
+      );
     },
   ],
   print: [

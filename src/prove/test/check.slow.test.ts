@@ -51,6 +51,17 @@ describe("the check of a translation", () => {
     expect((await checked(instantiate(wide), { sizes: 0 })).sizes).toContainEqual({ nodes: 60 });
   });
 
+  test("leaves out the sizes at which the real code would go through millions of pairs of quorums", async () => {
+    const isTriedAt = async (nodes: number, test: string): Promise<boolean> => {
+      const model = modelWith(`s.isOn = ${test};`, "const quorums = majority(id).values();");
+      return (await checked(instantiate(model), { sizes: 0 })).trialAt({ nodes }) !== undefined;
+    };
+    const each = "quorums.every((p) => p.some((a) => a <= s.a))";
+    const pairs = "quorums.every((p) => quorums.every((q) => p.some((a) => q.includes(a) && a <= s.a)))";
+    const tried = [await isTriedAt(13, each), await isTriedAt(7, pairs), await isTriedAt(13, pairs)];
+    expect(tried).toEqual([true, true, false]);
+  });
+
   test("has the solver find a size and a state for a branch that random states miss", async () => {
     const model = modelWith(
       "if (s.a + 2 * s.b === 4242 && s.c - to === s.b && 7 * to === s.a) s.isOn = true;",

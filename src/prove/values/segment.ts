@@ -41,6 +41,8 @@ export interface Segment {
   readonly order: readonly Term[];
   /** The sequence or set whose items these are, if there is one. */
   readonly whole?: Term | undefined;
+  /** If its items are among the subsets of a type: how many of those there are. */
+  readonly subsets?: Term | undefined;
   /** With a sequence as its whole: the shape that has made it. */
   readonly shape?: { readonly key: string; itemsOf(whole: Term): Segment } | undefined;
 }

@@ -1,0 +1,34 @@
+/** A formula can decide at once what takes the real code minutes: whether all pairs of the 4,096 majorities of 13 nodes meet. */
+
+import { FunctionSymbol, type Term } from "../logic/term.ts";
+import { noteExtent } from "../values/execution.ts";
+import type { List } from "../values/list.ts";
+
+/** The triples of the majorities of seven nodes are a few less. */
+const MAX_TUPLES = 300_000;
+
+/** For each loop over subsets around the code that runs, how many there are. */
+let around: readonly Term[] = [];
+
+/** Runs a loop. If it and one around it go through subsets, the check of the translation leaves out the sizes with too many. */
+export function withSubsetsOf<T>({ segments }: List, loop: () => T): T {
+  const own = segments.find(({ subsets }) => subsets !== undefined)?.subsets;
+  if (own === undefined) return loop();
+  const outer = around;
+  around = [...outer, own];
+  try {
+    if (outer.length > 0) noteExtent(productOf(around), MAX_TUPLES);
+    return loop();
+  } finally {
+    around = outer;
+  }
+}
+
+/** Only the check evaluates it, so the solver is told nothing of it. */
+function productOf(counts: readonly Term[]): Term {
+  const sorts = counts.map(({ sort }) => sort);
+  const symbol = new FunctionSymbol("tuples", sorts, "Int", (_, ...given) =>
+    (given as number[]).reduce((all, one) => all * one),
+  );
+  return symbol.of(...counts);
+}
