@@ -1,6 +1,6 @@
 /** Words what a verdict on black-box nodes rests on: the runs that it leaves out, and its assumptions. */
 
-import { ANY_FIELD } from "../model/fields-read.ts";
+import { ANY_FIELD } from "../model/audit/fields-read.ts";
 import type { Account } from "../model/model.ts";
 import { majorityOf, membersOf } from "../refine/members.ts";
 import type { Nodes } from "./calls/calls.ts";
@@ -35,7 +35,7 @@ const REPEATED_UNTIL_QUIET =
 const REACCEPTS =
   "as `reaccepts` says, a quorum accepts a leader's adopted entries anew in its term before it commits them, and later leaders prefer them by that term";
 const NODES_AS_SHOWN =
-  "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node may crash and restart in one step, or be down in between, without fields";
+  "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node may crash and restart in one step, or be down in between, without fields; but each also has a field `_host`, so none is empty or equals another";
 const STEPS_AS_TAKEN =
   "the model's own properties of steps accept an input that changes nothing, and a crash within a call if they accept the call and then the crash";
 const FIRST_RESULTS =

@@ -1,8 +1,8 @@
 /** Builds a model whose nodes are black boxes: foreign code that a host runs. */
 
+import { fieldsReadBy } from "../model/audit/fields-read.ts";
 import { blackBoxes } from "../model/black-box.ts";
 import { isOff } from "../model/chosen-bounds.ts";
-import { fieldsReadBy } from "../model/fields-read.ts";
 import { foreignFiles, noteForeignCode } from "../model/foreign-code.ts";
 import { BoundsError, type Model, type System, system, type Vocabulary, vocabulary } from "../model/model.ts";
 import { packedSteps } from "../model/packed-steps.ts";
