@@ -6,9 +6,9 @@ import type { AnyType } from "../schema/drafts/type.ts";
 import { asDomain } from "../schema/received.ts";
 import type { CType } from "./debug/c-type.ts";
 import type { DebugInfo } from "./debug/debug-info.ts";
-import { isNumber, Marshal } from "./marshal.ts";
 import type { HandlerCall } from "./node-runner.ts";
-import { signaturesOf } from "./struct-choice.ts";
+import { isNumber, Marshal } from "./structs/marshal.ts";
+import { signaturesOf } from "./structs/struct-choice.ts";
 
 export type Choice = { readonly [parameter: string]: unknown };
 export type CallOf = (choice: Choice) => HandlerCall | undefined;

@@ -3,7 +3,6 @@
  * code; its actions are the functions that the code exports.
  */
 
-import { fieldsReadBy } from "../model/fields-read.ts";
 import { noteForeignAssumptions, noteForeignCode, noteForeignWarnings } from "../model/foreign-code.ts";
 import {
   type Action,
@@ -15,7 +14,6 @@ import {
   system,
   type Vocabulary,
 } from "../model/model.ts";
-import { isOfProgress } from "../model/property.ts";
 import { ONE_OBJECT, requireNoMore } from "../schema/arguments.ts";
 import { handlesOutOfRange } from "../schema/drafts/errors.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
@@ -24,13 +22,14 @@ import { array, type Fields, interned, type Messages, type MessageTypes } from "
 import type { RecordPlace } from "../schema/types/record.ts";
 import type { RecordValueType } from "../schema/types/record-values.ts";
 import type { SetPlace } from "../schema/types/set.ts";
-import { NodeType } from "../schema/types/values.ts";
+import type { NodeType } from "../schema/types/values.ts";
 import { unwrapped } from "../schema/types/wide.ts";
+import { addressWarnings } from "./address-warnings.ts";
 import { assumptionsOf } from "./assumptions.ts";
 import { argumentCalls, type CallOf, type Choice, messageCalls } from "./choice-calls.ts";
 import { codeDigest, compile } from "./compile.ts";
 import { type CompiledNodes, checkCompiledNodes } from "./compiled-nodes.ts";
-import { beforeEachEffect, beforeLastStore, type CrashPoint, showPoint } from "./crash-point.ts";
+import { beforeLastStore, type CrashPoint, crashPrefixesFor, showPoint } from "./crash-point.ts";
 import { durableFields } from "./durable-fields.ts";
 import { NodePlace, packedBitsOf } from "./node-place.ts";
 import { type Effect, type HandlerCall, NOTHING, type NodeDrafts, NodeRunner } from "./node-runner.ts";
@@ -196,8 +195,7 @@ class CompiledNodeActions {
     noteForeignWarnings(this.#node, [
       ...warnings,
       ...widths,
-      ...this.#lostBroadcasts(),
-      ...this.#oddAddresses(),
+      ...addressWarnings(this.#messages, this.#isTaken),
     ]);
     const facts = {
       module: built.module,
@@ -206,27 +204,6 @@ class CompiledNodeActions {
       crashesAnywhere: this.#prefixesOf !== beforeLastStore,
     };
     noteForeignAssumptions(this.#node, (run) => assumptionsOf(facts, run));
-  }
-
-  /** A struct's `from` may as well be the start of a range of the log. */
-  #oddAddresses(): string[] {
-    const meanings = { from: "never gets the message", to: "alone gets the message" };
-    return Object.entries(this.#messages).flatMap(([type, fields]) =>
-      ("to" in fields ? (["to"] as const) : (["from"] as const))
-        .filter((name) => name in fields && !(unwrapped(fields[name]!) instanceof NodeType))
-        .map(
-          (name) =>
-            `${type}.${name} is not of a type of nodes, and the node with that number ${meanings[name]}: rename the field unless it is an address`,
-        ),
-    );
-  }
-
-  #lostBroadcasts(): string[] {
-    const broadcasts = Object.keys(this.#messages).filter((type) => !("to" in this.#messages[type]!));
-    if (!this.#isTaken || broadcasts.length === 0) return [];
-    return [
-      `in \`bags\`, only one node gets a message without \`to\`: to broadcast ${broadcasts.join(", ")}, use \`messages\`, or send one to each node`,
-    ];
   }
 
   /** The largest number that the model gives the code in a field or an argument. */
@@ -296,7 +273,7 @@ class CompiledNodeActions {
   complete(made: Parts<unknown>, { always }: Vocabulary<unknown>): Parts<unknown> {
     for (const [name, { parameters }] of Object.entries(made.faults ?? {}))
       if (this.#points.has(parameters.point)) this.#faultNames.set(parameters.point, name);
-    if (isEveryMessageSeen(made)) this.#prefixesOf = beforeEachEffect(this.#isTaken);
+    this.#prefixesOf = crashPrefixesFor(made, this.#isTaken);
     const named = Object.entries(made.actions).filter(
       (entry): entry is [string, Call] => "callsOf" in entry[1],
     );
@@ -408,12 +385,6 @@ class CompiledNodeActions {
       throw error;
     }
   }
-}
-
-/** Whether a property can tell a message that was never sent from one that never arrives. */
-function isEveryMessageSeen({ properties, extraProperties }: Parts<unknown>): boolean {
-  const all = { ...properties, ...extraProperties };
-  return Object.values(all).some((one) => one && isOfProgress(one)) || fieldsReadBy(all).has("network");
 }
 
 const draftsOf = ({ nodes, disk }: Draft, at: number): NodeDrafts => ({ node: nodes[at]!, disk: disk?.[at] });

@@ -1,5 +1,8 @@
 /** Where a node crashes. */
 
+import { fieldsReadBy } from "../model/audit/fields-read.ts";
+import type { Parts } from "../model/model.ts";
+import { isOfProgress } from "../model/property.ts";
 import type { Effect, HandlerCall } from "./node-runner.ts";
 
 export interface CrashPoint {
@@ -31,11 +34,21 @@ export const beforeLastStore: CrashPrefixes = (effects) =>
     effects.findLastIndex(({ kind }) => kind === "persist"),
   );
 
-/** @param isTaken whether a call removes its message from the network, so that a crash before its first effect loses it */
-export const beforeEachEffect =
-  (isTaken: boolean): CrashPrefixes =>
-  (effects, { message }) =>
+/**
+ * If a property can tell those two apart, a call can crash before each effect.
+ * @param isTaken whether a call removes its message from the network, so that a crash before its first effect loses it
+ */
+export function crashPrefixesFor(
+  { properties, extraProperties }: Parts<unknown>,
+  isTaken: boolean,
+): CrashPrefixes {
+  const all = { ...properties, ...extraProperties };
+  const isEveryMessageSeen =
+    Object.values(all).some((one) => one && isOfProgress(one)) || fieldsReadBy(all).has("network");
+  if (!isEveryMessageSeen) return beforeLastStore;
+  return (effects, { message }) =>
     prefixesOf(effects, isTaken && message !== undefined ? 0 : 1, effects.length - 1);
+}
 
 export function showPoint({ node, during, restarts = [] }: CrashPoint): string {
   const again = restarts.map((effects) => `, and again in its restart ${showEffects(effects)}`).join("");

@@ -3,14 +3,14 @@
  * it stored and the messages it sent. Any other lasting change to its memory is an error in the code.
  */
 
-import { markBits } from "./bit-fields.ts";
 import type { CStruct } from "./debug/c-type.ts";
 import { codeStart, type DebugInfo, debugInfoOf } from "./debug/debug-info.ts";
 import { type Host, importsOf, textAt } from "./host.ts";
 import { allocatorOf, Heap, NeedsRoom, PAGE } from "./memory/heap.ts";
 import { HiddenState } from "./memory/hidden-state.ts";
 import { NO_STACK, refuseNull, type Stack, stackOf } from "./memory/stack.ts";
-import { selfDescribedStructs } from "./struct-layouts.ts";
+import { markBits } from "./structs/bit-fields.ts";
+import { selfDescribedStructs } from "./structs/struct-layouts.ts";
 import { ImpureCode, TRACED_FRAMES, Trap, trapOf } from "./trap.ts";
 import { EVENT, EXPORTED, installHook, instrument } from "./wasm/instrument.ts";
 import { outlineOf } from "./wasm/outline.ts";
@@ -135,6 +135,10 @@ export class Machine {
     change.set(before);
     change.set(this.state, size);
     return new DataView(change.buffer);
+  }
+
+  defines(name: string): boolean {
+    return typeof this.#exports[name] === "function";
   }
 
   /**

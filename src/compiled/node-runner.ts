@@ -3,12 +3,12 @@
 import { handlesOutOfRange } from "../schema/drafts/errors.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
 import { RecordPlace } from "../schema/types/record.ts";
-import { markBits } from "./bit-fields.ts";
 import type { CStruct } from "./debug/c-type.ts";
 import type { Host } from "./host.ts";
 import { Machine } from "./machine.ts";
-import { Marshal, type Read, type Update, type Write } from "./marshal.ts";
-import { chooseStruct, type WantedStruct } from "./struct-choice.ts";
+import { markBits } from "./structs/bit-fields.ts";
+import { Marshal, type Read, type Update, type Write } from "./structs/marshal.ts";
+import { chooseStruct, type WantedStruct } from "./structs/struct-choice.ts";
 import { ImpureCode, Trap } from "./trap.ts";
 
 /** A side effect of a call. */
@@ -159,6 +159,8 @@ export class NodeRunner {
       return { name, write, of, mask: markBits(new Uint8Array(offset + type.size), offset, type) };
     });
     this.warnings.push(...marshal.warnings);
+    for (const name of Object.keys(host).filter((one) => this.machine.defines(one)))
+      this.warnings.push(`the code defines ${name}, so its calls never reach the model: only declare it`);
     this.#disk = new DataView(new ArrayBuffer(2 * this.#size));
     this.#diskBytes = new Uint8Array(this.#disk.buffer);
     this.#initial = new Uint8Array(this.#size);

@@ -1,6 +1,6 @@
 /** Reads and writes the bit fields of a struct. */
 
-import { type Bits, type CType, isCNumber } from "./debug/c-type.ts";
+import { type Bits, type CType, isCNumber } from "../debug/c-type.ts";
 
 /** A bit field, as generated code describes it. */
 export interface BitField extends Bits {

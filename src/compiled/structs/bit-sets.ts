@@ -1,7 +1,7 @@
 /** A `subset` as the bits of a C integer. */
 
-import type { SubsetType } from "../schema/types/subset.ts";
-import { EnumerationType, RangeType } from "../schema/types/values.ts";
+import type { SubsetType } from "../../schema/types/subset.ts";
+import { EnumerationType, RangeType } from "../../schema/types/values.ts";
 
 export interface BitSet {
   /** @throws TypeError for an element that has no bit */

@@ -3,17 +3,17 @@
  * are compared once, and an error names the field that does not match.
  */
 
-import { OutOfRange } from "../schema/drafts/errors.ts";
-import { type AnyType, Scalar } from "../schema/drafts/type.ts";
-import { CellsPlace, RowsPlace } from "../schema/types/array.ts";
-import { RecordPlace } from "../schema/types/record.ts";
-import { RecordValueType } from "../schema/types/record-values.ts";
-import { SubsetType } from "../schema/types/subset.ts";
-import { EnumerationType, FlagType, RangeType, SequenceType } from "../schema/types/values.ts";
-import { unwrapped } from "../schema/types/wide.ts";
+import { OutOfRange } from "../../schema/drafts/errors.ts";
+import { type AnyType, Scalar } from "../../schema/drafts/type.ts";
+import { CellsPlace, RowsPlace } from "../../schema/types/array.ts";
+import { RecordPlace } from "../../schema/types/record.ts";
+import { RecordValueType } from "../../schema/types/record-values.ts";
+import { SubsetType } from "../../schema/types/subset.ts";
+import { EnumerationType, FlagType, RangeType, SequenceType } from "../../schema/types/values.ts";
+import { unwrapped } from "../../schema/types/wide.ts";
+import { type CField, type CStruct, type CType, isCNumber } from "../debug/c-type.ts";
 import { loadBits, markBits, storeBits } from "./bit-fields.ts";
 import { bitSetOf } from "./bit-sets.ts";
-import { type CField, type CStruct, type CType, isCNumber } from "./debug/c-type.ts";
 
 /** Fills a buffer beyond its length. Correct code never reads those bytes. */
 const STALE = 0xa5;

@@ -1,7 +1,7 @@
 /** Finds the struct that a model names. Several files can each have a struct of that name, so the functions that take it decide. */
 
-import { type CStruct, layoutOf, leavesOf } from "./debug/c-type.ts";
-import type { DebugInfo, Signature } from "./debug/debug-info.ts";
+import { type CStruct, layoutOf, leavesOf } from "../debug/c-type.ts";
+import type { DebugInfo, Signature } from "../debug/debug-info.ts";
 import { definitionsOf } from "./struct-layouts.ts";
 
 /** A struct as the model knows it. */

@@ -1,7 +1,7 @@
 /** Finds the layouts of a module's structs: in its debug information, or else from a function that the module exports. */
 
-import type { CField, CType } from "./debug/c-type.ts";
-import type { DebugInfo, Definition } from "./debug/debug-info.ts";
+import type { CField, CType } from "../debug/c-type.ts";
+import type { DebugInfo, Definition } from "../debug/debug-info.ts";
 
 /** That function's name. It returns the address of zero-terminated JSON such as `{"node": {"count": "u32 @ 4"}}`. */
 const TELLS = "structs";

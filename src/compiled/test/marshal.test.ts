@@ -12,7 +12,7 @@ import {
 } from "../../schema/schema.ts";
 import { RecordPlace } from "../../schema/types/record.ts";
 import type { CStruct, CType } from "../debug/c-type.ts";
-import { Marshal } from "../marshal.ts";
+import { Marshal } from "../structs/marshal.ts";
 
 const number = (size: number, isSigned = false): CType => ({ kind: "integer", size, isSigned });
 const list = (item: CType, length: number): CType => ({

@@ -49,6 +49,13 @@ describe("fields", () => {
   });
 });
 
+test("a function that should store, and that the code defines itself, gets a warning", async () => {
+  const host = { send_note() {}, persist() {} };
+  expect((await check(modelOf(calls("tick"), { persist: "lead", host }))).warnings).toEqual([
+    "the code defines lead, so its calls never reach the model: only declare it",
+  ]);
+});
+
 describe("a crash after the last store", () => {
   type Words = Parameters<Actions>[0];
   type Draft = { readonly nodes: readonly { x: number }[]; readonly network: { note: { size: number } } };

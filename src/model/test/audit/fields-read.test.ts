@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { fieldsReadBy } from "../fields-read.ts";
-import { vocabulary } from "../model.ts";
+import { fieldsReadBy } from "../../audit/fields-read.ts";
+import { vocabulary } from "../../model.ts";
 
 test.each([
   ["always((s) => s.nodes.length > 0)", "nodes"],
