@@ -115,19 +115,19 @@ function built(options: GoProgramOptions): Built {
   };
 }
 
-/** Has Go decide what to rebuild, except for C: Go notices neither a changed library nor a header in another folder. */
+/** Has Go decide what to rebuild, except for C and assembly: Go notices neither a changed library nor a header in another folder. */
 function build(go: GoTool, packages: readonly Package[], texts: ReadonlyMap<string, string>): Executable {
   const scratch = mkdtempSync(join(cacheFolder(), "go-"));
   try {
     const made = join(scratch, "harness");
     const latest = `go-${digestOf(go.folder, [], [go.folder, [...texts], ...go.flags])}.txt`;
-    const hasC = packages.some(usesC);
+    const unsure = packages.filter((one) => isEditable(one) && (usesC(one) || one.SFiles !== undefined));
+    const mustLink = unsure.length > 0 || packages.some(usesC);
     // Go does not link again if it finds its output up to date.
-    if (!hasC) restore(latest, made);
-    const fresh = packages.filter((one) => isEditable(one) && usesC(one)).map(freshFileOf);
-    const overlay = writeOverlay([...texts, ...fresh], scratch);
+    if (!mustLink) restore(latest, made);
+    const overlay = writeOverlay([...texts, ...unsure.map(freshFileOf)], scratch);
     // The build id would tell the fresh files apart.
-    const linking = hasC ? [`-ldflags=${go.linkerFlags} -buildid=`] : [];
+    const linking = mustLink ? [`-ldflags=${go.linkerFlags} -buildid=`] : [];
     go.run("build", "-buildvcs=false", ...go.flags, "-overlay", overlay, ...linking, "-o", made, ".");
     const executable = keep(made);
     writeCached(latest, executable.digest);

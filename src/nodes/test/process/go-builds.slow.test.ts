@@ -46,7 +46,7 @@ const termIn = (root: string): unknown => Object(hostIn(root).run([START])).obse
 const go = (cwd: string, ...words: string[]): string => execFileSync("go", words, { cwd, encoding: "utf8" });
 
 /** Each of these links executables, which takes seconds. */
-const tried = sliceOf(["library", "workspace", "checkpoint", "vendor", "C"]);
+const tried = sliceOf(["library", "workspace", "checkpoint", "vendor", "C", "assembly"]);
 
 afterEach(() => void vi.unstubAllEnvs());
 
@@ -61,6 +61,23 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
     expect(termIn(root)).toBe(2);
     expect(go(join(root, "user"), "list", "-m", "all")).not.toContain("muchado");
   });
+
+  test.runIf(tried.includes("assembly"))(
+    "follows a header that assembly includes from another folder",
+    () => {
+      const root = project({
+        "vote.go": "package vote\nvar term int32\nfunc Term() int { return int(term) }\n",
+        "term.s":
+          '#include "textflag.h"\n#include "inc/term.h"\nDATA ·term(SB)/4, $TERM\nGLOBL ·term(SB), NOPTR, $4\n',
+      });
+      const built = [1, 2, 2].map((term) => {
+        writeFiles(root, { "inc/term.h": `#define TERM ${term}\n` });
+        const host = hostIn(root);
+        return [foreignExecutables.get(host.prepare!().digest), Object(host.run([START])).observed.term];
+      });
+      expect(built).toEqual([[expect.any(String), 1], [expect.any(String), 2], built[1]]);
+    },
+  );
 
   test.runIf(tried.includes("workspace"))(
     "is built beside a workspace and its flags, unless that has another copy of the library",

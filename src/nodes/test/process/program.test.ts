@@ -21,6 +21,12 @@ describe("a program", () => {
     expect(host.run(firing("windows"))).toEqual({ effects: [], observed: { name: "é" } });
   });
 
+  test("has the keys named that nobody reads", () => {
+    expect(host.run(firing("odd-keys"))).toMatchObject({
+      lost: ['the unknown key "sent" of a reply', 'the unknown key "payload" of an effect'],
+    });
+  });
+
   test("is shown the line that it should have written to stderr", () => {
     expect(() => host.run(firing("chatter"))).toThrow(/is not JSON.*to stderr:\n {2}became leader$/);
   });
