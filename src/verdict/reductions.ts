@@ -40,6 +40,10 @@ export function describeReductions(
   };
 }
 
+/** A model's own account needs the counts of all steps. */
+const NOT_VACUOUS =
+  "each procedure succeeds in some run, and no bound is used up too soon: only a run without partial order tests that";
+
 /**
  * What a verdict rests on that was tested and not proved, in words that a user can check against the model: the assumptions
  * of the reductions and of compiled code, and those among the model's `remarks`. A violation is replayed, so it rests on none.
@@ -68,6 +72,7 @@ export function assumptionsOf(
   ];
   return [
     ...(isProgram(instance) ? [] : declared),
+    ...(order && instance.account ? [NOT_VACUOUS] : []),
     ...new Set(limited),
     ...foreignAssumptionsIn(instance.root, { properties, budgets: instance.budgets }),
     ...remarks.flatMap((remark) => (remark.startsWith(ASSUMED) ? remark.slice(ASSUMED.length) : [])),

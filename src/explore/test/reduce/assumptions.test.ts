@@ -38,6 +38,16 @@ describe("a reduced search", () => {
     expect(runOf(instance, explore(instance)).assumptions).toBeUndefined();
   });
 
+  test("says that partial order leaves out a model's own test of vacuity", () => {
+    const account = () => ({ vacuous: ["nobody has won"], remarks: [] });
+    const instance = instantiate(counters(() => ({ account })));
+    const order = findIndependence(instance, instance.defaultProperties, [], 20);
+    expect(runOf(instance, explore(instance)).vacuous).toEqual(["nobody has won"]);
+    expect(runOf(instance, explore(instance, { order })).assumptions).toEqual([
+      expect.stringMatching(/only a run without partial order tests that$/),
+    ]);
+  });
+
   test("is refused if a specification accepts only some of the first states", () => {
     const owned = counters(({ action, refines }) => ({
       init: action({ at: id }, (s, { at }) => {
