@@ -46,7 +46,7 @@ export function synodInvariant({ acceptors }: { acceptors: number }): Invariant<
   };
 }
 
-/** The two hard steps of the argument. Without these lists the solver finds it too, in twice the time. */
+/** The two hard steps of the argument. Without these lists the solver finds it too, in nearly twice the time. */
 export const synodRestsOn = {
   safe: ["oneProposal", "voteProposed", "fenced", "promised", "reported", "backed"],
   agreement: ["oneProposal", "safe"],

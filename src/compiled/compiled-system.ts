@@ -22,7 +22,7 @@ import { array, type Fields, interned, type Messages, type MessageTypes } from "
 import type { RecordPlace } from "../schema/types/record.ts";
 import type { RecordValueType } from "../schema/types/record-values.ts";
 import type { SetPlace } from "../schema/types/set.ts";
-import type { NodeType } from "../schema/types/values.ts";
+import { type NodeType, Volatile } from "../schema/types/values.ts";
 import { unwrapped } from "../schema/types/wide.ts";
 import { addressWarnings } from "./address-warnings.ts";
 import { assumptionsOf } from "./assumptions.ts";
@@ -200,7 +200,7 @@ class CompiledNodeActions {
     const facts = {
       module: built.module,
       crashes: [...this.#faultNames.values()],
-      volatileFields: Object.keys(state).filter((name) => !(name in durableFields(state))),
+      volatileFields: Object.keys(state).filter((name) => state[name] instanceof Volatile),
       crashesAnywhere: this.#prefixesOf !== beforeLastStore,
     };
     noteForeignAssumptions(this.#node, (run) => assumptionsOf(facts, run));

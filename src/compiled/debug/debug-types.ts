@@ -13,8 +13,6 @@ export interface NamedType {
 
 const QUALIFIERS: readonly number[] = [TAG.constType, TAG.volatileType, TAG.restrictType, TAG.atomicType];
 const POINTERS: readonly number[] = [TAG.pointerType, TAG.referenceType];
-/** A base of C++ is like a member without a name. */
-const MEMBERS: readonly number[] = [TAG.member, TAG.inheritance];
 
 export class Types {
   readonly #entries: Entries;
@@ -98,9 +96,7 @@ export class Types {
       case TAG.structureType: {
         if (values.has(AT.declaration))
           return { kind: "other", size, what: `the undefined struct ${name}`, declared: name };
-        const fields = children
-          .filter(({ tag }) => MEMBERS.includes(tag))
-          .flatMap((one) => this.#fields(one));
+        const fields = this.#membersOf(entry).flatMap((one) => this.#fields(one));
         const place = this.#placeOf(entry);
         return { kind: "struct", name, size, fields, ...(place && { place }) };
       }
@@ -108,6 +104,15 @@ export class Types {
         return { kind: "other", size, what: "a union" };
     }
     return { kind: "other", size, what: name || "a type without a name" };
+  }
+
+  /** A base of C++ is like a member without a name, unless it is empty. A virtual one has no fixed place, and is left out. */
+  #membersOf({ children }: Entry): Entry[] {
+    return children.filter((child) => {
+      if (child.tag !== TAG.inheritance) return child.tag === TAG.member;
+      const base = this.#layers(this.#inner(child)).at(-1)!;
+      return typeof child.values.get(AT.memberLocation) === "number" && this.#membersOf(base).length > 0;
+    });
   }
 
   /** A member is one field, but the fields of a struct without a name belong to the struct around it. */
