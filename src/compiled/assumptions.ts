@@ -12,12 +12,15 @@ const OF_RUST =
 const OF_TRAPS =
   "no call traps: a trap ends the run for all nodes, and drops what that call has sent or stored";
 const OF_LATE_CRASHES =
-  "no property reads the network or needs a message to arrive, so a crash after a call's last store is like one between calls";
+  "no property, guard or action tells a message that was never sent from one that never arrives: a call that crashes after its last store still sends all its messages";
+const OF_STRUCTS =
+  "the function `structs` lists every field: other bytes count as padding, and keep no value";
 
 export const assumptionsOfRust = (module: Uint8Array): string[] => (mayBeOfRust(module) ? [OF_RUST] : []);
 
 interface CompiledFacts {
   readonly module: Uint8Array;
+  readonly describesItself: boolean;
   /** The names of the faults that `crash` has made. */
   readonly crashes: readonly string[];
   readonly volatileFields: readonly string[];
@@ -26,12 +29,13 @@ interface CompiledFacts {
 }
 
 export function assumptionsOf(facts: CompiledFacts, { properties, budgets }: RunChoice): string[] {
-  const { module, crashes, volatileFields, crashesAnywhere } = facts;
+  const { module, describesItself, crashes, volatileFields, crashesAnywhere } = facts;
   const canCrash = crashes.some((name) => budgets[name] !== 0);
   return [
     OF_MEMORY,
     OF_TARGET,
     ...assumptionsOfRust(module),
+    ...(describesItself ? [OF_STRUCTS] : []),
     ...(properties.includes("no-trap") ? [] : [OF_TRAPS]),
     ...(canCrash && !crashesAnywhere ? [OF_LATE_CRASHES] : []),
     ...(canCrash && volatileFields.length > 0

@@ -199,6 +199,7 @@ class CompiledNodeActions {
     ]);
     const facts = {
       module: built.module,
+      describesItself: this.#runner.machine.defines("structs"),
       crashes: [...this.#faultNames.values()],
       volatileFields: Object.keys(state).filter((name) => state[name] instanceof Volatile),
       crashesAnywhere: this.#prefixesOf !== beforeLastStore,

@@ -1,6 +1,5 @@
 /** Where a node crashes. */
 
-import { fieldsReadBy } from "../model/audit/fields-read.ts";
 import type { Parts } from "../model/model.ts";
 import { isOfProgress } from "../model/property.ts";
 import type { Effect, HandlerCall } from "./node-runner.ts";
@@ -35,17 +34,12 @@ export const beforeLastStore: CrashPrefixes = (effects) =>
   );
 
 /**
- * If a property can tell those two apart, a call can crash before each effect.
+ * For a property of progress it is not, so a call can then crash before each effect. A property that only reads the network keeps
+ * the fewer points: a view may take a message as the record of what its sender has stored.
  * @param isTaken whether a call removes its message from the network, so that a crash before its first effect loses it
  */
-export function crashPrefixesFor(
-  { properties, extraProperties }: Parts<unknown>,
-  isTaken: boolean,
-): CrashPrefixes {
-  const all = { ...properties, ...extraProperties };
-  const isEveryMessageSeen =
-    Object.values(all).some((one) => one && isOfProgress(one)) || fieldsReadBy(all).has("network");
-  if (!isEveryMessageSeen) return beforeLastStore;
+export function crashPrefixesFor({ properties = {} }: Parts<unknown>, isTaken: boolean): CrashPrefixes {
+  if (!Object.values(properties).some((one) => one && isOfProgress(one))) return beforeLastStore;
   return (effects, { message }) =>
     prefixesOf(effects, isTaken && message !== undefined ? 0 : 1, effects.length - 1);
 }

@@ -1,10 +1,10 @@
 /** Words what a verdict on black-box nodes rests on: the runs that it leaves out, and its assumptions. */
 
-import { ANY_FIELD } from "../model/audit/fields-read.ts";
 import type { Account } from "../model/model.ts";
 import { majorityOf, membersOf } from "../refine/members.ts";
 import type { Nodes } from "./calls/calls.ts";
 import type { Local } from "./calls/values.ts";
+import { ANY_FIELD } from "./fields-read.ts";
 import { lostInPrinting, misprintedIn } from "./hosts/exact-json.ts";
 import { DUMP_IS_WHOLE } from "./hosts/host.ts";
 import { type Plan, recoveryAssumption } from "./recovery/plan.ts";
@@ -69,11 +69,13 @@ interface Demands {
   readonly read: ReadonlySet<string>;
   readonly seesSteps: boolean;
   readonly seesProgress: boolean;
+  /** Whether the model has further bounds, and no `settings` to pass them on. */
+  readonly hasUntoldBounds: boolean;
 }
 
 /** What the search assumes whatever its host, as far as that is known before it. */
 export function assumptionsOf({ host, count, settings }: Nodes, world: World, demands: Demands): string[] {
-  const { canSendsFail, recovery, read, seesSteps, seesProgress } = demands;
+  const { canSendsFail, recovery, read, seesSteps, seesProgress, hasUntoldBounds } = demands;
   return [
     ...(host.isDeterministic ? [] : [SAME_TWICE]),
     OBSERVED_BETWEEN_CALLS,
@@ -88,6 +90,7 @@ export function assumptionsOf({ host, count, settings }: Nodes, world: World, de
     ...(seesProgress ? [ALL_GOES_ON] : []),
     ...(seesProgress && world.canCrash ? [SHOWN_BEFORE_CRASH] : []),
     ...(seesProgress && world.network === "messages" ? [REPEATED_FOR_EVER] : []),
+    ...settingsAssumptions(Object.keys(Object(settings)), hasUntoldBounds),
     ...misprintedIn([settings, world.requests]).map(
       (digits) => `a number in the settings or requests may be read as ${digits}`,
     ),
@@ -101,6 +104,14 @@ export function assumptionsOf({ host, count, settings }: Nodes, world: World, de
     ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryStepCounted ? [COUNTS_UNREAD] : []),
   ];
+}
+
+/** A feature that a bound should switch on stays off if its setting is missing or misspelt. */
+function settingsAssumptions(names: readonly string[], hasUntoldBounds: boolean): string[] {
+  const ways =
+    "the nodes need no bound or variable of the model but what the host's options and the requests give them";
+  if (names.length > 0) return [`${ways}, and what they read by exactly these names: ${names.join(", ")}`];
+  return hasUntoldBounds ? [`${ways}, since the option \`settings\` is missing`] : [];
 }
 
 /** @throws TypeError unless the quorum is a number */

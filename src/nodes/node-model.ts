@@ -1,6 +1,5 @@
 /** Builds a model whose nodes are black boxes: foreign code that a host runs. */
 
-import { fieldsReadBy } from "../model/audit/fields-read.ts";
 import { blackBoxes } from "../model/black-box.ts";
 import { isOff } from "../model/chosen-bounds.ts";
 import { foreignFiles, noteForeignCode } from "../model/foreign-code.ts";
@@ -18,6 +17,7 @@ import { accountOf, assumptionsOf } from "./account.ts";
 import { checkedRun } from "./calls/checked-run.ts";
 import { UnreadFields } from "./calls/unread-fields.ts";
 import { type Delivery, deliveryType, type Local, LocalType, MAX_VALUES } from "./calls/values.ts";
+import { fieldsReadBy } from "./fields-read.ts";
 import type { Host } from "./hosts/host.ts";
 import {
   atBounds,
@@ -144,6 +144,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
       read,
       seesSteps,
       seesProgress: isAboutProgress(properties),
+      hasUntoldBounds: options.settings === undefined && Object.keys(options.bounds ?? {}).length > 0,
     }),
   ];
   const off = Object.entries(boundsOf(options)).flatMap(([name, bound]) =>

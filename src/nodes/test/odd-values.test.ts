@@ -46,6 +46,16 @@ test.for([
   expect(remarks!.some((one) => one.includes("keeps Adore's R2 and R3"))).toBe(isNamed);
 });
 
+test.for([
+  { settings: undefined, said: /since the option `settings` is missing$/ },
+  { settings: () => ({ preVote: 1 }), said: /read by exactly these names: preVote$/ },
+])("the verdict says how a bound reaches the nodes: $said", async ({ settings, said }) => {
+  const host = plainHost({ start: () => ({}), step: () => {}, observe: () => ({}) });
+  const bounds = { preVote: { default: 1, min: 0, max: 1, about: "1 for a pre-vote" } };
+  const { assumptions } = await check(modelOf(host, { bounds, ...(settings && { settings }) }));
+  expect(assumptions).toContainEqual(expect.stringMatching(said));
+});
+
 test("a setting that JSON cannot write exactly is named", async () => {
   const host = plainHost({ start: () => ({}), step: () => {}, observe: () => ({}) });
   const { remarks } = await check(modelOf(host, { settings: () => ({ a: 2 ** 52, b: 2 ** 62 }) }));

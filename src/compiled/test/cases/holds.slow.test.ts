@@ -84,15 +84,9 @@ describe("a crash after the last store", () => {
     expect(steps).toContain("in decide() once it persists");
   });
 
-  test("is tried for a property that reads the network", async () => {
-    const steps = await stepsOf(messages({ note }), ({ always }) => ({
-      told: always((s) => s.nodes[0]!.x === 0 || (s as unknown as Draft).network.note.size > 0),
-    }));
-    expect(steps).toContain("in decide() once it persists");
-  });
-
   test("and one before the first effect loses the message of a bag", async () => {
-    const steps = await stepsOf(bags({ note }, 2), ({ step }) => ({
+    const steps = await stepsOf(bags({ note }, 2), ({ step, atEnd }) => ({
+      ends: atEnd(() => true),
       kept: step((was, now) => {
         const isKept =
           (now as unknown as Draft).network.note.size >= (was as unknown as Draft).network.note.size;
@@ -110,7 +104,7 @@ describe("a crash after the last store", () => {
       expect.stringMatching(/^the code reads no unset variable/),
       expect.stringMatching(/^the code does the same as you ship it/),
       expect.stringMatching(/^no call traps/),
-      expect.stringMatching(/^no property reads the network/),
+      expect.stringMatching(/^no property, guard or action tells a message/),
       "a restart gets none of these back, even if the code stores them: role",
     ]);
     expect(warnings).toEqual([expect.stringMatching(/^note.from is not of a type of nodes/)]);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { fieldsReadBy } from "../../audit/fields-read.ts";
-import { vocabulary } from "../../model.ts";
+import { vocabulary } from "../../model/model.ts";
+import { fieldsReadBy } from "../fields-read.ts";
 
 test.each([
   ["always((s) => s.nodes.length > 0)", "nodes"],
