@@ -40,6 +40,10 @@ export function describeReductions(
   };
 }
 
+/** The proof of dead values calls such a test on dropped messages if its text shows no change, but a `get` or a proxy may hide one. */
+const TESTS_CHANGE_NOTHING =
+  "the tests that some, every, find and count get for a set of messages change nothing";
+
 /** A model's own account needs the counts of all steps. */
 const NOT_VACUOUS =
   "each procedure succeeds in some run, and no bound is used up too soon: only a run without partial order tests that";
@@ -68,6 +72,7 @@ export function assumptionsOf(
   const declared = [
     ...groups.map((group) => ofSymmetry(instance, group)),
     ...(order ? stable : []).map(([name]) => `${name} is stable: no step repairs a violation of it`),
+    ...(dead?.rules.some(({ part }) => part.kind === "messages") ? [TESTS_CHANGE_NOTHING] : []),
     ...(reductionsOf({ groups, dead, order }).length > 0 ? ofInternedOrder(instance) : []),
   ];
   return [
@@ -91,6 +96,6 @@ function ofInternedOrder(instance: Instance): Set<string> {
 
 function ofSymmetry(instance: Instance, group: IdGroup): string {
   const where = group.sites ? ` in ${group.sites.join(", ")}` : "";
-  const mixes = group.sites ? " mixes them with ids kept elsewhere," : "";
-  return `${namesOf(instance, group).join(", ")} are interchangeable${where}: no action or property names one of them, computes with them,${mixes} or breaks a tie by their order`;
+  const mixes = group.sites ? "ids kept elsewhere" : "values of another type";
+  return `${namesOf(instance, group).join(", ")} are interchangeable${where}: no action or property names one of them, computes with them, mixes them with ${mixes}, or breaks a tie by their order`;
 }

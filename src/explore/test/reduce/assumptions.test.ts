@@ -5,6 +5,7 @@ import { type Model, model, type Parts, type State, system, type Vocabulary } fr
 import { checkInHand } from "../../../runner/check-in-hand.ts";
 import { alarm } from "../../../schema/drafts/alarm.ts";
 import { array, flag, node, option, range, record } from "../../../schema/schema.ts";
+import { findDeadValues } from "../../dead/find-dead-values.ts";
 import { explore } from "../../explore.ts";
 import { findIndependence } from "../../order.ts";
 import { findSymmetry } from "../../reduce/interchangeable.ts";
@@ -36,6 +37,13 @@ describe("a reduced search", () => {
       "agreement is stable: no step repairs a violation of it",
     ]);
     expect(runOf(instance, explore(instance)).assumptions).toBeUndefined();
+  });
+
+  test("assumes that the tests of messages change nothing, if some messages are dead", () => {
+    const instance = instantiate(paxos);
+    expect(runOf(instance, explore(instance, { dead: findDeadValues(instance) })).assumptions).toEqual([
+      expect.stringMatching(/^the tests that some, every, find and count get/),
+    ]);
   });
 
   test("says that partial order leaves out a model's own test of vacuity", () => {
