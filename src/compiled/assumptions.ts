@@ -7,6 +7,7 @@ const OF_MEMORY =
   "the code reads no unset variable, and uses no memory beyond an array, a block or the length of a sequence; only some such mistakes are found";
 const OF_TARGET =
   "the code does the same as you ship it: without assertions, with 64-bit pointers and longs, and with the compiler, C library, macros and `char` of your system";
+/** Muchado does not build such a module, and cannot tell from it which of its crates have the checks. */
 const OF_RUST =
   "any Rust code was built with overflow checks and debug assertions, or none of them would fail";
 const OF_TRAPS =

@@ -3,6 +3,7 @@
  * slow: hence the loops with indices.
  */
 
+import { entry } from "../../schema/plain/entry.ts";
 import type { Datum } from "../logic/data.ts";
 import type { FunctionSymbol, Operator, Term } from "../logic/term.ts";
 
@@ -45,14 +46,7 @@ export class Node {
 
 const nodes = new WeakMap<Term, Node>();
 
-export function nodeOf(term: Term): Node {
-  let node = nodes.get(term);
-  if (node === undefined) {
-    node = new Node(term);
-    nodes.set(term, node);
-  }
-  return node;
-}
+export const nodeOf = (term: Term): Node => entry(nodes, term, () => new Node(term));
 
 /** Runs `code` while some variables have these values. Those that get none are open. */
 export function binding<T>(variables: readonly Node[], data: readonly Datum[], code: () => T): T {

@@ -24,11 +24,8 @@ export const valueAt = (range: Range, position: number): Datum =>
   isInterval(range) ? range.low + position : range[position]!;
 
 /** The different values among some of one sort. */
-export function listed(data: readonly Datum[]): Range {
-  if (data.length < 2) return data;
-  if (typeof data[0] !== "object") return [...new Set(data)];
-  return [...new Map(data.map((one) => [keyFor(one), one])).values()];
-}
+export const listed = (data: readonly Datum[]): Range =>
+  data.length < 2 ? data : [...new Map(data.map((one) => [keyFor(one), one])).values()];
 
 export function intersection(a: Range, b: Range): Range {
   if (a === ANY || b === ANY) return a === ANY ? b : a;

@@ -1,6 +1,7 @@
 /** A formula can decide at once what takes the real code minutes: whether all pairs of the 4,096 majorities of 13 nodes meet. */
 
-import { FunctionSymbol, type Term } from "../logic/term.ts";
+import { computedProduct } from "../logic/computed.ts";
+import type { Term } from "../logic/term.ts";
 import { noteExtent } from "../values/execution.ts";
 import type { List } from "../values/list.ts";
 
@@ -17,18 +18,9 @@ export function withSubsetsOf<T>({ segments }: List, loop: () => T): T {
   const outer = around;
   around = [...outer, own];
   try {
-    if (outer.length > 0) noteExtent(productOf(around), MAX_TUPLES);
+    if (outer.length > 0) noteExtent(computedProduct(around), MAX_TUPLES);
     return loop();
   } finally {
     around = outer;
   }
-}
-
-/** Only the check evaluates it, so the solver is told nothing of it. */
-function productOf(counts: readonly Term[]): Term {
-  const sorts = counts.map(({ sort }) => sort);
-  const symbol = new FunctionSymbol("tuples", sorts, "Int", (_, ...given) =>
-    (given as number[]).reduce((all, one) => all * one),
-  );
-  return symbol.of(...counts);
 }

@@ -1,6 +1,7 @@
 /** The immutable types of a model, with sizes that may be symbolic. Each says which tuples of terms are its values. */
 
 import { includes } from "../code/lists.ts";
+import { computed, computedProduct } from "../logic/computed.ts";
 import { blankDatum, type Datum, Sequence } from "../logic/data.ts";
 import { allEqual, and, atMost, equals, implies, ite, not, or } from "../logic/formulas.ts";
 import { forall } from "../logic/quantifiers.ts";
@@ -57,15 +58,6 @@ export interface Scalar {
   /** Whether a crash changes a part of its values. */
   readonly isVolatile?: boolean;
 }
-
-/** A number of which the solver knows nothing. */
-export const computed = (terms: readonly Term[], compute: (numbers: number[]) => number): Term =>
-  new FunctionSymbol(
-    "count",
-    terms.map(() => "Int"),
-    "Int",
-    (_, ...given) => compute(given as number[]),
-  ).of(...terms);
 
 const MAX_FEW = 128;
 const SIMPLE = { isFull: () => FALSE, isUnlimited: false, encode: (value: unknown) => [value as Datum] };
@@ -217,11 +209,7 @@ export function recordScalar(
       isDeclared: true,
       tag,
     }),
-    count: () =>
-      computed(
-        all.map((field) => field.count()),
-        (counts) => counts.reduce((a, b) => a * b, 1),
-      ),
+    count: () => computedProduct(all.map((field) => field.count())),
     columns: all.flatMap(({ columns }) => columns),
     initial: () => all.flatMap((field) => field.initial()),
     isEmpty: () => or(...all.flatMap((field) => field.isEmpty?.() ?? [])),

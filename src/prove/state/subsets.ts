@@ -1,6 +1,7 @@
 /** `subset` and `majority`: a flag for each element if those are few, and otherwise a set whose size is known. */
 
 import { slice } from "../code/lists.ts";
+import { computed } from "../logic/computed.ts";
 import { FiniteSet, keyOf, type Literal } from "../logic/data.ts";
 import { allEqual, and, atMost, greatest, ite, not } from "../logic/formulas.ts";
 import { lengthOf, member, type Span, setOf, size, within } from "../logic/sizes.ts";
@@ -13,7 +14,7 @@ import { family, single } from "../values/segment.ts";
 import { allItems, Shape } from "../values/shapes.ts";
 import type { Single, Value } from "../values/value.ts";
 import { positions } from "./positions.ts";
-import { allValues, computed, flagScalar, type Scalar, type Tuple } from "./scalars.ts";
+import { allValues, flagScalar, type Scalar, type Tuple } from "./scalars.ts";
 
 /** With more elements, the subsets are not listed. */
 const MAX_LISTED = 7;

@@ -30,7 +30,6 @@ const MAX_ROUNDS = 2 ** 31 - 1;
 /** For the snapshots of one thread. */
 const CACHE_BYTES = 64 * 2 ** 20;
 
-/** Muchado does not build such a module, and cannot tell from it which of its crates have the checks. */
 /** The standard libraries return an error without asking the host, and the code may ignore that. */
 const ASSUMPTION_OF_SYSTEM =
   "the code does the same where files open, threads start, memory grows beyond 256 MB, a wait blocks, and a held lock blocks or refuses; here none of them does";

@@ -1,0 +1,14 @@
+/** Numbers that only the check of the translation evaluates. The solver knows nothing of them. */
+
+import { FunctionSymbol, type Term } from "./term.ts";
+
+export const computed = (terms: readonly Term[], compute: (numbers: number[]) => number): Term =>
+  new FunctionSymbol(
+    "count",
+    terms.map(() => "Int"),
+    "Int",
+    (_, ...given) => compute(given as number[]),
+  ).of(...terms);
+
+export const computedProduct = (factors: readonly Term[]): Term =>
+  computed(factors, (numbers) => numbers.reduce((a, b) => a * b, 1));
