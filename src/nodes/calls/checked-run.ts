@@ -35,11 +35,13 @@ export function checkedRun(host: Host, inputs: readonly Input[], nodes: number):
     if (typeof (dump ?? "") !== "string")
       throw new TypeError(`the dump is ${show(dump)}, and must be a text`);
     const given = sortedKeys((observed ?? {}) as Json);
+    const read = (effects ?? []).map((effect) => asEffect(effect, nodes));
+    const allLost = [...textsIn(lost), ...read.flatMap((one, i) => droppedKeys(effects[i]!, one))];
     return {
-      effects: (effects ?? []).map((effect) => asEffect(effect, nodes)),
+      effects: read,
       observed: asObservation(given, nodes),
       digest: typeof dump === "string" ? sha256Of(dump) : undefined,
-      ...(lost && { lost: lost.map(String) }),
+      ...(allLost.length > 0 && { lost: allLost }),
       ...(timers && { timers: { fired: textsIn(timers.fired), set: textsIn(timers.set) } }),
       ...unreadIn(given as { readonly log?: readonly Unread[] | null }),
     };
@@ -95,6 +97,12 @@ function asEffect(effect: Effect, nodes: number): Effect {
       );
   }
 }
+
+/** A key without content is harmless: a typed language may give every effect the keys of all kinds. */
+const droppedKeys = (given: Effect, read: Effect): string[] =>
+  Object.entries(given).flatMap(([key, value]) =>
+    value && !(key in read) ? [`the unknown key ${JSON.stringify(key)} of an effect`] : [],
+  );
 
 /** Hash maps of other languages list their keys in any order. */
 function sortedKeys<V extends Json>(value: V): V {

@@ -148,12 +148,7 @@ export class ProgramHost implements Host {
       this.#refuseLine(line, 'has neither "effects" and "observed", nor a text as "failure" or "error"');
     if (typeof (dump ?? "") !== "string") this.#refuse('gave a "dump" that is not a text');
     const unread = Object.keys(others).map((key) => `the unknown key ${JSON.stringify(key)} of a reply`);
-    const allLost = [
-      ...(Array.isArray(lost) ? lost : []),
-      ...lostInParsing(line),
-      ...unread,
-      ...unreadIn(effects ?? []),
-    ];
+    const allLost = [...(Array.isArray(lost) ? lost : []), ...lostInParsing(line), ...unread];
     return {
       effects: effects ?? [],
       observed,
@@ -180,25 +175,6 @@ const texts = new WeakMap<Input, string>();
 /** Each input comes again in all later calls of its node, so its text is kept. */
 const lineOf = (inputs: readonly Input[]): string =>
   `{"inputs":[${inputs.map((input) => entry(texts, input, () => printExactly(input))).join()}]}`;
-
-const KEYS_OF_EFFECTS = [
-  "kind",
-  "to",
-  "message",
-  "text",
-  "canFail",
-  "queue",
-  "job",
-  "values",
-  "id",
-  "result",
-];
-
-const unreadIn = (effects: readonly unknown[]): string[] =>
-  effects
-    .flatMap((effect) => Object.keys(Object(effect)))
-    .filter((key) => !KEYS_OF_EFFECTS.includes(key))
-    .map((key) => `the unknown key ${JSON.stringify(key)} of an effect`);
 
 function objectIn(line: string): { readonly [name: string]: unknown } | undefined {
   try {

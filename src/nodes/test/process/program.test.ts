@@ -1,5 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
+import { checkedRun } from "../../calls/checked-run.ts";
 import { DUMP_IS_WHOLE, HostError } from "../../hosts/host.ts";
 import { linesOfDump } from "../../hosts/process/dump-lines.ts";
 import { causeIn } from "../../hosts/process/last-words.ts";
@@ -22,7 +23,7 @@ describe("a program", () => {
   });
 
   test("has the keys named that nobody reads", () => {
-    expect(host.run(firing("odd-keys"))).toMatchObject({
+    expect(checkedRun(host, firing("odd-keys"), 3)).toMatchObject({
       lost: ['the unknown key "sent" of a reply', 'the unknown key "payload" of an effect'],
     });
   });
