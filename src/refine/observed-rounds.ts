@@ -33,6 +33,8 @@ export interface Holder {
   readonly isHeldByAll: boolean;
 }
 
+const NOT_IN_TREE = "no valid leader had these entries (they are not in the ADO's tree)";
+
 /** Pulls the round of a leader, and invokes the entries that it has appended. */
 export function lead(before: Observed, leader: Holder): Observed {
   const { node: owner, term, log } = leader;
@@ -48,9 +50,12 @@ export function lead(before: Observed, leader: Holder): Observed {
   };
   const rounds = [...before.rounds.filter((other) => other !== was), round].sort((a, b) => a.round - b.round);
   const what = `${showOwner(owner)} leads term ${term} with the log ${showEntries(log)}`;
-  const after =
+  const advanced =
     objectionToLack(before, log, what) ??
     advance(before, rounds, (tree) => `${what}, but ${againstLeader(tree, round, log)}`);
+  // The ADO sees only where the adopted entries end, and not what they are.
+  const isInvented = advanced.rounds === rounds && !isBranch(rounds, log);
+  const after = isInvented ? objecting(before, "refines-ado", `${what}, but ${NOT_IN_TREE}`) : advanced;
   return withOwner(before, after, leader);
 }
 
@@ -90,12 +95,7 @@ export function push(before: Observed, holder: Holder, count: number): Observed 
     branchPositions(rounds, last).some((at) => comparePositions(at, end) === 0);
   if (committed.length === 0 || isWithin(best(rounds))) return before;
   const what = `${showOwner(node)} commits ${showEntries(committed)}`;
-  if (!isBranch(rounds, committed))
-    return objecting(
-      before,
-      "refines-ado",
-      `${what}, but no valid leader had these entries (they are not in the ADO's tree)`,
-    );
+  if (!isBranch(rounds, committed)) return objecting(before, "refines-ado", `${what}, but ${NOT_IN_TREE}`);
   if (count <= heldByAll && startsWith(before.committed, committed)) return before;
   const lacking = objectionToLack(before, committed, what);
   if (lacking !== undefined) return lacking;

@@ -55,6 +55,12 @@ describe("the observer", () => {
       /n1 and n2 both lead term 1/,
     ],
     ["a leader without a committed entry", { term: 2, leads: true, log: [] }, "refines-ado", /PullPre/],
+    [
+      "a leader with another value in place of a committed one",
+      { term: 2, leads: true, log: log("1:b") },
+      "refines-ado",
+      /n2 leads term 2 with the log \[1:b\], but no valid leader had these entries/,
+    ],
     ["an entry of no leader", { term: 1, log: log("1:a 1:b") }, "log-match", /n2 holds \[1:a, 1:b\]/],
     [
       "another committed value",
