@@ -11,7 +11,7 @@ const digests = new WeakMap<AnyType, string>();
 const warnings = new WeakMap<AnyType, readonly string[]>();
 const assumptions = new WeakMap<AnyType, (run: RunChoice) => readonly string[]>();
 
-/** The properties that a run checks, and the budgets of its faults. */
+/** The properties that a run has checked without finding them violated, and the budgets of its faults. */
 export interface RunChoice {
   readonly properties: readonly string[];
   readonly budgets: { readonly [fault: string]: number };

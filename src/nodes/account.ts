@@ -1,6 +1,8 @@
 /** Words what a verdict on black-box nodes rests on: the runs that it leaves out, and its assumptions. */
 
+import type { RunChoice } from "../model/foreign-code.ts";
 import type { Account } from "../model/model.ts";
+import { REACCEPTS } from "../refine/assumed.ts";
 import { majorityOf, membersOf } from "../refine/members.ts";
 import type { Nodes } from "./calls/calls.ts";
 import type { Local } from "./calls/values.ts";
@@ -32,8 +34,8 @@ const REPEATED_FOR_EVER =
   "for these properties, the network repeats every message for ever, so a node that fails to send one again goes unnoticed: the network `bags` would show that";
 const REPEATED_UNTIL_QUIET =
   "during the script, the network repeats every message until no copy changes anything";
-const REACCEPTS =
-  "as `reaccepts` says, a quorum accepts a leader's adopted entries anew in its term before it commits them, and later leaders prefer them by that term";
+const ANSWERS_ARE_ASKED =
+  "every answer has the id of a request that a client has made: others are ignored, and only no-trap objects to them";
 const NODES_AS_SHOWN =
   "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node may crash and restart in one step, or be down in between, without fields; but each also has a field `_host`, so none is empty or equals another";
 const STEPS_AS_TAKEN =
@@ -105,6 +107,10 @@ export function assumptionsOf({ host, count, settings }: Nodes, world: World, de
     ...(read.has(ANY_FIELD) && !world.isEveryStepCounted ? [COUNTS_UNREAD] : []),
   ];
 }
+
+/** What it also assumes because of the properties that a run leaves out. */
+export const assumptionsOfRun = ({ requests }: World, { properties }: RunChoice): string[] =>
+  requests.length > 0 && !properties.includes("no-trap") ? [ANSWERS_ARE_ASKED] : [];
 
 /** A feature that a bound should switch on stays off if its setting is missing or misspelt. */
 function settingsAssumptions(names: readonly string[], hasUntoldBounds: boolean): string[] {

@@ -2,7 +2,7 @@
 
 import { blackBoxes } from "../model/black-box.ts";
 import { isOff } from "../model/chosen-bounds.ts";
-import { foreignFiles, noteForeignCode } from "../model/foreign-code.ts";
+import { foreignFiles, noteForeignAssumptions, noteForeignCode } from "../model/foreign-code.ts";
 import { BoundsError, type Model, type System, system, type Vocabulary, vocabulary } from "../model/model.ts";
 import { packedSteps } from "../model/packed-steps.ts";
 import { isOfProgress, type Property } from "../model/property.ts";
@@ -13,7 +13,7 @@ import { entry } from "../schema/plain/entry.ts";
 import { asJson } from "../schema/plain/json.ts";
 import { InboxType } from "../schema/types/inbox.ts";
 import type { InternedType } from "../schema/types/interned.ts";
-import { accountOf, assumptionsOf } from "./account.ts";
+import { accountOf, assumptionsOf, assumptionsOfRun } from "./account.ts";
 import { checkedRun } from "./calls/checked-run.ts";
 import { UnreadFields } from "./calls/unread-fields.ts";
 import { type Delivery, deliveryType, type Local, LocalType, MAX_VALUES } from "./calls/values.ts";
@@ -162,6 +162,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     account: () => accountOf(nodes, world, { assumptions, replaced, kept, off, read }),
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
+  noteForeignAssumptions(fields.nodes, (run) => assumptionsOfRun(world, run));
   for (const file of prepared?.files ?? []) foreignFiles.add(file);
   packedSteps.set(made, (instance) => nodes.packedSteps(instance));
   blackBoxes.set(made, nodes);

@@ -1,6 +1,7 @@
 /** Checks an ordinary model against the ADO by observing its nodes, as a harness does. */
 
 import { wrapped } from "../model/declared.ts";
+import { noteForeignAssumptions } from "../model/foreign-code.ts";
 import { type Action, type System, type Vocabulary, vocabulary } from "../model/model.ts";
 import {
   ONE_OBJECT,
@@ -13,6 +14,7 @@ import { requireArity } from "../schema/drafts/callbacks.ts";
 import { entry } from "../schema/plain/entry.ts";
 import { asJson } from "../schema/plain/json.ts";
 import type { NodeType } from "../schema/types/values.ts";
+import { assumedOfModel } from "./assumed.ts";
 import { majorityOf } from "./members.ts";
 import { asObservation, type Observation } from "./observation.ts";
 import type { Observed } from "./observed.ts";
@@ -61,6 +63,7 @@ export function withObserver<D, Choices>(
     return read;
   };
   const ado = observerType(MAX_TREES);
+  noteForeignAssumptions(ado, () => assumedOfModel(reaccepts));
   const known = new Map<string, Observed>();
 
   function update(state: D & HasObserver): void {

@@ -49,7 +49,7 @@ export function verdictOn(
   const verdict = overall(results, isComplete && failure === null);
   const account = accountOf(instance, exploration);
   const remarks = [...(account?.remarks ?? []), ...idsAskedAsTruth(instance)];
-  const assumptions = assumptionsOf(instance, exploration, circumstances.properties, remarks);
+  const assumptions = assumptionsOf(instance, exploration, results, remarks);
   const growing = verdict === "inconclusive" ? growingFields(instance, memory) : [];
   const isCut = !isComplete && ending !== "violation" && ending !== "fault";
   return {

@@ -8,7 +8,7 @@ import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { isProgram } from "../model/packed-steps.ts";
 import { internedIn } from "../schema/parts.ts";
 import { SetPlace } from "../schema/types/set.ts";
-import { ASSUMED, REDUCTIONS, type Reduction, type Run } from "./run.ts";
+import { ASSUMED, type PropertyResult, REDUCTIONS, type Reduction, type Run } from "./run.ts";
 
 type Reduced = Pick<Exploration, "groups" | "dead" | "order">;
 
@@ -55,10 +55,11 @@ const NOT_VACUOUS =
 export function assumptionsOf(
   instance: Instance,
   { ending, groups, dead, order }: Exploration,
-  properties: readonly string[],
+  results: readonly PropertyResult[],
   remarks: readonly string[],
 ): string[] {
   if (ending === "violation") return [];
+  const properties = results.flatMap(({ name, verdict }) => (verdict === "violated" ? [] : name));
   const stable = propertiesNamed(instance, properties).filter(
     ([, one]) => one.kind === "always" && one.isStable,
   );

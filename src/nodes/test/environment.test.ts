@@ -40,6 +40,10 @@ test("an answer to a request that nobody has made is a failure of the node", asy
     { request: 1 },
   );
   expect((await check(model)).counterexample?.why).toBe("n1 answers a request that no client has made");
+  for (const options of [{ properties: ["one-leader"] }, { all: true }])
+    expect((await check(model, options)).assumptions).toContainEqual(
+      expect.stringMatching(/^every answer has the id of a request/),
+    );
 });
 
 test.for([0, 2])("so is an answer of node %i at its first start", async (early) => {

@@ -46,6 +46,27 @@ test.for([
   expect(remarks!.some((one) => one.includes("keeps Adore's R2 and R3"))).toBe(isNamed);
 });
 
+test.for([1, 2])("so is that of a leader with 2 entries, if a later one has committed %i", async (count) => {
+  const host = plainHost({
+    start: ({ node }) => ({
+      term: node + 1,
+      leads: node === 0,
+      log: [{ term: 1 }],
+      committed: 1,
+      members: { voters: [0] },
+    }),
+    step(self) {
+      if (self.log.length > 1) return;
+      self.log.push({ term: self.term });
+      if (self.leads) self.members.voters.push(1);
+      else Object.assign(self, { leads: true, committed: count });
+    },
+    observe: (self) => self,
+  });
+  const { remarks } = await check(modelOf(host), { properties: ["one-leader"] });
+  expect(remarks!.some((one) => one.includes("a deposed leader keeps"))).toBe(count === 2);
+});
+
 test.for([
   { settings: undefined, said: /since the option `settings` is missing$/ },
   { settings: () => ({ preVote: 1 }), said: /read by exactly these names: preVote$/ },

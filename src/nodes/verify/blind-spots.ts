@@ -17,6 +17,8 @@ const LEAVES_SAFELY =
   "a change of members is safe if its leader steps down in the same call: Adore's rules are not tested there";
 const CHANGE_IS_SAFE =
   "a leader keeps Adore's R2 and R3 where it acts on a change of members later than it appends it, or in a call that also commits or first appends another entry: only a loss of data would show a breach there";
+const DEPOSED_IS_SAFE =
+  "a deposed leader keeps Adore's R2 and R3 once a later one has committed as many entries as it holds: only a loss of data would show a breach there";
 const ANSWERS_EARLY =
   "where a node commits or takes the lead, and tells of it before a later store or send, a crash in between undoes nothing that it has told: only `object` and a later request would show that";
 const READS_BACK =
@@ -58,6 +60,7 @@ export function blindSpots(
     ...(commitsOnlyNoOps(reached) ? [COMMITS_NO_VALUE] : []),
     ...(changes.some(stepsDown) ? [LEAVES_SAFELY] : []),
     ...(changes.some(escapesRules) ? [CHANGE_IS_SAFE] : []),
+    ...(changesWhenOvertaken(changes, reached) ? [DEPOSED_IS_SAFE] : []),
     ...(canCrash && all.some((call) => tellsEarly(stepOf(call), world)) ? [ANSWERS_EARLY] : []),
     ...(!canCrash && hasStore ? [READS_BACK] : []),
     ...(!hasFailingSends && reached.some(awaitsFailure) ? [NO_SEND_FAILS] : []),
@@ -106,6 +109,18 @@ const stepsDown = ({ before, after }: Step): boolean => before.leads === true &&
 const escapesRules = ({ before, after }: Step): boolean =>
   after.leads === true &&
   (lengthOf(after) !== lengthOf(before) + 1 || committedCount(after) > committedCount(before));
+
+/** The observer takes a change for committed once any node has committed that many entries, even of another branch. */
+function changesWhenOvertaken(changes: readonly Step[], reached: readonly Local[]): boolean {
+  const mostByTerm = new Map<number, number>();
+  for (const one of changes.length > 0 ? reached : [])
+    mostByTerm.set(one.term ?? 1, Math.max(mostByTerm.get(one.term ?? 1) ?? 0, committedCount(one)));
+  return changes.some(
+    ({ after }) =>
+      after.leads &&
+      [...mostByTerm].some(([term, most]) => term > (after.term ?? 1) && most >= lengthOf(after)),
+  );
+}
 
 /** The observer does not see the commit of a call that a crash interrupts, nor a leader that has only answered. */
 function tellsEarly({ before, after, effects }: Step, { isEveryMessageDue }: World): boolean {

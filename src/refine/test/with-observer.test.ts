@@ -40,6 +40,10 @@ test("an ordinary model refines the ADO by observations alone", async () => {
   expect(await check(handOver(true))).toMatchObject({
     holds: true,
     coverage: { events: { PullOk: 2, InvokeOk: 2, PushOk: 2 } },
+    assumptions: [
+      expect.stringMatching(/^the observations show every leadership and commit/),
+      expect.stringMatching(/^if members change/),
+    ],
   });
 });
 
