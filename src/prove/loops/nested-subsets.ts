@@ -13,12 +13,14 @@ let around: readonly Term[] = [];
 
 /** Runs a loop. If it and one around it go through subsets, the check of the translation leaves out the sizes with too many. */
 export function withSubsetsOf<T>({ segments }: List, loop: () => T): T {
-  const own = segments.find(({ subsets }) => subsets !== undefined)?.subsets;
+  const own = segments
+    .map(({ binders }) => binders.flatMap(({ subsets }) => subsets ?? []))
+    .find((counts) => counts.length > 0);
   if (own === undefined) return loop();
   const outer = around;
-  around = [...outer, own];
+  around = [...outer, ...own];
   try {
-    if (outer.length > 0) noteExtent(computedProduct(around), MAX_TUPLES);
+    if (around.length > 1) noteExtent(computedProduct(around), MAX_TUPLES);
     return loop();
   } finally {
     around = outer;

@@ -43,7 +43,7 @@ export interface Scalar {
   isFull(terms: Tuple): Term;
   /** Whether the room of a sequence in it grows with the bounds. A proof does not limit those. */
   readonly isUnlimited: boolean;
-  /** How many values it has, for the check of the translation. */
+  /** How many values it has at most, for the check of the translation. */
   count(): Term;
   /** Its values in order, if they are few. */
   readonly few: readonly Tuple[] | undefined;
@@ -332,15 +332,22 @@ export function familyOf(scalar: Scalar, test: (terms: Tuple) => Term): Segment 
 }
 
 /** `type.values()` */
-export function allValues(scalar: Scalar, subsets?: Term): List {
+export function allValues(scalar: Scalar): List {
   if (scalar.isUnlimited)
     refuse("a proof cannot list all sequences of a type: go through those in the state");
   return new List(
     scalar.items?.() ??
-      scalar.few?.map((terms) => single(scalar.shape.inflate(terms))) ?? [
-        { ...familyOf(scalar, scalar.allows), subsets },
-      ],
+      scalar.few?.map((terms) => single(scalar.shape.inflate(terms))) ?? [wholeFamily(scalar)],
   );
+}
+
+/** If the values have subsets in them, the first such binder carries their number. */
+function wholeFamily(scalar: Scalar): Segment {
+  const all = familyOf(scalar, scalar.allows);
+  const at = scalar.shape.sorts.indexOf("Set");
+  const subsets = at < 0 ? undefined : scalar.count();
+  if (subsets === undefined || subsets.free.length > 0) return all;
+  return { ...all, binders: all.binders.with(at, { ...all.binders[at]!, subsets }) };
 }
 
 /** Symbols for the terms of any value of a type, each a function of `domain` many integers. */

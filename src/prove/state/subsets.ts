@@ -5,6 +5,7 @@ import { computed } from "../logic/computed.ts";
 import { FiniteSet, keyOf, type Literal } from "../logic/data.ts";
 import { allEqual, and, atMost, greatest, ite, not } from "../logic/formulas.ts";
 import { lengthOf, member, type Span, setOf, size, within } from "../logic/sizes.ts";
+import { dependsOnState } from "../logic/smt-lib.ts";
 import { plus } from "../logic/sums.ts";
 import { FALSE, freeIn, literal, ONE, type Sort, Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { refuse } from "../values/execution.ts";
@@ -46,7 +47,7 @@ export function subsetScalar(of: Scalar, least: Term, most: Value): Scalar {
   });
   return {
     shape,
-    count: () => computed([of.count(), least, most instanceof Term ? most : of.count()], subsetsOf),
+    count: () => computed([of.count(), ifOfBounds(least) ?? ZERO, ifOfBounds(most) ?? of.count()], subsetsOf),
     columns: flags?.flatMap(() => flagScalar.columns) ?? [{}],
     initial: () => shape.flatten(slice(allValues(of), ZERO, greatest(least, ZERO))),
     allows,
@@ -68,6 +69,10 @@ export function subsetScalar(of: Scalar, least: Term, most: Value): Scalar {
     isVolatile: of.isVolatile === true,
   };
 }
+
+/** A size that the state, a parameter or a loop decides may be any. */
+const ifOfBounds = (size: Value): Term | undefined =>
+  size instanceof Term && size.free.length === 0 && !dependsOnState([size]) ? size : undefined;
 
 /** How many subsets there are with a size between two numbers. */
 function subsetsOf([elements, least, most]: number[]): number {

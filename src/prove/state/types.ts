@@ -94,12 +94,8 @@ const METHODS = methods("a type", instanceOf(Type), {
   values: [
     "",
     ({ scalar }) => {
-      const count = scalar.count();
-      noteExtent(count);
-      return allValues(
-        scalar,
-        scalar.shape.sorts.includes("Set") && count.free.length === 0 ? count : undefined,
-      );
+      noteExtent(scalar.count());
+      return allValues(scalar);
     },
   ],
   print: [

@@ -51,16 +51,22 @@ describe("the check of a translation", () => {
     expect((await checked(instantiate(wide), { sizes: 0 })).sizes).toContainEqual({ nodes: 60 });
   });
 
-  test("leaves out the sizes at which the real code would go through millions of pairs of quorums", async () => {
-    const isTriedAt = async (nodes: number, test: string): Promise<boolean> => {
-      const model = modelWith(`s.isOn = ${test};`, "const quorums = majority(id).values();");
-      return (await checked(instantiate(model), { sizes: 0 })).trialAt({ nodes }) !== undefined;
-    };
-    const each = "quorums.every((p) => p.some((a) => a <= s.a))";
-    const pairs = "quorums.every((p) => quorums.every((q) => p.some((a) => q.includes(a) && a <= s.a)))";
-    const tried = [await isTriedAt(13, each), await isTriedAt(7, pairs), await isTriedAt(13, pairs)];
-    expect(tried).toEqual([true, true, false]);
-  });
+  const MEET = "p.some((a) => q.includes(a) && a <= s.a)";
+  test.for([
+    [13, 22, "quorums.every((p) => p.some((a) => a <= s.a))"],
+    [7, 13, `quorums.every((p) => quorums.every((q) => ${MEET}))`],
+    [7, 13, `quorums.every((p, i) => quorums.slice(i + 1).every((q) => ${MEET}))`],
+    [7, 13, `quorums.every((p) => quorums.filter((q) => q.includes(to)).every((q) => ${MEET}))`],
+    [7, 13, `quorums.flatMap((p) => quorums.map((q) => ${MEET})).includes(false)`],
+    [13, 17, "subset(id, { atMost: to }).values().every((p) => p.some((a) => a <= s.a))"],
+  ] as const)(
+    "tries %i nodes and leaves out %i, where this would take minutes: %s",
+    async ([few, many, code]) => {
+      const model = modelWith(`s.isOn = ${code};`, "const quorums = majority(id).values();");
+      const check = await checked(instantiate(model), { sizes: 0 });
+      expect([few, many].map((nodes) => check.trialAt({ nodes }) !== undefined)).toEqual([true, false]);
+    },
+  );
 
   test("has the solver find a size and a state for a branch that random states miss", async () => {
     const model = modelWith(

@@ -28,6 +28,8 @@ export interface Binder {
   /** Contains all its values. */
   readonly span?: Span | undefined;
   readonly isNode?: boolean | undefined;
+  /** If it goes through subsets: how many there are at most. */
+  readonly subsets?: Term | undefined;
 }
 
 /** Where `when` holds, one item for each of the finitely many values of the binders that satisfy the guard. */
@@ -41,8 +43,6 @@ export interface Segment {
   readonly order: readonly Term[];
   /** The sequence or set whose items these are, if there is one. */
   readonly whole?: Term | undefined;
-  /** If its items are among the subsets of a type: how many of those there are. */
-  readonly subsets?: Term | undefined;
   /** With a sequence as its whole: the shape that has made it. */
   readonly shape?: { readonly key: string; itemsOf(whole: Term): Segment } | undefined;
 }
