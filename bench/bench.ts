@@ -22,6 +22,11 @@ const BENCHMARKS: readonly (readonly [usage: string, about: string, run: () => P
     () => import("./proofs.ts"),
   ],
   [
+    "planted [SEED [FAULTS]]",
+    "how many faults of the prover its own check stops",
+    () => import("./planted/measure-faults.ts"),
+  ],
+  [
     "against COMMIT [--rows WORDS] [--pairs N]",
     "this build's speed, beside a commit's",
     () => import("./against.ts"),

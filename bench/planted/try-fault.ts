@@ -1,0 +1,51 @@
+/** A process that plants one fault, and prints what the check of the translation does about it. Its argument is a `Job`. */
+
+import { register } from "node:module";
+import type { Instance } from "../../src/model/instance.ts";
+import type { Fault } from "./faults.ts";
+
+export interface Job {
+  readonly fault: Fault;
+  /** The samples whose translation runs the faulty code, each with the digest of its right formulas. */
+  readonly samples: readonly (readonly [name: string, digest: string])[];
+}
+
+/** The first sample in which the fault shows decides between "stopped" and "missed". */
+export type Finding = "stopped" | "missed" | "no difference found" | "same formulas";
+
+/** How many changed samples are checked, and with how many times the effort a miss is sought. */
+const MAX_CHANGED = 5;
+const LARGE_SHARE = 8;
+
+const { fault, samples }: Job = JSON.parse(process.argv[2]!);
+register("./faults.js", import.meta.url, { data: fault });
+const { digestOf, instanceOf } = await import("./samples.ts");
+const { Difference } = await import("../../src/prove/check/translation.ts");
+const { checked } = await import("../../src/prove/test/fixtures/checked.ts");
+
+/** As in a proof, but without the solver's states for the branches that are left. */
+async function outcomeOf(instance: Instance, share: number): Promise<"differs" | "agrees" | "fails"> {
+  try {
+    (await checked(instance, { share })).varyWitnesses();
+    return "agrees";
+  } catch (error) {
+    return error instanceof Difference ? "differs" : "fails";
+  }
+}
+
+async function tried(): Promise<[Finding, samples: readonly string[]]> {
+  const changed: string[] = [];
+  for (const [name, digest] of samples) {
+    const instance = await instanceOf(name);
+    if ((digestOf(instance) ?? digest) === digest) continue;
+    const outcome = await outcomeOf(instance, 1);
+    // That ends a proof too, but the model might be refused without the fault.
+    if (outcome === "fails") continue;
+    if (outcome === "differs") return ["stopped", [name]];
+    if ((await outcomeOf(instance, LARGE_SHARE)) === "differs") return ["missed", [name]];
+    if (changed.push(name) === MAX_CHANGED) break;
+  }
+  return [changed.length > 0 ? "no difference found" : "same formulas", changed];
+}
+
+console.log(JSON.stringify(await tried()));
