@@ -1,4 +1,4 @@
-/** Formats named values as `name=value`. */
+/** Named numbers, and their text as `name=value`. */
 
 /** Whole numbers by name, such as bounds. */
 export interface Assignments {
@@ -11,3 +11,7 @@ export function assignmentsText(values: Assignments, separator = ", "): string {
     .map(([name, value]) => `${name}=${value}`)
     .join(separator);
 }
+
+/** Orders sizes roughly. */
+export const totalOf = (values: Assignments): number =>
+  Object.values(values).reduce((sum, one) => sum + one, 0);

@@ -8,7 +8,7 @@
 
 import { createHash } from "node:crypto";
 import { setImmediate } from "node:timers/promises";
-import { type Assignments, assignmentsText } from "../model/assignments.ts";
+import { type Assignments, assignmentsText, totalOf } from "../model/assignments.ts";
 import type { Instance } from "../model/instance.ts";
 import {
   blankProof,
@@ -27,7 +27,7 @@ import { AllSizes, type Setting } from "./stages/all-sizes.ts";
 import { digestOfFormulas } from "./stages/digest.ts";
 import { MissedBranches } from "./stages/missed-branches.ts";
 import { PlainInduction } from "./stages/plain-induction.ts";
-import { SmallSize, smallSizes, TooLarge } from "./stages/small-size.ts";
+import { FAR, SmallSize, smallSizes, TooLarge } from "./stages/small-size.ts";
 import { unreadProperties } from "./stages/uncovered.ts";
 import type { Obligation } from "./system/obligations.ts";
 import { NOWHERE, Unprovable } from "./values/execution.ts";
@@ -65,6 +65,8 @@ const MAX_PLAIN_STEPS = 200_000;
 const MAX_CONFIRMED = 4;
 /** At how many sizes, how far beyond the first, and with how many steps for an action. */
 const SECOND_OPINION = { sizes: 6, beyond: 16, steps: 500_000 };
+/** The same while an obligation is open. */
+const LAST_TRY = { sizes: 6, beyond: Math.max(...FAR), steps: SMALL_STEPS.later };
 
 /** The formulas have integers of any size. */
 const IS_EXACT =
@@ -263,9 +265,8 @@ export class Prover {
     const [names, actions] = [open.map(({ name }) => name), [...new Set(open.map(({ action }) => action))]];
     const refute = async (size: SmallSize, action: string | undefined) =>
       action === undefined ? size.plain.atStart() : size.refute(action, SMALL_STEPS.later, names);
-    const total = (bounds: Assignments): number => scope.free.reduce((sum, name) => sum + bounds[name]!, 0);
     for (const other of open.length === 0 ? [] : smallSizes(instance, scope.free, reach)) {
-      if (than !== undefined && total(other.bounds) >= total(than)) continue;
+      if (than !== undefined && totalOf(other.bounds) >= totalOf(than)) continue;
       this.#stage = seekingAt(other);
       const found = await this.#at(other, async (size) => {
         const own = await firstFound(actions, (action) => refute(size, action));
@@ -287,12 +288,13 @@ export class Prover {
     all: AllSizes,
   ): Promise<InductionCounterexample | undefined> {
     const { instance, scope, pace } = this.#task;
+    const { sizes, beyond, steps } = all.open.length > 0 ? LAST_TRY : SECOND_OPINION;
     const isLarge = (bounds: Assignments): boolean =>
-      scope.free.some((name) => bounds[name]! > instance.bounds[name]! + SECOND_OPINION.beyond);
-    for (const bounds of check.sizesOfNumbers.filter(isLarge).slice(0, SECOND_OPINION.sizes)) {
+      scope.free.some((name) => bounds[name]! > instance.bounds[name]! + beyond);
+    const chosen = check.sizesOfNumbers.filter(isLarge).slice(0, sizes);
+    for (const bounds of chosen.sort((a, b) => totalOf(a) - totalOf(b))) {
       const trial = await pace.run(() => check.trialAt(bounds));
-      const refute = (size: SmallSize) =>
-        firstFound(all.actions, (action) => size.refute(action, SECOND_OPINION.steps));
+      const refute = (size: SmallSize) => firstFound(all.actions, (action) => size.refute(action, steps));
       const found = trial && (await this.#at(trial.instance, refute, WRITING.seek));
       if (found !== undefined) return found;
     }

@@ -4,7 +4,7 @@
  */
 
 import { Random } from "../../explore/steps/random.ts";
-import type { Assignments } from "../../model/assignments.ts";
+import { type Assignments, totalOf } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
 import { distinct } from "../../schema/plain/same.ts";
 import type { TranslationTest } from "../../verdict/proof.ts";
@@ -117,9 +117,7 @@ export class TranslationCheck {
 
   /** Those of small sizes first. */
   get breaches(): Breach[] {
-    const sizeOf = ({ instance }: Breach): number =>
-      Object.values(instance.bounds).reduce((sum, one) => sum + one, 0);
-    return this.#bench.breaches.toSorted((a, b) => sizeOf(a) - sizeOf(b));
+    return this.#bench.breaches.toSorted((a, b) => totalOf(a.instance.bounds) - totalOf(b.instance.bounds));
   }
 
   /** Whether some compared state satisfies all claims, and enables `action`. */

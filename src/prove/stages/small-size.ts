@@ -264,4 +264,4 @@ export function* smallSizes(
 }
 
 /** By how much each bound is raised. */
-const FAR = [2, 3, 4, 5, 6];
+export const FAR = [2, 3, 4, 5, 6];

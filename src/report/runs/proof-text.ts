@@ -8,7 +8,7 @@ import {
   type Proof,
   type TranslationTest,
 } from "../../verdict/proof.ts";
-import { endAt, type Run } from "../../verdict/run.ts";
+import { endAt, type Limit, type Run } from "../../verdict/run.ts";
 import { NO_COUNTEREXAMPLE } from "../../verdict/vacuity.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import { printable, printableLines } from "../text/printable.ts";
@@ -36,12 +36,17 @@ export function proofFigures({ conjuncts, obligations, recalled, solver }: Proof
 }
 
 /** The lines below the head of a run, without their indent. */
-export function proofLines({ theorem, limit, vacuous }: Run, proof: Proof, options: TraceOptions): string[] {
+export function proofLines(run: Run, proof: Proof, options: TraceOptions): string[] {
+  const { theorem, limit, vacuous } = run;
   const { verdict, free, properties, conjuncts, uncovered, unlimited, counterexample, open, refusal } = proof;
   const wrapped = (lines: readonly string[]): string[] =>
     lines.flatMap((line) => wrap(printable(line), (options.width ?? Infinity) - 2, 2));
   if (counterexample !== null)
-    return [...counterexampleLines(counterexample, options, wrapped), ...adviceLines(proof, wrapped)];
+    return [
+      ...counterexampleLines(counterexample, options, wrapped),
+      ...wrapped(aboutSize(run, counterexample)),
+      ...adviceLines(proof, wrapped),
+    ];
   if (refusal !== null) return wrapped(printableLines(refusal));
   if (verdict === "proved")
     return wrapped([
@@ -70,14 +75,24 @@ export function proofLines({ theorem, limit, vacuous }: Run, proof: Proof, optio
       ]),
     ...(open.length > MAX_OPEN ? [`- and ${count(open.length - MAX_OPEN)} more`] : []),
     ...(open.some(({ errors }) => errors.length > 0) ? listing("taken to have no capacity", unlimited) : []),
-    ...(limit === null ? aboutLargerSizes(proof) : [afterLimit(proof)]),
+    ...(limit === null ? aboutLargerSizes(proof) : [afterLimit(limit, proof)]),
   ]);
 }
 
-function afterLimit({ open, inferred }: Proof): string {
+/** A missing conjunct mostly shows at once. */
+function aboutSize(searched: Run, { bounds }: InductionCounterexample): string[] {
+  const raised = Object.entries(bounds).filter(([name, value]) => value > searched.bounds[name]! + 1);
+  if (raised.length === 0) return [];
+  const flags = raised.map(([name, value]) => `--bound ${name}=${value}`).join(" ");
+  return [
+    `It was found only above the default size, so it may be a real defect. To look for a run, try --infer, or muchado simulate with ${flags} once the model's max allows that.`,
+  ];
+}
+
+function afterLimit(limit: Limit, { open, inferred }: Proof): string {
   if (inferred !== undefined)
     return "Inference begins anew in each run. Give it several times as long, or help it: put the conjuncts that you believe under invariant, and run prove without --infer to see what they lack.";
-  const again = "Run it again with more time, and without --fresh: the solver's answers are kept";
+  const again = `Run it again${limit === "time" ? " with more time" : ""}: unless you give --fresh, the solver's answers are kept`;
   return open.length === 0
     ? `${again}.`
     : `${again}, and each open obligation then gets advice. restsOn makes obligations smaller, and --bound tries a size that you suspect.`;

@@ -18,9 +18,12 @@ const lastLine = (limit: Limit | null, proof: Partial<Proof>) =>
   proofLines({ limit } as Run, { ...BLANK, ...proof }, { width: undefined, paint: painter(false) }).at(-1);
 
 describe("the verdict unknown ends with a next step", () => {
-  test.for(["time", "interrupted"] as const)("at the limit %s, also if nothing is open yet", (limit) => {
-    expect(lastLine(limit, {})).toMatch(/^Run it again with more time.*answers are kept\.$/);
-    expect(lastLine(limit, { open })).toMatch(/^Run it again with more time.*restsOn.*--bound/);
+  test.for([
+    ["time", "Run it again with more time:"],
+    ["interrupted", "Run it again:"],
+  ] as const)("at the limit %s, also if nothing is open yet", ([limit, start]) => {
+    expect(lastLine(limit, {})).toMatch(new RegExp(`^${start}.*answers are kept\\.$`));
+    expect(lastLine(limit, { open })).toMatch(new RegExp(`^${start}.*restsOn.*--bound`));
   });
 
   test("if inference is stopped, which keeps no answers", () => {
