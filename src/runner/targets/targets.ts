@@ -144,6 +144,10 @@ function unknown(name: string, catalog: readonly CatalogEntry[]): string {
   if (name !== "" && existsSync(name)) {
     return `${name}: not a model file; those end in ${Object.keys(openers).join(", ")}`;
   }
+  const file = Object.keys(openers)
+    .map((extension) => name + extension)
+    .find(existsSync);
+  if (file !== undefined) return `unknown target ${JSON.stringify(name)}; did you mean the file ${file}?`;
   const suggestion = didYouMean(
     name,
     catalog.map(({ model }) => model.name),

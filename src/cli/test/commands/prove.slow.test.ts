@@ -89,6 +89,11 @@ describe("muchado prove", () => {
     });
   });
 
+  test("suggests a file whose extension was left out", async () => {
+    const message = 'unknown target "election"; did you mean the file election.js?';
+    await expectRefused(["prove", "election"], message, project(election()));
+  });
+
   test.runIf(isDue(0))(
     "searches the size of a counterexample to induction, and shows a run if there is one",
     async () => {

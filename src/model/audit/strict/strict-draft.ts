@@ -127,7 +127,9 @@ class StrictViews {
         else if (typeof value === "function" && Object.hasOwn(target, name))
           return this.#values.method(target, value as Method, name === "set" ? path : undefined);
         else if (!(name in target) && !isAskedByLibraries(name))
-          throw new Misread(`${name} is not a field of ${path}, which is an array`);
+          throw new Misread(
+            `${name} is not a field of ${path}, which is an array${name === "get" ? `: write ${path}[i]` : ""}`,
+          );
         return value;
       },
       set: (target, name, value) => {
