@@ -25,8 +25,9 @@ export async function workerPool({ module, threads, heapBytes, keepsIdle }: Pool
     ...(heapBytes !== undefined && {
       resourceLimits: {
         maxOldGenerationSizeMb: Math.floor(heapBytes / 2 ** 20),
-        // Programs allocate many short-lived objects.
-        maxYoungGenerationSizeMb: 192,
+        // Node ends a thread with a full heap only if that is at most 16 MiB over its limit; else it aborts the process.
+        // One collection can add a third of the young generation.
+        maxYoungGenerationSizeMb: 48,
       },
     }),
   });
