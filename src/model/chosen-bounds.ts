@@ -1,5 +1,6 @@
 /** Validates the bounds and fault budgets of a run, and adds the defaults of those that are not given. */
 
+import { show } from "../schema/drafts/errors.ts";
 import { type Bound, BoundsError, type Fault, type Model } from "./model.ts";
 
 /** The largest fault budget. */
@@ -58,7 +59,7 @@ export function chooseBudgets(
   const budgets = Object.entries(known).map(([name, { budget }]) => [name, faults[name] ?? budget] as const);
   for (const [name, budget] of budgets) {
     if (!Number.isInteger(budget) || budget < 0 || budget > most)
-      throw new BoundsError(`${model.name}: fault ${name}=${budget} is not an integer in 0..${most}`);
+      throw new BoundsError(`${model.name}: fault ${name}=${show(budget)} is not an integer in 0..${most}`);
   }
   return Object.fromEntries(budgets);
 }

@@ -6,6 +6,9 @@
 import { ASKED_BY_ALL } from "./collection.ts";
 import { type Misread, noField } from "./errors.ts";
 
+/** The name of the field of the state that counts faults. */
+export const SPENT = "spent";
+
 /** {@link ASKED_BY_ALL}, and the names that test libraries read when they compare or print an object. */
 const ASKED_BY_LIBRARIES = [...ASKED_BY_ALL, "nodeType", "asymmetricMatch", "length", "size"];
 
@@ -34,8 +37,11 @@ export function refusingNames(refusal: (owner: object, name: string) => Error | 
 }
 
 /** The error for a name that the record at `path` does not have. */
-export const unknownField = (path: string, name: string, names: readonly string[]): Misread =>
-  noField("", name, path || "the state", names);
+export function unknownField(path: string, name: string, names: readonly string[]): Misread {
+  const error = noField("", name, path || "the state", names);
+  if ((path || name) === SPENT) error.message += ". Only a fault with a budget above 0 has a count in spent";
+  return error;
+}
 
 /** The prototype of packed record drafts. Drafts are not extensible, so an extensible object is a library's copy. */
 export const recordPrototype: object = refusingNames((draft, name) =>

@@ -9,14 +9,11 @@ import { PlainPart } from "../drafts/plain-part.ts";
 import { SpareDrafts } from "../drafts/replaced.ts";
 import { type AnyType, Place, Scalar, type Slot, targetSource, valueFrom } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
-import { recordPrototype } from "../drafts/unknown-names.ts";
+import { recordPrototype, SPENT } from "../drafts/unknown-names.ts";
 import { entry } from "../plain/entry.ts";
 import { RecordValueType } from "./record-values.ts";
 import { asScalar, type NodeType, Volatile } from "./values.ts";
 import { stored, WideType } from "./wide.ts";
-
-/** The name of the field of the state that counts faults. */
-export const SPENT = "spent";
 
 interface RecordOptions {
   readonly isByNode?: boolean;
