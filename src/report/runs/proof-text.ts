@@ -44,7 +44,7 @@ export function proofLines(run: Run, proof: Proof, options: TraceOptions): strin
   if (counterexample !== null)
     return [
       ...counterexampleLines(counterexample, options, wrapped),
-      ...wrapped(aboutSize(run, counterexample)),
+      ...wrapped(proof.inferred === undefined ? aboutSize(run, counterexample) : []),
       ...adviceLines(proof, wrapped),
     ];
   if (refusal !== null) return wrapped(printableLines(refusal));
