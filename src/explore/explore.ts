@@ -183,7 +183,8 @@ export async function exploreOnce(
     canPause: partition?.canPause ?? snapshots !== undefined,
     routers: partition?.routers,
   });
-  const onAbort = (): void => stop(memory, signal?.reason === "time" ? Stop.time : Stop.interrupted);
+  const limit = (): number => (signal?.reason === "time" ? Stop.time : Stop.interrupted);
+  const onAbort = (): void => stop(memory, limit());
   signal?.addEventListener("abort", onAbort);
   if (signal?.aborted) onAbort();
   const all = (reports: readonly SearchReport[]): SearchReport => unite(instance, [...before, ...reports]);
@@ -245,7 +246,12 @@ export async function exploreOnce(
       endless.outcome,
       notLoaded,
     ]);
-    if (ended === "given up") return summarize(instance, setting, all([]));
+    if (ended === "given up") {
+      // The workers may have been in their last audit. What they have found is lost with them.
+      if (["complete", "violation"].includes(endingOf(control)))
+        Atomics.store(control, Control.stop, limit());
+      return summarize(instance, setting, all([]));
+    }
     if ("worker" in ended) {
       stop(memory, Stop.fault);
       return summarize(instance, setting, { ...all([]), fault: ended.fault });

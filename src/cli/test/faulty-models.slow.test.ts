@@ -66,6 +66,23 @@ describe.concurrent("a model that is at fault", () => {
     expect([exitCode, runs[0]]).toMatchObject([2, { verdict: "inconclusive", limit: "time", failure: null }]);
   });
 
+  test("gets no verdict if the limit of time ends the audit after a whole search", async () => {
+    const properties = `fine: always((s) => {
+      if (last.isSeen) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000);
+      last.isSeen ||= s.hands.get(0) + s.hands.get(1) === 2 * top;
+      return true;
+    })`;
+    const cwd = folder({
+      "model.ts": counting({ properties, top: 20, first: "const last = { isSeen: false };" }),
+    });
+    const limits = ["--step-seconds", PATIENCE, "--max-seconds", PATIENCE];
+    const { exitCode, stdout } = await muchado(["check", "model.ts", ...limits, "--workers", "1", "--json"], {
+      cwd,
+    });
+    const { runs } = JSON.parse(stdout) as Document;
+    expect([exitCode, runs[0]]).toMatchObject([2, { verdict: "inconclusive", limit: "time", failure: null }]);
+  });
+
   test("is told which property throws, and about which state, whatever its steps do", async () => {
     const actions =
       "leap: action({ hand }, (s, { hand }) => { if (s.hands.get(hand) === 3) throw new Error('far'); return false; })";
