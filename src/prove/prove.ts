@@ -7,7 +7,6 @@
  */
 
 import { createHash } from "node:crypto";
-import { setImmediate } from "node:timers/promises";
 import { type Assignments, assignmentsText, totalOf } from "../model/assignments.ts";
 import type { Instance } from "../model/instance.ts";
 import {
@@ -65,8 +64,6 @@ const MAX_PLAIN_STEPS = 200_000;
 const MAX_CONFIRMED = 4;
 /** At how many sizes, how far beyond the first, and with how many steps for an action. */
 const SECOND_OPINION = { sizes: 6, beyond: 16, steps: 500_000 };
-/** The same while an obligation is open. */
-const LAST_TRY = { sizes: 6, beyond: Math.max(...FAR), steps: SMALL_STEPS.later };
 
 /** The formulas have integers of any size. */
 const IS_EXACT =
@@ -251,7 +248,7 @@ export class Prover {
       // The solver would spend its steps on reading a large size.
       if (size.isLarge) return undefined;
       this.#stage = seekingAt(instance);
-      return firstFound([...new Set(actions)], (action) => size.refute(action, SMALL_STEPS.first));
+      return size.refuteActions(actions, SMALL_STEPS.first);
     });
   }
 
@@ -262,14 +259,11 @@ export class Prover {
     than?: Assignments,
   ): Promise<InductionCounterexample | undefined> {
     const { instance, scope } = this.#task;
-    const [names, actions] = [open.map(({ name }) => name), [...new Set(open.map(({ action }) => action))]];
-    const refute = async (size: SmallSize, action: string | undefined) =>
-      action === undefined ? size.plain.atStart() : size.refute(action, SMALL_STEPS.later, names);
     for (const other of open.length === 0 ? [] : smallSizes(instance, scope.free, reach)) {
       if (than !== undefined && totalOf(other.bounds) >= totalOf(than)) continue;
       this.#stage = seekingAt(other);
       const found = await this.#at(other, async (size) => {
-        const own = await firstFound(actions, (action) => refute(size, action));
+        const own = await size.refuteObligations(open, SMALL_STEPS.later);
         for (const name of scope.free)
           this.#soughtUpTo[name] = Math.max(this.#soughtUpTo[name] ?? -Infinity, other.bounds[name]!);
         return own;
@@ -288,13 +282,17 @@ export class Prover {
     all: AllSizes,
   ): Promise<InductionCounterexample | undefined> {
     const { instance, scope, pace } = this.#task;
-    const { sizes, beyond, steps } = all.open.length > 0 ? LAST_TRY : SECOND_OPINION;
+    const { open, actions } = all;
+    const beyond = open.length > 0 ? Math.max(...FAR) : SECOND_OPINION.beyond;
+    const refute = (size: SmallSize) =>
+      open.length > 0
+        ? size.refuteObligations(open, SMALL_STEPS.later)
+        : size.refuteActions(actions, SECOND_OPINION.steps);
     const isLarge = (bounds: Assignments): boolean =>
       scope.free.some((name) => bounds[name]! > instance.bounds[name]! + beyond);
-    const chosen = check.sizesOfNumbers.filter(isLarge).slice(0, sizes);
+    const chosen = check.sizesOfNumbers.filter(isLarge).slice(0, SECOND_OPINION.sizes);
     for (const bounds of chosen.sort((a, b) => totalOf(a) - totalOf(b))) {
       const trial = await pace.run(() => check.trialAt(bounds));
-      const refute = (size: SmallSize) => firstFound(all.actions, (action) => size.refute(action, steps));
       const found = trial && (await this.#at(trial.instance, refute, WRITING.seek));
       if (found !== undefined) return found;
     }
@@ -377,20 +375,3 @@ const refutedBy = (counterexample: InductionCounterexample): Partial<Proof> => (
   verdict: counterexample.trace.first.isAssumed ? "not inductive" : "violated",
   counterexample,
 });
-
-/** The first result in the order of `items`, whichever comes sooner. */
-async function firstFound<I, T>(
-  items: readonly I[],
-  attempt: (item: I) => Promise<T | undefined>,
-): Promise<T | undefined> {
-  const tries: Promise<T | undefined>[] = [];
-  for (const item of items) {
-    tries.push(attempt(item));
-    // A later try may fail while an earlier one is awaited.
-    tries.at(-1)!.catch(() => {});
-    // The solver's threads start on it while this thread translates the next.
-    await setImmediate();
-  }
-  for (const one of tries) if ((await one) !== undefined) return one;
-  return undefined;
-}

@@ -1,5 +1,6 @@
 /** One small size. Formulas have no quantifiers here, so the solver can find states. */
 
+import { setImmediate } from "node:timers/promises";
 import type { Assignments } from "../../model/assignments.ts";
 import { type Instance, instantiateUnpacked } from "../../model/instance.ts";
 import { entry } from "../../schema/plain/entry.ts";
@@ -57,7 +58,7 @@ export class TooLarge extends Error {
 }
 
 export class SmallSize {
-  readonly plain: PlainInduction;
+  readonly #plain: PlainInduction;
   readonly #root: Instance["root"];
   readonly #setting: SmallSetting;
   readonly #system: SymbolicSystem;
@@ -73,7 +74,7 @@ export class SmallSize {
     const system = this.#writtenOut(
       () => new SymbolicSystem(model, { fixed: { ...scope.fixed, ...bounds }, slots }),
     );
-    this.plain = new PlainInduction(instance, scope, setting.unlimited);
+    this.#plain = new PlainInduction(instance, scope, setting.unlimited);
     this.#root = instance.root;
     this.#system = system;
     this.#obligations = this.#writtenOut(
@@ -106,11 +107,24 @@ export class SmallSize {
     return entry(this.#steps, action, () => this.#writtenOut(() => this.#obligations.ofStep(action, [])));
   }
 
-  /**
-   * A counterexample to induction with a step of `action`, if the solver finds one within `steps`.
-   * @param names the obligations to refute; by default all but those that say that a test has no error, which are large
-   */
-  async refute(
+  /** A counterexample to induction with a step of one of `actions`, if the solver finds one within `steps` for each. */
+  refuteActions(actions: readonly string[], steps: number): Promise<InductionCounterexample | undefined> {
+    return firstFound(distinct(actions), (action) => this.#refute(action, steps));
+  }
+
+  /** The same for some obligations, which may also be about the first states. */
+  refuteObligations(
+    some: readonly Obligation[],
+    steps: number,
+  ): Promise<InductionCounterexample | undefined> {
+    const names = some.map(({ name }) => name);
+    return firstFound([...new Set(some.map(({ action }) => action))], async (action) =>
+      action === undefined ? this.#plain.atStart() : this.#refute(action, steps, names),
+    );
+  }
+
+  /** @param names the obligations to refute; by default all but those that say that a test has no error, which are large */
+  async #refute(
     action: string,
     steps: number,
     names?: readonly string[],
@@ -127,7 +141,7 @@ export class SmallSize {
       ...chosen.flatMap(({ hazards }) => hazards),
     ].filter(isLimit);
     const fails = or(...chosen.map(({ premise, goal }) => and(premise, not(goal))));
-    return this.#find(and(fails, isDefined(limits)), steps, (state) => this.plain.from(state, action));
+    return this.#find(and(fails, isDefined(limits)), steps, (state) => this.#plain.from(state, action));
   }
 
   /** Claims that `restsOn` hides from an obligation. It fails in a state that satisfies all others, so it needs one of these. */
@@ -153,7 +167,7 @@ export class SmallSize {
     const { term, hazards } = await this.#setting.pace.run(() =>
       this.#writtenOut(() => this.#obligations.step(action)),
     );
-    const confirm = (state: object) => this.plain.enables(state, action) || undefined;
+    const confirm = (state: object) => this.#plain.enables(state, action) || undefined;
     return (await this.#find(and(term, isDefined(hazards)), steps, confirm)) ?? false;
   }
 
@@ -231,6 +245,23 @@ export class SmallSize {
     }
     return [...visits.values()].map((own) => or(...own));
   }
+}
+
+/** The first result in the order of `items`, whichever comes sooner. */
+async function firstFound<I, T>(
+  items: readonly I[],
+  attempt: (item: I) => Promise<T | undefined>,
+): Promise<T | undefined> {
+  const tries: Promise<T | undefined>[] = [];
+  for (const item of items) {
+    tries.push(attempt(item));
+    // A later try may fail while an earlier one is awaited.
+    tries.at(-1)!.catch(() => {});
+    // The solver's threads start on it while this thread translates the next.
+    await setImmediate();
+  }
+  for (const one of tries) if ((await one) !== undefined) return one;
+  return undefined;
 }
 
 const branchesIn = (probes: readonly Probe[]): Branch[] =>
