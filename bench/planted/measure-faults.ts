@@ -35,20 +35,14 @@ async function coverage(): Promise<(fault: Fault) => boolean> {
   };
 }
 
-function shuffled<T>(items: readonly T[]): T[] {
-  const left = [...items];
-  return items.map(() => left.splice(random.below(left.length), 1)[0]!);
-}
-
-function tried(job: Job): [Finding | "did not end", samples: readonly string[]] {
+function tried(job: Job): [Finding | "did not end" | "crashed", samples: readonly string[]] {
   const script = fileURLToPath(new URL("try-fault.js", import.meta.url));
   const { stdout, status, signal } = spawnSync(process.execPath, [script, JSON.stringify(job)], {
     encoding: "utf8",
     timeout: MAX_SECONDS * 1000,
   });
   if (signal !== null) return ["did not end", []];
-  // The prover does not load.
-  return status === 0 ? JSON.parse(stdout) : ["same formulas", []];
+  return status === 0 ? JSON.parse(stdout) : ["crashed", []];
 }
 
 const runsAtStart = await coverage();
@@ -62,15 +56,15 @@ session.disconnect();
 
 const counts = new Map<string, number>();
 let changing = 0;
-for (const fault of shuffled(allFaults())) {
+for (const fault of random.order(allFaults())) {
   const reaching = samples.filter(({ runs }) => runsAtStart(fault) || runs(fault));
   if (reaching.length === 0) continue;
-  const some = shuffled(reaching).slice(0, MAX_SAMPLES);
+  const some = random.order(reaching).slice(0, MAX_SAMPLES);
   const [finding, where] = tried({ fault, samples: some.map(({ name, digest }) => [name, digest]) });
   counts.set(finding, (counts.get(finding) ?? 0) + 1);
   if (finding === "same formulas") continue;
   const { file, offset, right, wrong, line } = fault;
   console.log(`${finding} (${where.join(", ")}): ${file} at ${offset}, "${wrong}" for "${right}" in ${line}`);
-  if (++changing === wanted) break;
+  if (finding !== "crashed" && ++changing === wanted) break;
 }
 console.log([...counts].map(([finding, count]) => `${finding}: ${count}`).join("; "));

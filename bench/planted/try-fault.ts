@@ -10,8 +10,11 @@ export interface Job {
   readonly samples: readonly (readonly [name: string, digest: string])[];
 }
 
-/** The first sample in which the fault shows decides between "stopped" and "missed". */
-export type Finding = "stopped" | "missed" | "no difference found" | "same formulas";
+/**
+ * The first sample in which the fault shows decides between "stopped" and "missed". "Refused" says that the check ended in
+ * another way than with a difference, on each sample that the fault changed. That ends a proof too.
+ */
+export type Finding = "stopped" | "missed" | "refused" | "no difference found" | "same formulas";
 
 /** How many changed samples are checked, and with how many times the effort a miss is sought. */
 const MAX_CHANGED = 5;
@@ -26,26 +29,30 @@ const { checked } = await import("../../src/prove/test/fixtures/checked.ts");
 /** As in a proof, but without the solver's states for the branches that are left. */
 async function outcomeOf(instance: Instance, share: number): Promise<"differs" | "agrees" | "fails"> {
   try {
-    (await checked(instance, { share })).varyWitnesses();
-    return "agrees";
+    const check = await checked(instance, { share });
+    check.varyWitnesses();
+    return check.uncompared.length > 0 ? "fails" : "agrees";
   } catch (error) {
     return error instanceof Difference ? "differs" : "fails";
   }
 }
 
 async function tried(): Promise<[Finding, samples: readonly string[]]> {
-  const changed: string[] = [];
+  const [changed, failed]: [string[], string[]] = [[], []];
   for (const [name, digest] of samples) {
     const instance = await instanceOf(name);
     if ((digestOf(instance) ?? digest) === digest) continue;
     const outcome = await outcomeOf(instance, 1);
-    // That ends a proof too, but the model might be refused without the fault.
-    if (outcome === "fails") continue;
+    if (outcome === "fails") {
+      failed.push(name);
+      continue;
+    }
     if (outcome === "differs") return ["stopped", [name]];
     if ((await outcomeOf(instance, LARGE_SHARE)) === "differs") return ["missed", [name]];
     if (changed.push(name) === MAX_CHANGED) break;
   }
-  return [changed.length > 0 ? "no difference found" : "same formulas", changed];
+  if (changed.length > 0) return ["no difference found", changed];
+  return [failed.length > 0 ? "refused" : "same formulas", failed];
 }
 
 console.log(JSON.stringify(await tried()));
