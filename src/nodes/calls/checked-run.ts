@@ -98,10 +98,14 @@ function asEffect(effect: Effect, nodes: number): Effect {
   }
 }
 
-/** A key without content is harmless: a typed language may give every effect the keys of all kinds. */
+const KEYS_OF_EFFECTS = ["to", "message", "text", "canFail", "queue", "job", "values", "id", "result"];
+
+/** A typed language may give every effect the keys of all kinds, and leave those of other kinds without content. */
 const droppedKeys = (given: Effect, read: Effect): string[] =>
   Object.entries(given).flatMap(([key, value]) =>
-    value && !(key in read) ? [`the unknown key ${JSON.stringify(key)} of an effect`] : [],
+    key in read || (!value && KEYS_OF_EFFECTS.includes(key))
+      ? []
+      : [`the unknown key ${JSON.stringify(key)} of an effect`],
   );
 
 /** Hash maps of other languages list their keys in any order. */

@@ -24,7 +24,11 @@ describe("a program", () => {
 
   test("has the keys named that nobody reads", () => {
     expect(checkedRun(host, firing("odd-keys"), 3)).toMatchObject({
-      lost: ['the unknown key "sent" of a reply', 'the unknown key "payload" of an effect'],
+      lost: [
+        'the unknown key "sent" of a reply',
+        'the unknown key "payload" of an effect',
+        'the unknown key "result" of an effect',
+      ],
     });
   });
 
