@@ -40,11 +40,11 @@ export function lead(before: Observed, leader: Holder): Observed {
   const { node: owner, term, log } = leader;
   const adopted = log.slice(0, log.findLastIndex((entry) => entry.term !== term) + 1);
   const was = roundAt(before.rounds, term);
+  const isKnown = was !== undefined && isAt(before.rounds, was.parent, adopted);
   const round: Round = {
     round: term,
     owner,
-    parent:
-      was && isAt(before.rounds, was.parent, adopted) ? was.parent : parentOf(before.rounds, adopted, leader),
+    parent: isKnown ? was.parent : parentOf(before.rounds, adopted, leader),
     methods: log.slice(adopted.length).map(methodOf),
     committed: was?.committed ?? -1,
   };
@@ -54,7 +54,7 @@ export function lead(before: Observed, leader: Holder): Observed {
     objectionToLack(before, log, what) ??
     advance(before, rounds, (tree) => `${what}, but ${againstLeader(tree, round, log)}`);
   // The ADO sees only where the adopted entries end, and not what they are.
-  const isInvented = advanced.rounds === rounds && !isBranch(rounds, log);
+  const isInvented = !isKnown && advanced.rounds === rounds && !isBranch(rounds, log);
   const after = isInvented ? objecting(before, "refines-ado", `${what}, but ${NOT_IN_TREE}`) : advanced;
   return withOwner(before, after, leader);
 }
