@@ -1,7 +1,7 @@
-/** The faults that can be planted in the built translation, and the module hooks that plant one. */
+/** The faults that can be planted in the built translation. */
 
 import { readdirSync, readFileSync } from "node:fs";
-import type { InitializeHook, LoadHook } from "node:module";
+import { editModule } from "../../src/prove/test/fixtures/edited-module.ts";
 
 /** One text in place of another. */
 export interface Fault {
@@ -68,19 +68,13 @@ function faultsIn(file: string): Fault[] {
   });
 }
 
-let planted: Fault;
-
-export const initialize: InitializeHook<Fault> = (fault) => {
-  planted = fault;
-};
-
-export const load: LoadHook = async (url, context, next) => {
-  const loaded = await next(url, context);
-  const { file, offset, right, wrong } = planted;
-  if (url !== new URL(file, PROVER).href) return loaded;
-  const text = String(loaded.source);
+/** Call this before the prover is first imported. */
+export function plant({ file, offset, right, wrong }: Fault): void {
   const module = MODULES[wrong.replace("(", "")];
-  const faulty = `${text.slice(0, offset)}${module ? `planted.${wrong}` : wrong}${text.slice(offset + right.length)}`;
+  const faulty = module ? `planted.${wrong}` : wrong;
   const imports = module ? `import * as planted from "${new URL(`logic/${module}.js`, PROVER)}";` : "";
-  return { ...loaded, source: `${faulty}\n${imports}` };
-};
+  editModule(
+    new URL(file, PROVER),
+    (text) => `${text.slice(0, offset)}${faulty}${text.slice(offset + right.length)}\n${imports}`,
+  );
+}

@@ -1,8 +1,7 @@
 /** A process that plants one fault, and prints what the check of the translation does about it. Its argument is a `Job`. */
 
-import { register } from "node:module";
 import type { Instance } from "../../src/model/instance.ts";
-import type { Fault } from "./faults.ts";
+import { type Fault, plant } from "./faults.ts";
 
 export interface Job {
   readonly fault: Fault;
@@ -21,7 +20,7 @@ const MAX_CHANGED = 5;
 const LARGE_SHARE = 8;
 
 const { fault, samples }: Job = JSON.parse(process.argv[2]!);
-register("./faults.js", import.meta.url, { data: fault });
+plant(fault);
 const { digestOf, instanceOf } = await import("./samples.ts");
 const { Difference } = await import("../../src/prove/check/translation.ts");
 const { checked } = await import("../../src/prove/test/fixtures/checked.ts");

@@ -1,4 +1,5 @@
 import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { folder } from "../../cli/test/fixtures/command.ts";
@@ -114,15 +115,9 @@ function provedWith(
   source: string,
 ): { verdict: string; failure?: { message: string } } {
   const url = (path: string): string => JSON.stringify(new URL(path, import.meta.url).href);
-  const hook = `export async function load(url, context, next) {
-    const loaded = await next(url, context);
-    if (url !== ${url(`../${file}`)}) return loaded;
-    const [text, right, wrong] = [String(loaded.source), ...${JSON.stringify([right, wrong])}];
-    if (!text.includes(right)) throw new Error("the defect has no place any more");
-    return { ...loaded, source: text.replace(right, wrong) };
-  }`;
-  const script = `import { register } from "node:module";
-    register(${JSON.stringify(`data:text/javascript,${encodeURIComponent(hook)}`)});
+  expect(readFileSync(new URL(`../${file}`, import.meta.url), "utf8")).toContain(right);
+  const script = `import { editModule } from ${url("./fixtures/edited-module.js")};
+    editModule(new URL(${url(`../${file}`)}), (text) => text.replace(...${JSON.stringify([right, wrong])}));
     const [{ prove }, { modelFrom }] = await Promise.all([import(${url("../../index.js")}), import(${url("./fixtures/random-program.js")})]);
     console.log(JSON.stringify(await prove(modelFrom(${JSON.stringify(source)}), ${JSON.stringify(OPTIONS)})));`;
   const { stdout, stderr } = spawnSync(
