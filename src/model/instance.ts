@@ -6,12 +6,11 @@ import { boundlessly, withTypes } from "../schema/drafts/boundless.ts";
 import { type Address, Allocator } from "../schema/drafts/layout.ts";
 import { type AccessPatterns, noAccessPatterns } from "../schema/drafts/replaced.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
-import { SPENT } from "../schema/drafts/unknown-names.ts";
 import { internedIn } from "../schema/parts.ts";
 import { asDomain } from "../schema/received.ts";
+import { withSpent } from "../schema/types/counters.ts";
 import type { InternedType } from "../schema/types/interned.ts";
-import { part, RecordPlace } from "../schema/types/record.ts";
-import { RangeType } from "../schema/types/values.ts";
+import { part, RecordPlace, SPENT } from "../schema/types/record.ts";
 import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./audit/declarations.ts";
 import { beginRowWatch, noteInHand } from "./audit/row-watch.ts";
@@ -206,14 +205,13 @@ function build(
   layOut: (root: Instance["root"]) => Pick<Instance, "address" | "words" | "isTiny">,
 ): Instance {
   const possible = Object.entries(budgets).filter(([, budget]) => budget > 0);
-  const spent = Object.fromEntries(possible.map(([name, budget]) => [name, new RangeType(0, budget)]));
   const fields = Object.fromEntries(system.state.fields);
   if (SPENT in fields)
     throw new BoundsError(`${model.name}: "${SPENT}" is where fault budgets are kept; rename the field`);
   for (const name of Object.keys(budgets)) {
     if (name in system.actions) throw new RangeError(`${model.name}: ${name} is both an action and a fault`);
   }
-  const root = system.state.with(possible.length > 0 ? { [SPENT]: new RecordPlace(spent) } : {});
+  const root = withSpent(system.state, Object.entries(budgets));
   const all = Object.values({ ...system.actions, ...system.faults });
   const transitions = [
     ...Object.entries(system.actions).map(([name, action]) => transition(name, action, all)),

@@ -214,6 +214,7 @@ function worldOf(
     queues: queuesOf(options, bounds),
     hasFailingSends,
     budgets: budgets.filter(([, most]) => most > 0),
+    allBudgets: budgets,
     requests: Array.from({ length: bounds.request ?? 0 }, (_, i) => {
       const choices = asJson(requests(i + 1, bounds), `requests(${i + 1})`);
       if (!Array.isArray(choices))

@@ -1,10 +1,9 @@
 /** The types of a model at all sizes. Values can be compared if they have one *sort*, such as ballots or the ids of servers. */
 
 import type { AnyType } from "../../schema/drafts/type.ts";
-import { SPENT } from "../../schema/drafts/unknown-names.ts";
 import { CellsPlace, RowsPlace } from "../../schema/types/array.ts";
 import { ListPlace } from "../../schema/types/list.ts";
-import { RecordPlace } from "../../schema/types/record.ts";
+import { RecordPlace, SPENT } from "../../schema/types/record.ts";
 import { RecordValueType, VariantType } from "../../schema/types/record-values.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 import { SubsetType } from "../../schema/types/subset.ts";

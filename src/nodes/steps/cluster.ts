@@ -25,6 +25,8 @@ export interface World extends ObserverRules {
   readonly queues: readonly string[];
   /** The timers that can fire and `sendFailed`, and then `request` if there can be any. */
   readonly budgets: readonly (readonly [name: string, most: number])[];
+  /** Those of 0 too. */
+  readonly allBudgets: World["budgets"];
   /** Whether the budget `sendFailed` is no timer of that name. */
   readonly hasFailingSends: boolean;
   /** What each request may be. */

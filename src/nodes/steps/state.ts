@@ -2,8 +2,9 @@
 
 import { showOwner } from "../../ado/ado-r.ts";
 import type { Observed } from "../../refine/observed.ts";
-import { array, flag, node, range, record } from "../../schema/schema.ts";
+import { array, flag, node } from "../../schema/schema.ts";
 import type { Cells } from "../../schema/types/array.ts";
+import { counters } from "../../schema/types/counters.ts";
 import { RangeType } from "../../schema/types/values.ts";
 import type { Nodes } from "../calls/calls.ts";
 import type { Delivery, Local } from "../calls/values.ts";
@@ -33,13 +34,13 @@ class Receivers extends RangeType {
   }
 }
 
-export function fieldsOf({ count, locals }: Nodes, { types, budgets, script }: World) {
+export function fieldsOf({ count, locals }: Nodes, { types, allBudgets, script }: World) {
   return {
     nodes: array(node(count), locals),
     network: array(new Receivers(0, count - 1), types.inbox),
     requests: types.requests,
     ado: types.ado,
-    used: record(Object.fromEntries(budgets.map(([name, most]) => [name, range(0, most)]))),
+    used: counters(allBudgets),
     ...(script.length > 0 && { prepared: flag() }),
     ...(types.schedule && { schedule: types.schedule }),
   };

@@ -189,6 +189,15 @@ test.for<[string, (s: Counts) => boolean]>([
   },
 );
 
+test("a property may count what cannot happen at these bounds", async () => {
+  const isIdle = (s: Counts) => s.used.tick === 0 && s.spent.crash === 0;
+  const { verdict } = await run(hostOf({ step() {} }), {
+    timers: { tick: 0, tock: 1 },
+    properties: ({ always }) => ({ busy: always((s) => !isIdle(s as never)) }),
+  });
+  expect(verdict).toBe("violated");
+});
+
 const ANSWERED: Partial<NodeOptions> = {
   properties: ({ always }) => ({
     prompt: always((s) => s.requests.every(({ results }) => results.length > 0)),

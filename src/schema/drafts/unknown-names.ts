@@ -6,9 +6,6 @@
 import { ASKED_BY_ALL } from "./collection.ts";
 import { type Misread, noField } from "./errors.ts";
 
-/** The name of the field of the state that counts faults. */
-export const SPENT = "spent";
-
 /** {@link ASKED_BY_ALL}, and the names that test libraries read when they compare or print an object. */
 const ASKED_BY_LIBRARIES = [...ASKED_BY_ALL, "nodeType", "asymmetricMatch", "length", "size"];
 
@@ -37,11 +34,8 @@ export function refusingNames(refusal: (owner: object, name: string) => Error | 
 }
 
 /** The error for a name that the record at `path` does not have. */
-export function unknownField(path: string, name: string, names: readonly string[]): Misread {
-  const error = noField("", name, path || "the state", names);
-  if ((path || name) === SPENT) error.message += ". Only a fault with a budget above 0 has a count in spent";
-  return error;
-}
+export const unknownField = (path: string, name: string, names: readonly string[]): Misread =>
+  noField("", name, path || "the state", names);
 
 /** The prototype of packed record drafts. Drafts are not extensible, so an extensible object is a library's copy. */
 export const recordPrototype: object = refusingNames((draft, name) =>
@@ -49,3 +43,15 @@ export const recordPrototype: object = refusingNames((draft, name) =>
     ? undefined
     : unknownField((draft as { readonly $path: string }).$path, name, Object.keys(draft)),
 );
+
+/** Fields that code can read by name, but that are no keys of a draft and no part of a state. */
+export type Constants = { readonly [name: string]: unknown };
+
+export function withConstants<D extends object>(draft: D, constants: Constants): D {
+  for (const name in constants) Object.defineProperty(draft, name, { value: constants[name] });
+  return draft;
+}
+
+/** What code sees of a record that has only constants. */
+export const constantRecord = (path: string, constants: Constants): object =>
+  Object.freeze(withConstants(Object.create(recordPrototype), { ...constants, $path: path }));

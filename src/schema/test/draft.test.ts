@@ -99,7 +99,6 @@ describe("a name that is no field", () => {
     type Loose = { readonly [name: string]: { [name: string]: unknown } };
     const cases: readonly (readonly [string, (s: Loose) => unknown])[] = [
       ["kk is not a field of the state; it has lock, last, sent, links", (s) => s.kk],
-      ["Only a fault with a budget above 0 has a count in spent", (s) => s.spent],
       ["kk is not a field of the state", (s) => Object.assign(s, { kk: 1 })],
       ["by is not a field of lock; it has granted, holder", (s) => s.lock!.by],
       ["b is not a field of sent; it has a", (s) => s.sent!.b],

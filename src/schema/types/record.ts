@@ -9,7 +9,7 @@ import { PlainPart } from "../drafts/plain-part.ts";
 import { SpareDrafts } from "../drafts/replaced.ts";
 import { type AnyType, Place, Scalar, type Slot, targetSource, valueFrom } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
-import { recordPrototype, SPENT } from "../drafts/unknown-names.ts";
+import { type Constants, recordPrototype, withConstants } from "../drafts/unknown-names.ts";
 import { entry } from "../plain/entry.ts";
 import { RecordValueType } from "./record-values.ts";
 import { asScalar, type NodeType, Volatile } from "./values.ts";
@@ -21,7 +21,11 @@ interface RecordOptions {
   readonly nodes?: NodeType | undefined;
   /** Fields that drafts have, but do not list among their keys. */
   readonly unlisted?: readonly string[];
+  readonly constants?: Constants;
 }
+
+/** The name of the field of the state that counts faults. */
+export const SPENT = "spent";
 
 export class RecordPlace<V extends object, D> extends Place<V, D> {
   readonly fields: readonly (readonly [string, AnyType])[];
@@ -36,16 +40,18 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   /** The ids that the fields belong to, in order, if there are any. */
   readonly nodes: NodeType | undefined;
   readonly #volatile: ReadonlySet<string>;
+  readonly #constants: Constants;
   #value: RecordValueType<V> | undefined;
 
   constructor(
     fields: { readonly [name: string]: AnyType | Volatile<AnyType> },
-    { isByNode = false, areObjects = false, nodes, unlisted = [] }: RecordOptions = {},
+    { isByNode = false, areObjects = false, nodes, unlisted = [], constants = {} }: RecordOptions = {},
   ) {
     super();
     this.isByNode = isByNode;
     this.areObjects = areObjects;
     this.nodes = nodes;
+    this.#constants = constants;
     const entries = Object.entries(fields);
     if (nodes && (entries.length !== nodes.size || entries.some(([, type]) => type !== entries[0]![1])))
       throw new RangeError(`there must be one field for each of ${nodes.domain}, all of the same type`);
@@ -75,14 +81,15 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
   }
 
   /** A record with more fields after these. If {@link SPENT} is one of them, it is no key of a draft: no model has declared it. */
-  with(fields: { readonly [name: string]: AnyType }): RecordPlace<V, D> {
-    return this.withUnlisted(fields, [SPENT]);
+  with(fields: { readonly [name: string]: AnyType }, constants?: Constants): RecordPlace<V, D> {
+    return this.withUnlisted(fields, [SPENT], constants);
   }
 
   /** A record with more fields after these, of which those in `names` are no keys of a draft. */
   withUnlisted(
     fields: { readonly [name: string]: AnyType | Volatile<AnyType> },
     names = Object.keys(fields),
+    constants = this.#constants,
   ): RecordPlace<V, D> {
     const marked = this.fields.map(([name, type]) => [
       name,
@@ -92,7 +99,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
       ...this.names.filter((name) => !this.keys.includes(name)),
       ...names.filter((name) => name in fields),
     ];
-    return new RecordPlace({ ...Object.fromEntries(marked), ...fields }, { unlisted });
+    return new RecordPlace({ ...Object.fromEntries(marked), ...fields }, { unlisted, constants });
   }
 
   asScalar(): Scalar<V> {
@@ -152,7 +159,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
         ${this.isVolatile ? `hide(this, "$eraser", new ${unit.bind(Eraser, "Eraser")}(w, ${unit.bind(this, "type")}, address)); hide(this, "own$eraser", this.$eraser);` : ""}
         Object.defineProperties(this, ${name}$hidden);
         Object.defineProperties(this, ${name}$own);
-        Object.preventExtensions(this);
+        Object.preventExtensions(${unit.bind(withConstants, "withConstants")}(this, ${unit.bind(this.#constants, "constants")}));
       }
       ${name}$Record.prototype = ${unit.bind(recordPrototype, "recordPrototype")};
       function ${name}(path, address) { return new ${name}$Record(path, address); }`;
@@ -190,7 +197,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     }
     hide(draft, "$path", path);
     if (this.isVolatile) hide(draft, "$forget", () => slot.set(this.forgotten(slot.get())));
-    return Object.preventExtensions(draft) as D;
+    return Object.preventExtensions(withConstants(draft, this.#constants)) as D;
   }
 
   from(given: unknown, path: string): V {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { explore } from "../../explore/explore.ts";
 import { View } from "../../explore/steps/view.ts";
-import { instantiate } from "../../model/instance.ts";
+import { type Instance, instantiate } from "../../model/instance.ts";
 import { model, system } from "../../model/model.ts";
 import { draftOf, Stage, steps } from "../../model/plain.ts";
 import { equal } from "../../schema/equal.ts";
@@ -9,28 +9,42 @@ import { range, record } from "../../schema/schema.ts";
 import { watchedDraft } from "../watched-draft.ts";
 
 const idle = { initial: () => undefined, explain: () => ({ why: "it moved" }), events: [], print: () => [] };
-const instance = instantiate(
-  model({
-    name: "harmless",
-    about: "a fault that changes nothing but its count",
-    bounds: {},
-    system: () =>
-      system({ purse: record({ spent: range(0, 1) }) }, ({ fault, step, refines }) => ({
-        actions: {},
-        faults: { crash: fault({}, () => {}) },
-        properties: { same: step((was, now) => equal(was, now)), idle: refines(idle, (s) => s) },
-      })),
-  }),
-);
+const harmless = model({
+  name: "harmless",
+  about: "a fault that changes nothing but its count",
+  bounds: {},
+  system: () =>
+    system({ purse: record({ spent: range(0, 1) }) }, ({ fault, step, refines }) => ({
+      actions: {},
+      faults: { crash: fault({}, () => {}), lose: fault({}, () => {}, { budget: 0 }) },
+      properties: { same: step((was, now) => equal(was, now)), idle: refines(idle, (s) => s) },
+    })),
+});
+const instance = instantiate(harmless);
 const state = instance.root.initial;
 
-test.each<[string, () => unknown]>([
-  ["packed", () => new View(instance).draft],
-  ["plain", () => draftOf(instance, { state })],
-  ["strict", () => new Stage(instance, {}).show(state)],
-  ["watched", () => watchedDraft(instance, { state }, {})],
-])("A %s draft has the counts of faults, but not among its keys", (_, make) => {
-  const s = make() as { readonly spent: { readonly crash: number } };
+type Counting = { readonly spent: { [fault: string]: number } };
+
+const DRAFTS: [string, (of: Instance) => unknown][] = [
+  ["packed", (of) => new View(of).draft],
+  ["plain", (of) => draftOf(of, { state: of.root.initial })],
+  ["strict", (of) => new Stage(of, {}).show(of.root.initial)],
+  ["watched", (of) => watchedDraft(of, { state: of.root.initial }, {})],
+];
+
+test.each(DRAFTS)("In a %s draft, a fault with a budget of 0 counts 0, and takes no room", (_, make) => {
+  const without = instantiate(harmless, {}, { crash: 0 });
+  expect(without.root.initial).toEqual({ purse: { spent: 0 } });
+  for (const one of [instance, without]) {
+    const s = make(one) as Counting;
+    expect([s.spent.crash, s.spent.lose, Object.keys(s)]).toEqual([0, 0, ["purse"]]);
+    expect(() => Object.assign(s.spent, { lose: 1 })).toThrow("lose");
+  }
+  expect(() => (make(without) as Counting).spent.loose).toThrow("loose is not a field of spent");
+});
+
+test.each(DRAFTS)("A %s draft has the counts of faults, but not among its keys", (_, make) => {
+  const s = make(instance) as Counting;
   const looped: string[] = [];
   for (const name in s) looped.push(name);
   for (const keys of [looped, Object.keys(s), Object.keys({ ...s }), Object.entries(s).map(([name]) => name)])

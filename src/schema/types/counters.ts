@@ -1,0 +1,25 @@
+/** Counts of how often something has happened, each up to its budget. */
+
+import { constantRecord } from "../drafts/unknown-names.ts";
+import { RecordPlace, SPENT } from "./record.ts";
+import { RangeType } from "./values.ts";
+
+type Budgets = readonly (readonly [name: string, most: number])[];
+type Counts = { [name: string]: number };
+
+const zerosOf = (budgets: Budgets): Counts => Object.fromEntries(budgets.filter(([, most]) => most === 0));
+
+/** A count with a budget of 0 reads 0, and is no part of a state. */
+export function counters(budgets: Budgets): RecordPlace<Counts, Counts> {
+  const fields = budgets.filter(([, most]) => most > 0).map(([name, most]) => [name, new RangeType(0, most)]);
+  return new RecordPlace(Object.fromEntries(fields), { constants: zerosOf(budgets) });
+}
+
+/** A state with the counts of faults. */
+export function withSpent<V extends object, D>(
+  state: RecordPlace<V, D>,
+  budgets: Budgets,
+): RecordPlace<V, D> {
+  if (budgets.some(([, most]) => most > 0)) return state.with({ [SPENT]: counters(budgets) });
+  return state.with({}, budgets.length > 0 ? { [SPENT]: constantRecord(SPENT, zerosOf(budgets)) } : {});
+}
