@@ -19,11 +19,12 @@ export async function adviceFor(
   lacking: readonly string[],
   queries: Queries,
 ): Promise<string[]> {
-  const { claim, hazards } = obligation;
+  const { claim, hazards, hypotheses } = obligation;
   if (lacking.length > 0) return [`it needs more than restsOn gives it: add ${lacking.join(" or ")}`];
   const profile = await queries.profile(assertionsFor(obligation, PLAIN), PLAIN);
+  const stuck = hypotheses.length > 0 ? [STUCK] : [];
   return [
-    profile.isExhausted ? aboutBusiest(obligation, profile) : STUCK,
+    ...(profile.isExhausted ? [aboutBusiest(obligation, profile)] : stuck),
     ...(claim === "" && hazards.some(({ overflows }) => overflows !== undefined)
       ? ["--assume-in-range assumes that no value lies outside its type"]
       : []),

@@ -40,6 +40,16 @@ describe("an open obligation", () => {
     ]);
   });
 
+  test("gets no advice about conjuncts if it can use none", async () => {
+    const { obligation } = lastOf(POINTERS, LOOK);
+    const adviceWith = (hypotheses: typeof obligation.hypotheses) =>
+      withQueries((queries) => adviceFor({ ...obligation, hypotheses }, [], queries));
+    expect(await adviceWith(obligation.hypotheses)).toEqual([
+      expect.stringMatching(/^the solver stops early/),
+    ]);
+    expect(await adviceWith([])).toEqual([]);
+  });
+
   test("gets advice in the verdict", async () => {
     const parts = `${LOOK}, restsOn: { down: ["grows'"] }, invariant: {
       grows: (s) => id.values().every((n) => !s.isUp.get(n) || (s.isUp.get(s.next.get(n)) && s.next.get(n) > n)),
