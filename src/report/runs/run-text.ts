@@ -213,7 +213,8 @@ function figures(run: Run): string {
   }
   if (run.sweep && run.verdict === "inconclusive" && run.failure === null) return sweepFigures(run.sweep);
   if (log !== undefined) return logFigures(log, seconds);
-  if (isInduction(run)) return proofFigures(run.proof!, seconds);
+  // A violation that the solver has found may be at other bounds than the search.
+  if (isInduction(run) || run.proof?.solver) return proofFigures(run.proof!, seconds);
   return [
     plural(states, "state"),
     plural(transitions, "step"),

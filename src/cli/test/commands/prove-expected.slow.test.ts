@@ -90,6 +90,15 @@ describe("the proof of a model that expects a violation", () => {
     });
   });
 
+  test("is not shown with the counts of a search at other bounds", async () => {
+    const source = counter("low: always(() => top < 4)").replace('expected: "violated",', "");
+    const { stdout } = await muchado(["prove", "first.js"], {
+      cwd: folder({ "first.js": source }),
+      environment,
+    });
+    expect(stdout).toMatch(/^violated first.js \(top=4\): 0 conjuncts, /);
+  });
+
   test("is violated if only a conjunct breaks", async () => {
     const { exitCode, verdict, proofs } = await documentOf("prove conjunct.js");
     expect([exitCode, verdict, proofs[0].violation.name]).toEqual([1, "violated", "lower"]);
