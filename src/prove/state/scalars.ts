@@ -196,6 +196,8 @@ export function recordScalar(
   fields: ReadonlyMap<string, Scalar>,
   { tag, isVolatile }: { tag?: string | undefined; isVolatile: boolean },
 ): Scalar {
+  // Printing any part of the state that holds such a value would throw.
+  if (fields.has("toString")) refuse("a proof cannot take toString as the name of a field: rename it");
   const all = [...fields.values()];
   const each = <T>(terms: Tuple, code: (field: Scalar, own: Tuple) => T): T[] =>
     split(

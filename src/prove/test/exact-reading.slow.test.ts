@@ -301,7 +301,7 @@ test("the console gets no object that prints itself", async () => {
   const body = 'console.log("%s", { toString() { s.last = x; return ""; } });';
   await expect(stepsCompared("last: bit", body)).rejects.toThrow("an object with toString");
   const inState = stepsCompared("sent: messages({ note: { toString: bit } })", "String(s.sent.note);");
-  await expect(inState).rejects.toThrow("an object with toString");
+  await expect(inState).rejects.toThrow("toString as the name of a field");
   const inSet = stepsCompared(
     "last: bit",
     "console.log(new Set([own]));",

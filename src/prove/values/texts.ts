@@ -39,7 +39,7 @@ export function requirePrintable(value: Value): void {
     if (isOwn || one instanceof Callable || (one instanceof Opaque && one.type !== "number"))
       refuse(`a proof cannot turn ${isOwn ? "an object with toString or toJSON" : one.noun} into a string`);
     if (one instanceof Fields) for (const [, field] of one.entries()) requirePrintable(field);
-    if (isListed(one)) for (const { item } of one.items().segments) requirePrintable(item);
+    if (isListed(one) && !one.isDraft) for (const { item } of one.items().segments) requirePrintable(item);
   }
 }
 
