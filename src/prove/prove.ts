@@ -25,7 +25,7 @@ import { adviceFor, notImplied } from "./stages/advice.ts";
 import { AllSizes, type Setting } from "./stages/all-sizes.ts";
 import { digestOfFormulas } from "./stages/digest.ts";
 import { MissedBranches } from "./stages/missed-branches.ts";
-import { PlainInduction } from "./stages/plain-induction.ts";
+import { MAX_PLAIN_STEPS, PlainInduction } from "./stages/plain-induction.ts";
 import { FAR, SmallSize, smallSizes, TooLarge } from "./stages/small-size.ts";
 import { unreadProperties } from "./stages/uncovered.ts";
 import type { Obligation } from "./system/obligations.ts";
@@ -59,8 +59,6 @@ const CHECKING = "checking the translation";
 const SMALL_STEPS = { first: 2_000_000, later: 4_000_000 };
 /** The steps for writing out a small size: to refute an obligation, and to seek a state for a branch. */
 const WRITING = { refute: 30_000_000, seek: 400_000 };
-/** How many plain steps may be tried to confirm and shrink a counterexample of a large size. */
-const MAX_PLAIN_STEPS = 200_000;
 const MAX_CONFIRMED = 4;
 /** At how many sizes, how far beyond the first, and with how many steps for an action. */
 const SECOND_OPINION = { sizes: 6, beyond: 16, steps: 500_000 };

@@ -1,5 +1,6 @@
 /** Induction on plain states. What the solver finds is only shown once the plain implementation has confirmed it. */
 
+import { assignmentsText } from "../../model/assignments.ts";
 import { type Instance, propertiesNamed, type Transition } from "../../model/instance.ts";
 import { ActionError, attempts, draftOf, type PlainStep } from "../../model/plain.ts";
 import { type StepProperty, viewIn } from "../../model/property.ts";
@@ -30,6 +31,9 @@ interface Breach {
 
 /** The plain implementation lists all values of a parameter's type. */
 const MAX_VALUES = 2 ** 17;
+
+/** How many plain steps may be tried to find, confirm and shrink a counterexample of a large size. */
+export const MAX_PLAIN_STEPS = 200_000;
 
 const isListable = ({ parameters }: Transition): boolean =>
   parameters.every(([, { within, type }]) => within !== undefined || (type?.size ?? 0) <= MAX_VALUES);
@@ -63,17 +67,23 @@ export class PlainInduction {
     return false;
   }
 
-  /** A first state that fails a test. */
+  /** A first state that fails a test.  @throws Error if `init` throws */
   atStart(): InductionCounterexample | undefined {
-    const { init, root } = this.#instance;
+    const { init, root, bounds } = this.#instance;
     if (!isListable(init)) return undefined;
-    for (const { after } of attempts(this.#instance, root.initial, init, this.#isLeftOut)) {
-      tick();
-      const breach = after && this.#breachAt(undefined, after, this.#tests);
-      if (breach !== undefined)
-        return this.#described(after!, breach, `the first states satisfy ${breach.test[0]}`);
+    try {
+      for (const { after } of attempts(this.#instance, root.initial, init, this.#isLeftOut)) {
+        tick();
+        const breach = after && this.#breachAt(undefined, after, this.#tests);
+        if (breach !== undefined)
+          return this.#described(after!, breach, `the first states satisfy ${breach.test[0]}`);
+      }
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof ActionError)) throw error;
+      // The verdict shows the bounds of the search.
+      throw new Error(`at ${assignmentsText(bounds)}, ${error.message}`, { cause: error });
     }
-    return undefined;
   }
 
   /** The simplest counterexample that is like `state`; `undefined` if no step of `action` from there is one. */

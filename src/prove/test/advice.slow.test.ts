@@ -9,6 +9,7 @@ import { PLAIN } from "../solver/strategies.ts";
 import { adviceFor } from "../stages/advice.ts";
 import { translate } from "../stages/all-sizes.ts";
 import { SmallSize } from "../stages/small-size.ts";
+import type { Obligation } from "../system/obligations.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -102,3 +103,24 @@ test.runIf(isDue(2))(
     expect(lines).toContainEqual(expect.stringMatching(/it may be a real defect.*--bound nodes=(9|11) /));
   },
 );
+
+test("an init that fails only at a larger size is named with that size", async () => {
+  const parts = `init: action({ at: id }, (s, { at }) => void (s.count = at)), actions: { idle: action({}, () => {}) },
+    properties: { low: always((s) => s.count < 3) }`;
+  const { failure } = await prove(modelFrom(sourceOf({ state: "count: range(0, 2)", parts })), OPTIONS);
+  expect(failure?.message).toMatch(/at nodes=[4-9], init\(at: n4\) threw OutOfRange/);
+});
+
+test("the search for a bad first state ends where init has billions of choices", async () => {
+  const instance = instantiate(
+    modelFrom(
+      sourceOf({
+        state: "owner: id",
+        parts: `init: action({ a: range(0, 999), b: range(0, 999), c: range(0, 999) }, () => false),
+          actions: { idle: action({}, () => {}) }, properties: { fine: always(() => true) }`,
+      }),
+    ),
+  );
+  const size = new SmallSize(instance, { ...settingOf(instance), unlimited: [], mostSteps: Infinity });
+  expect(await size.refuteObligations([{ name: "init" } as Obligation], 0)).toBeUndefined();
+});
