@@ -15,6 +15,7 @@ import { exists, type Substitution, solve } from "../logic/quantifiers.ts";
 import { dependsOnState } from "../logic/smt-lib.ts";
 import { plus } from "../logic/sums.ts";
 import { FALSE, freeIn, literal, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
+import { tick } from "../logic/work.ts";
 import { execution, type Hazard, probeLoop, refuse, where } from "../values/execution.ts";
 import { Journal, type Table } from "../values/journal.ts";
 import type { List } from "../values/list.ts";
@@ -61,6 +62,8 @@ function loopOver(list: List, body: Body): { readonly exit: Exit; readonly count
   const [exits, counts] = [[] as Exit[], [] as (() => Term)[]];
   const [{ place }, version] = [execution, list.version];
   for (const segment of list.segments) {
+    // A loop over constants makes no term, and a limit must stop it all the same.
+    tick();
     const isReached = and(...exits.map(({ when }) => not(when)), segment.when);
     const run = (): Summary =>
       segment.binders.length === 0 ? { exit: body(segment.item) } : summarize(renamed(segment), body);

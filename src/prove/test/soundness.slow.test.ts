@@ -18,6 +18,7 @@ import { withQueries } from "./fixtures/solver.ts";
 const ONCE_FAILED = [
   11_277, // A loop exits with an array whose items are chosen under a quantifier.
   54_655, // Each iteration of a long loop reads the size of the set that the one before has changed.
+  311_474, // An endless loop compares only constants, so it makes no term that would count as a step.
 ];
 
 /** `MUCHADO_TEST_PROGRAMS=100-200` tries the programs with those seeds. */
