@@ -8,7 +8,7 @@ import { type AccessPatterns, noAccessPatterns } from "../schema/drafts/replaced
 import type { AnyType } from "../schema/drafts/type.ts";
 import { internedIn } from "../schema/parts.ts";
 import { asDomain } from "../schema/received.ts";
-import { withSpent } from "../schema/types/counters.ts";
+import { possibleOf, withSpent } from "../schema/types/counters.ts";
 import type { InternedType } from "../schema/types/interned.ts";
 import { part, RecordPlace, SPENT } from "../schema/types/record.ts";
 import type { Assignments } from "./assignments.ts";
@@ -204,7 +204,7 @@ function build(
   { chosen, system, budgets }: Chosen,
   layOut: (root: Instance["root"]) => Pick<Instance, "address" | "words" | "isTiny">,
 ): Instance {
-  const possible = Object.entries(budgets).filter(([, budget]) => budget > 0);
+  const possible = possibleOf(Object.entries(budgets));
   const fields = Object.fromEntries(system.state.fields);
   if (SPENT in fields)
     throw new BoundsError(`${model.name}: "${SPENT}" is where fault budgets are kept; rename the field`);

@@ -11,6 +11,7 @@ import type { Observation } from "../refine/observation.ts";
 import { drawObserved, observerProperties, observerType, unlessObjected } from "../refine/observer-parts.ts";
 import { entry } from "../schema/plain/entry.ts";
 import { asJson } from "../schema/plain/json.ts";
+import { possibleOf } from "../schema/types/counters.ts";
 import { InboxType } from "../schema/types/inbox.ts";
 import type { InternedType } from "../schema/types/interned.ts";
 import { accountOf, assumptionsOf, assumptionsOfRun } from "./account.ts";
@@ -213,7 +214,7 @@ function worldOf(
     network,
     queues: queuesOf(options, bounds),
     hasFailingSends,
-    budgets: budgets.filter(([, most]) => most > 0),
+    budgets: possibleOf(budgets),
     allBudgets: budgets,
     requests: Array.from({ length: bounds.request ?? 0 }, (_, i) => {
       const choices = asJson(requests(i + 1, bounds), `requests(${i + 1})`);

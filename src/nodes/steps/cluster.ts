@@ -5,6 +5,7 @@
 
 import { showOwner } from "../../ado/ado-r.ts";
 import type { Observed } from "../../refine/observed.ts";
+import type { Budgets } from "../../schema/types/counters.ts";
 import type { InboxType } from "../../schema/types/inbox.ts";
 import type { InternedType } from "../../schema/types/interned.ts";
 import { type Calls, numberIn } from "../calls/calls.ts";
@@ -24,9 +25,9 @@ export interface World extends ObserverRules {
   readonly network: NetworkKind;
   readonly queues: readonly string[];
   /** The timers that can fire and `sendFailed`, and then `request` if there can be any. */
-  readonly budgets: readonly (readonly [name: string, most: number])[];
+  readonly budgets: Budgets;
   /** Those of 0 too. */
-  readonly allBudgets: World["budgets"];
+  readonly allBudgets: Budgets;
   /** Whether the budget `sendFailed` is no timer of that name. */
   readonly hasFailingSends: boolean;
   /** What each request may be. */

@@ -4,14 +4,17 @@ import { constantRecord } from "../drafts/unknown-names.ts";
 import { RecordPlace, SPENT } from "./record.ts";
 import { RangeType } from "./values.ts";
 
-type Budgets = readonly (readonly [name: string, most: number])[];
+export type Budgets = readonly (readonly [name: string, most: number])[];
 type Counts = { [name: string]: number };
+
+/** The budgets above 0. */
+export const possibleOf = (budgets: Budgets): Budgets => budgets.filter(([, most]) => most > 0);
 
 const zerosOf = (budgets: Budgets): Counts => Object.fromEntries(budgets.filter(([, most]) => most === 0));
 
 /** A count with a budget of 0 reads 0, and is no part of a state. */
 export function counters(budgets: Budgets): RecordPlace<Counts, Counts> {
-  const fields = budgets.filter(([, most]) => most > 0).map(([name, most]) => [name, new RangeType(0, most)]);
+  const fields = possibleOf(budgets).map(([name, most]) => [name, new RangeType(0, most)]);
   return new RecordPlace(Object.fromEntries(fields), { constants: zerosOf(budgets) });
 }
 
@@ -20,6 +23,6 @@ export function withSpent<V extends object, D>(
   state: RecordPlace<V, D>,
   budgets: Budgets,
 ): RecordPlace<V, D> {
-  if (budgets.some(([, most]) => most > 0)) return state.with({ [SPENT]: counters(budgets) });
+  if (possibleOf(budgets).length > 0) return state.with({ [SPENT]: counters(budgets) });
   return state.with({}, budgets.length > 0 ? { [SPENT]: constantRecord(SPENT, zerosOf(budgets)) } : {});
 }
