@@ -281,11 +281,10 @@ export class Prover {
   ): Promise<InductionCounterexample | undefined> {
     const { instance, scope, pace } = this.#task;
     const { open, actions } = all;
-    const beyond = open.length > 0 ? Math.max(...FAR) : SECOND_OPINION.beyond;
-    const refute = (size: SmallSize) =>
+    const [beyond, refute] =
       open.length > 0
-        ? size.refuteObligations(open, SMALL_STEPS.later)
-        : size.refuteActions(actions, SECOND_OPINION.steps);
+        ? [Math.max(...FAR), (size: SmallSize) => size.refuteObligations(open, SMALL_STEPS.later)]
+        : [SECOND_OPINION.beyond, (size: SmallSize) => size.refuteActions(actions, SECOND_OPINION.steps)];
     const isLarge = (bounds: Assignments): boolean =>
       scope.free.some((name) => bounds[name]! > instance.bounds[name]! + beyond);
     const chosen = check.sizesOfNumbers.filter(isLarge).slice(0, SECOND_OPINION.sizes);
@@ -308,8 +307,11 @@ export class Prover {
     await pace.run(() => check.narrow());
     for (const { instance, action, occasion } of check.breaches.slice(0, MAX_CONFIRMED)) {
       const plain = new PlainInduction(instance, scope, all.unlimited);
-      const confirm = () => (action === undefined ? plain.atStart() : plain.from(occasion.state!, action));
-      const found = await pace.run(() => withinSteps(MAX_PLAIN_STEPS, confirm));
+      const found = await pace.run(() =>
+        action === undefined
+          ? plain.atStart()
+          : withinSteps(MAX_PLAIN_STEPS, () => plain.from(occasion.state!, action)),
+      );
       if (found !== undefined) return found;
     }
     return undefined;

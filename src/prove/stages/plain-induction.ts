@@ -15,7 +15,7 @@ import { watchedDraft } from "../../trace/watched-draft.ts";
 import type { InductionCounterexample, ProofScope } from "../../verdict/proof.ts";
 import { answersAreTrue, isSafe, isTree, isWellFormed } from "../ado/rules.ts";
 import { PlainSteps } from "../check/plain-steps.ts";
-import { tick } from "../logic/work.ts";
+import { tick, withinSteps } from "../logic/work.ts";
 import { exceedsCapacity, isOverflow } from "../system/overflows.ts";
 import { shrink } from "./shrink.ts";
 
@@ -67,10 +67,13 @@ export class PlainInduction {
     return false;
   }
 
-  /** A first state that fails a test.  @throws Error if `init` throws */
+  /** A first state that fails a test, if one is met within {@link MAX_PLAIN_STEPS}.  @throws Error if `init` throws */
   atStart(): InductionCounterexample | undefined {
+    return isListable(this.#instance.init) ? withinSteps(MAX_PLAIN_STEPS, () => this.#badStart()) : undefined;
+  }
+
+  #badStart(): InductionCounterexample | undefined {
     const { init, root, bounds } = this.#instance;
-    if (!isListable(init)) return undefined;
     try {
       for (const { after } of attempts(this.#instance, root.initial, init, this.#isLeftOut)) {
         tick();

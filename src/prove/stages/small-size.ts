@@ -18,7 +18,7 @@ import { SymbolicSystem } from "../system/symbolic-system.ts";
 import { type Branch, execute, type Hazard, isDefined, type Probe, Unprovable } from "../values/execution.ts";
 import type { Value } from "../values/value.ts";
 import type { Setting } from "./all-sizes.ts";
-import { MAX_PLAIN_STEPS, PlainInduction } from "./plain-induction.ts";
+import { PlainInduction } from "./plain-induction.ts";
 import { asState, readerOf } from "./plain-state.ts";
 
 /** A set with a large domain has at least so many slots for elements, and more than any bound. */
@@ -118,8 +118,8 @@ export class SmallSize {
     steps: number,
   ): Promise<InductionCounterexample | undefined> {
     const names = some.map(({ name }) => name);
-    const atStart = () => withinSteps(MAX_PLAIN_STEPS, () => this.#plain.atStart());
-    return firstFound([...new Set(some.map(({ action }) => action))], (action) =>
+    const atStart = () => this.#plain.atStart();
+    return firstFound(distinct(some.map(({ action }) => action)), (action) =>
       action === undefined ? this.#setting.pace.run(atStart) : this.#refute(action, steps, names),
     );
   }
