@@ -48,6 +48,13 @@ describe("a part that is used as another type than a later call gives it", () =>
     });
   });
 
+  test("is told apart from a map with other keys", () => {
+    const { warnings } = outcomeOf(looking(`m := []; m["a"] := 1; ${setIf("x[0] == m")}`, "([1], 2)"));
+    expect(warnings).toEqual([
+      expect.stringContaining("this element is [int] with keys or parameters of another type"),
+    ]);
+  });
+
   test("gives no verdict where an operation meets the wrong kind of value", () => {
     expect(outcomeOf(looking(setIf("x[0] + 1 == 2"), '["a"]')).fault).toContain('this is "a", not a number');
   });

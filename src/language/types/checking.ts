@@ -97,7 +97,10 @@ export class Checking {
   /** Makes the types the same, or says how they differ. */
   #unify(found: Type, wanted: Type, of: string): string | undefined {
     const [isName, wasName] = [typeName(this.unifier, found), typeName(this.unifier, wanted)];
-    return this.unifier.unify(found, wanted) ? undefined : `${of} is ${isName}, not ${wasName}`;
+    if (this.unifier.unify(found, wanted)) return undefined;
+    return isName === wasName
+      ? `${of} is ${isName} with keys or parameters of another type`
+      : `${of} is ${isName}, not ${wasName}`;
   }
 
   /** Asks `question` now, and again whenever more may be known, until it is settled. */
