@@ -1,3 +1,4 @@
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
@@ -138,4 +139,15 @@ test("a built-in model is known by its name and revision, and not by its code", 
   ].map((reference) => moduleDigest({ ...reference, export: "default" }));
   const [first, ...others] = await Promise.all(digests);
   expect(others.map((digest) => digest === first)).toEqual([true, false]);
+});
+
+test("a package without a manifest counts by its code", async () => {
+  const digestWith = (top: number): Promise<string> => {
+    const cwd = folder({ "m.js": 'export { top as default } from "limits";' });
+    mkdirSync(join(cwd, "node_modules/limits"), { recursive: true });
+    writeFileSync(join(cwd, "node_modules/limits/index.js"), `export const top = ${top};`);
+    return moduleDigest({ module: pathToFileURL(join(cwd, "m.js")).href, export: "default" });
+  };
+  expect(await digestWith(2)).toBe(await digestWith(2));
+  expect(await digestWith(2)).not.toBe(await digestWith(3));
 });
