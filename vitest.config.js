@@ -87,7 +87,9 @@ export default defineConfig({
           name: "slow",
           include: tests.filter(isSlow),
           testTimeout: 1_800_000,
-          maxWorkers: 2,
+          // Many of these wait for a time limit or a silent process. A third file keeps two cores busy meanwhile.
+          maxWorkers: 3,
+          sequence: { groupOrder: 1 },
           expect: { poll: { timeout: 300_000 } },
         },
       },
