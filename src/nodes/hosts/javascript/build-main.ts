@@ -21,9 +21,12 @@ async function build(): Promise<Building> {
     statSync(file, { throwIfNoEntry: false })?.isFile(),
   );
   const files = used.filter((file) => packageOf(file) === undefined).sort();
-  const packages = [...new Set(used.flatMap((file) => packageOf(file) ?? []))].map(versionOf).sort();
+  const installed = used.filter((file) => packageOf(file) !== undefined);
+  const packages = [...new Set(installed.map((file) => packageOf(file)!))].map(versionOf).sort();
   const digest = digestOf(dirname(setup.harness), files, [packages, setup.random ?? null]);
-  return { digest, files, hasDump: harness.dump !== undefined };
+  // A patch keeps a package's version. Where a package lies depends on the installer, so that is left out.
+  const contents = installed.map((file) => digestOf(packageOf(file)!, [file], null)).sort();
+  return { digest, executableDigest: digestOf("", [], contents), files, hasDump: harness.dump !== undefined };
 }
 
 async function writeBundle(files: Set<string>): Promise<void> {

@@ -123,14 +123,13 @@ function build(setup: Setup): BuiltHarness {
     );
   const building: Building = JSON.parse(printed.slice(printed.lastIndexOf("\n")));
   if ("problem" in building) throw new HostError(building.problem);
-  const { digest, files, hasDump } = building;
+  const { hasDump, ...code } = building;
   const child = fileURLToPath(new URL("./child-main.js", import.meta.url));
   return {
     command: [process.execPath, child, JSON.stringify(setup)],
     folder: process.cwd(),
     env: ENVIRONMENT,
-    digest,
-    files,
+    ...code,
     assumptions: [
       hasDump ? `${DUMP_IS_WHOLE}, and ${UNSHARED}` : `${UNSHARED}, and ${NONE_UNSEEN}`,
       "other random numbers, process ids and clock readings than the host's lead to no other behaviour",
