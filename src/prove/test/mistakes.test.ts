@@ -28,6 +28,10 @@ test.for([
   [large("if (head.sender !== 0) return false;"), "sender is not a field"],
   [large("if (s.logs[0] !== s.logs[1]) return false;"), "never the same object"],
   [`actions: {}, init: action({}, (s) => { if (nodes > 2) { ${LOST} } })`, "took a copy"],
+  [
+    "actions: { go: action({ length: id }, (s, given) => nodes > 2 && void Array.from(given)) }",
+    "Array.from on a record of the state, or on parameters",
+  ],
   [large("oneOf('a', 'a');"), "different names"],
   [large("return s.spent.crash > 0;"), "cannot read spent"],
   [
