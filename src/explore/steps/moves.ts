@@ -47,7 +47,13 @@ export interface MoveDescription {
 const MAX_CHOICES = 1024;
 const FIRST_CAPACITY = 64;
 
-type Numbered = { readonly name: string; readonly numbering: Numbering<unknown>; readonly address: Address };
+interface Numbered {
+  readonly name: string;
+  readonly numbering: Numbering<unknown>;
+  readonly address: Address;
+  /** The next parameter whose values the model's code computes. That code may rely on this one's filter. */
+  guarded?: string;
+}
 
 export class Moves {
   readonly moves: readonly MoveDescription[];
@@ -187,6 +193,7 @@ function shapeOf(instance: Instance, { parameters }: Transition): Shape {
     const isOpen = type !== undefined && internedIn(type).length > 0;
     if (numbering === undefined || isOpen || choices * numbering.count > MAX_CHOICES) {
       drawn.push(parameter);
+      if (domain.isComputed) for (const earlier of numbered) earlier.guarded ??= name;
     } else {
       choices *= numbering.count;
       numbered.push({ name, numbering, address });
@@ -244,20 +251,27 @@ function actionSource(
   const chosen = transition.makeChoice();
   const choice = unit.bind(chosen, "choice");
   const placeOf = (name: string): string => `${choice}[${JSON.stringify(name)}]`;
-  const tests = numbered.flatMap(({ name, numbering: { passes } }) =>
-    passes === undefined ? [] : [`unwritten(${unit.bind(passes, "passes")}(draft, ${placeOf(name)}))`],
-  );
-  const call = bodyCall(runs, transition, choice, words);
-  const answer = tests.length === 0 ? call : `${tests.join(" && ")} ? ${call} : false`;
+  const testBefore = (later?: string): string =>
+    numbered
+      .flatMap(({ name, numbering: { passes }, guarded }) =>
+        passes !== undefined && guarded === later
+          ? `unwritten(${unit.bind(passes, "passes")}(draft, ${placeOf(name)}))`
+          : [],
+      )
+      .join(" && ");
+  const [test, call] = [testBefore(), bodyCall(runs, transition, choice, words)];
   const drawing = drawn.reduceRight(
-    (inner, { name, domain, address }) =>
-      domain.loopSource(
+    (inner, { name, domain, address }) => {
+      const loop = domain.loopSource(
         unit,
         words,
         address,
         (code, value) => `${choosingSource(unit, chosen, [name, domain], { code, value })} ${inner}`,
-      ),
-    visit(answer),
+      );
+      const guard = testBefore(name);
+      return guard === "" ? loop : `if (${guard}) { ${loop} }`;
+    },
+    visit(test === "" ? call : `${test} ? ${call} : false`),
   );
   const [one, list] = [unit.fresh(`one_${transition.name}`), unit.fresh(`list_${transition.name}`)];
   const number = numbered.reduce((sum, { numbering: { count } }, i) => `(${sum}) * ${count} + n${i}`, "0");

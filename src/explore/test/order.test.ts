@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { instantiate } from "../../model/instance.ts";
 import { type Model, model, system, type Vocabulary } from "../../model/model.ts";
 import { elementOf } from "../../schema/received.ts";
-import { array, flag, interned, messages, node, range, record, set } from "../../schema/schema.ts";
+import { array, flag, interned, list, messages, node, range, record, set } from "../../schema/schema.ts";
 import { type Exploration, explore } from "../explore.ts";
 import { findIndependence, NoOrder } from "../order.ts";
 import { findSymmetry } from "../reduce/interchangeable.ts";
@@ -44,6 +44,22 @@ describe("a search reduced by partial order", () => {
         }),
       },
       properties: { busy: always((s) => !s.isDone) },
+    }));
+    expect(reduced(made).ending).toBe("violation");
+  });
+
+  test("computes a parameter only if the filter of an earlier one passes", () => {
+    const made = system({ queue: list(flag(), 1), isTaken: flag() }, ({ action, always, chosen, where }) => ({
+      actions: {
+        put: action({}, (s) => s.queue.length === 0 && void s.queue.push(true)),
+        take: action(
+          { by: where(node(2), (s) => s.queue.length > 0), head: chosen((s) => [s.queue.at(0)]) },
+          (s, { head }) => {
+            s.isTaken = head;
+          },
+        ),
+      },
+      properties: { waits: always((s) => !s.isTaken) },
     }));
     expect(reduced(made).ending).toBe("violation");
   });
