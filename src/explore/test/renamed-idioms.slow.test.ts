@@ -46,6 +46,11 @@ test.each<[string, Rename]>([
 test.each<[string, Rename, RegExp]>([
   ["changes its argument", inPlace, /`rename` of .* threw/],
   [
+    "loses a field",
+    (log, image) => log.map(({ by }) => ({ by: image[by]!, turn: 0 })),
+    /`rename` of .* cannot be undone/,
+  ],
+  [
     "reorders fields",
     (log, image) => log.map(({ by, turn }) => ({ turn, by: image[by]! })),
     /symmetry is not possible/,

@@ -7,6 +7,7 @@ import { noted } from "../drafts/alarm.ts";
 import { OutOfRange } from "../drafts/errors.ts";
 import { Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
+import { equal } from "../equal.ts";
 import { addressSpace } from "../plain/address-space.ts";
 import { entry } from "../plain/entry.ts";
 import { hashConsJson, isHashConsed } from "../plain/hash-consing.ts";
@@ -32,12 +33,12 @@ export class DictionaryFull extends Error {
   }
 }
 
-/** Wraps an error thrown by a model's `rename` function. */
+/** A model's `rename` function throws, or loses a part of a value. */
 export class BrokenRename extends Error {
   override readonly name = "BrokenRename";
 
-  constructor(value: unknown, cause: unknown) {
-    super(`\`rename\` of ${JSON.stringify(value)} threw ${String(cause)}`, { cause });
+  constructor(value: unknown, how: string, options?: ErrorOptions) {
+    super(`\`rename\` of ${JSON.stringify(value)} ${how}`, options);
   }
 }
 
@@ -309,9 +310,21 @@ export class InternedType<V> extends Scalar<V> {
     const known = this.#images.get(image.join()) ?? [];
     this.#images.set(image.join(), known);
     return (number) => {
-      known[number] ??= this.encode(this.#renamed(this.decode(number), image), "");
+      known[number] ??= this.#imageOf(this.decode(number), image);
       return known[number];
     };
+  }
+
+  /** A `rename` that loses a part of a value would merge states that differ. */
+  #imageOf(value: V, image: readonly number[]): number {
+    const number = this.encode(this.#renamed(value, image), "");
+    const back = this.#renamed(
+      this.decode(number),
+      image.map((_, id) => image.indexOf(id)),
+    );
+    if (!equal(value, back))
+      throw new BrokenRename(value, `cannot be undone: it comes back as ${JSON.stringify(back)}`);
+    return number;
   }
 
   /** A memoized map from a value's number to its sign for `id`; only for a type with {@link IdsWithin.signOf}. */
@@ -327,7 +340,7 @@ export class InternedType<V> extends Scalar<V> {
     try {
       return this.ids!.rename(value, image);
     } catch (error) {
-      throw new BrokenRename(value, error);
+      throw new BrokenRename(value, `threw ${String(error)}`, { cause: error });
     }
   }
 
