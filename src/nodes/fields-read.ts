@@ -12,7 +12,9 @@ export function fieldsReadBy(properties: {
 }): Set<string> {
   const names = Object.values(properties).flatMap((property) => {
     const states = property?.kind === "step" ? [0, 1] : [0];
-    return Object.values<unknown>(property ?? {})
+    // An instance of a class inherits its test.
+    const { test } = (property ?? {}) as { readonly test?: unknown };
+    return Object.values<unknown>({ ...property, test })
       .filter((part): part is AnyFunction => typeof part === "function")
       .flatMap((code) => states.flatMap((position) => fieldsOf(wrapped.get(code) ?? code, position)));
   });

@@ -19,3 +19,8 @@ test.each([
   const own = new Function(...Object.keys(vocabulary), `return ${code};`)(...Object.values(vocabulary));
   expect(fieldsReadBy({ own })).toEqual(new Set(names.split(" ")));
 });
+
+test("a property that inherits its test reads what that reads", () => {
+  const own = Object.create(vocabulary.always((s) => (s as { network: boolean }).network));
+  expect(fieldsReadBy({ own })).toEqual(new Set(["network"]));
+});
