@@ -18,6 +18,8 @@ export interface BundleOptions {
   readonly outfile: string;
   /** Gets the files of the bundle, and the missing ones that it looks for. */
   readonly files: Set<string>;
+  /** By default, `console.log` and its like become `console.error`, since stdout belongs to the results. */
+  readonly keepsConsole?: boolean;
 }
 
 const CHATTER = ["log", "info", "debug", "dir", "table"];
@@ -26,7 +28,7 @@ const CHATTER = ["log", "info", "debug", "dir", "table"];
 export async function bundleModule(
   { build }: typeof import("esbuild"),
   path: string,
-  { outfile, files }: BundleOptions,
+  { outfile, files, keepsConsole }: BundleOptions,
 ): Promise<Bundle> {
   const { outputFiles } = await build({
     entryPoints: [resolve(path)],
@@ -41,8 +43,9 @@ export async function bundleModule(
     sourcemap: "external",
     write: false,
     logLevel: "silent",
-    // stdout belongs to the results.
-    define: Object.fromEntries(CHATTER.map((method) => [`console.${method}`, "console.error"])),
+    define: keepsConsole
+      ? {}
+      : Object.fromEntries(CHATTER.map((method) => [`console.${method}`, "console.error"])),
     banner: { js: requireBeside(resolve(path)) },
     plugins: [engine, installedPackages, noting(files), ownPlaces],
   });

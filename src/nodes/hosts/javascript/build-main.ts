@@ -31,7 +31,11 @@ async function build(): Promise<Building> {
 
 async function writeBundle(files: Set<string>): Promise<void> {
   const outfile = `${setup.harness}.mjs`;
-  const { code, map } = await bundleModule(await import("esbuild"), setup.harness, { outfile, files });
+  const { code, map } = await bundleModule(await import("esbuild"), setup.harness, {
+    outfile,
+    files,
+    keepsConsole: true,
+  });
   const revealed = reveal({ code, mappings: map.mappings }, HARNESS_FILE);
   writeFileSync(bundleOf(setup), revealed.code);
   writeFileSync(`${bundleOf(setup)}.map`, JSON.stringify({ ...map, mappings: revealed.mappings }));

@@ -14,6 +14,17 @@ export const node = {
   observe: () => ({}),
 };`;
 
+test("a harness that replaces console.log hears what a package logs", () => {
+  const host = hostOf({
+    "harness.js": harnessOf(
+      'import warn from "noisy"; console.log = (text) => { throw new Error(text); };',
+      "warn",
+    ),
+    "node_modules/noisy/index.js": 'module.exports = () => console.log("lost an entry");',
+  });
+  expect(() => host.run([start(), message("warn")])).toThrow("lost an entry");
+});
+
 describe("each node has its own variable, which its dump shows,", () => {
   const host = hostOf({
     "harness.js": harnessOf(
