@@ -19,7 +19,7 @@ import { unobservedFields } from "./verify/unobserved-fields.ts";
 import { whyRequestsAreUnseen } from "./verify/unseen-requests.ts";
 
 const SYMMETRIC =
-  "the nodes differ only in their numbers, and no code, request or property names one, breaks a tie by their order or computes with them other than to go round the ring, so the first timer may as well fire at n1";
+  "the nodes differ only in their numbers, and no code, request or property names one, depends on their order in a tie or a loop, or computes with them other than to go round the ring, so the first timer may as well fire at n1";
 const RECOVERS_IN_ANY_ORDER =
   "the test of recovers, which goes through the nodes by their numbers, would end alike if it began at another";
 const SAME_TWICE =

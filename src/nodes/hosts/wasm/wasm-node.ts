@@ -81,7 +81,7 @@ export class WasmNode {
       this.#omit.length > 0 && NO_STALE_COPIES,
       sandbox.imports("clock_time_get") && ONE_CLOCK,
       sandbox.imports("clock_time_get") && sandbox.imports("advance_clock") && CLOCK_STARTS_OVER,
-      "other random numbers than those of the host or of a fixed seed lead to no other behaviour",
+      "other random numbers and seeds of hash maps lead to no other behaviour, nor do equal ones: C's `rand` gives each node its own numbers, whatever its seed",
       this.#mayMissConstructors && NO_CONSTRUCTORS,
     ].filter((assumption) => assumption !== false);
   }
