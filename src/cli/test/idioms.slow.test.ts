@@ -119,6 +119,7 @@ test("A model in hand, which has no probes, is refused in late states too", asyn
 
 test.each([
   "all[at] = EMPTY",
+  "all[at] &&= EMPTY",
   "[all[at] = EMPTY] = []",
   "({ EMPTY: all[at] } = { EMPTY })",
   "all.splice(at, 1, EMPTY)",

@@ -23,6 +23,8 @@ export function instrument({ code, mappings }: MappedCode): MappedCode {
 
 const COMPARISONS = ["===", "!==", "==", "!="];
 const LOGICAL = ["&&=", "||=", "??="];
+/** The assignments that can replace a row, which is never falsy. */
+const STORING = ["=", "&&="];
 const SEARCHES = ["includes", "indexOf", "lastIndexOf"];
 /** Expressions that are never an object of the state or a constant. */
 const PRIMITIVE = ["Literal", "TemplateLiteral", "UnaryExpression", "UpdateExpression", "BinaryExpression"];
@@ -48,7 +50,11 @@ class Probes {
 
   #plan(node: AnyNode): void {
     const { type } = node;
-    if (type === "AssignmentExpression" && node.operator === "=" && !PRIMITIVE.includes(node.right.type))
+    if (
+      type === "AssignmentExpression" &&
+      STORING.includes(node.operator) &&
+      !PRIMITIVE.includes(node.right.type)
+    )
       this.#target(node.left);
     if (type === "BlockStatement") this.#statements(node.body);
     else if (type === "SwitchCase") this.#statements(node.consequent);
