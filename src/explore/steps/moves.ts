@@ -51,7 +51,7 @@ interface Numbered {
   readonly name: string;
   readonly numbering: Numbering<unknown>;
   readonly address: Address;
-  /** The next parameter whose values the model's code computes. That code may rely on this one's filter. */
+  /** The next parameter that is not numbered. Its code may rely on this one's filter. */
   guarded?: string;
 }
 
@@ -193,7 +193,7 @@ function shapeOf(instance: Instance, { parameters }: Transition): Shape {
     const isOpen = type !== undefined && internedIn(type).length > 0;
     if (numbering === undefined || isOpen || choices * numbering.count > MAX_CHOICES) {
       drawn.push(parameter);
-      if (domain.isComputed) for (const earlier of numbered) earlier.guarded ??= name;
+      for (const earlier of numbered) earlier.guarded ??= name;
     } else {
       choices *= numbering.count;
       numbered.push({ name, numbering, address });
