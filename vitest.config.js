@@ -35,7 +35,7 @@ delete process.env.NODE_EXTRA_CA_CERTS;
 const shared = {
   pool: "forks",
   experimental: { viteModuleRunner: false, nodeLoader: false },
-  // The flags that the command runs under, and fewer collections: two files at a time leave no core for V8's own threads.
+  // The flags that the command runs under, and fewer collections: several files at a time leave no core for V8's own threads.
   execArgv: ["--require", "./bin/engine-flags.js", "--min-semi-space-size=32", "--single-threaded-gc"],
   globalSetup: "dist/src/test/fixtures/folder.js",
   setupFiles: "dist/src/test/fixtures/seed.js",
