@@ -99,12 +99,10 @@ function arrayFrom(source: Value, make?: Value): Value {
     }
     if (!(one instanceof Fields) || one.names.join() !== "length")
       refuse("a proof can follow Array.from only on what a loop can go through, and on { length }");
-    // It would read indices, which a search reports as fields that are not there.
-    if (one.isStored || one.onAbsence)
-      refuse(
-        "a proof cannot follow Array.from on a record of the state, or on parameters: write { length: … }",
-      );
-    const all = positions(integer(field(one.frozen(), "length")));
+    const length = integer(field(one.frozen(), "length"));
+    // The real function reads indices that are not there. That is a mistake with parameters, or a record of the state.
+    one.read(length);
+    const all = positions(length);
     if (make === undefined) return mapped(all, () => undefined);
     return collect(all, undefined, (position) => List.of([call(make, undefined, position)]));
   });

@@ -24,6 +24,7 @@ import { execute, hazard, type Remains, refuse, where } from "../values/executio
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { interval, renamed, variablesOf } from "../values/segment.ts";
+import { requirePrintable } from "../values/texts.ts";
 import {
   fixedText,
   holdsOf,
@@ -238,6 +239,7 @@ function specifiedClaims({ name: owner, view, formula }: Refinement, specificati
     const isExplained = (explanation: Value): Term => {
       const [events, why] = [field(explanation, "events"), field(explanation, "why")];
       const isText = (value: Value): Term => holdsOf(value, (one) => literal(typeOf(one) === "string"));
+      requirePrintable(events);
       const hasEvents = holdsOf(events, (one) => literal(one instanceof List));
       const hasStrayText = holdsOf(explanation, (one) => {
         if (one instanceof Opaque) refuse(`explain answers ${one.noun}: a proof needs a plain object`);

@@ -28,15 +28,16 @@ test.for([
   [large("if (head.sender !== 0) return false;"), "sender is not a field"],
   [large("if (s.logs[0] !== s.logs[1]) return false;"), "never the same object"],
   [`actions: {}, init: action({}, (s) => { if (nodes > 2) { ${LOST} } })`, "took a copy"],
-  [
-    "actions: { go: action({ length: id }, (s, given) => nodes > 2 && void Array.from(given)) }",
-    "Array.from on a record of the state, or on parameters",
-  ],
   [large("oneOf('a', 'a');"), "different names"],
   [large("return s.spent.crash > 0;"), "cannot read spent"],
   [
     `actions: { go: action({ job: chosen(() => jobs) }, (s, { job }) => nodes > 2 && !job.isUrgnet) }`,
     "isUrgnet is not a field",
+  ],
+  [
+    `actions: { go: action({}, (s) => void (s.last = null)) },
+      properties: { p: refines({ initial() {}, events: [], print: () => [], explain: () => ({ events: [{ toString: 1 }] }) }, (s) => s.last) }`,
+    "an object with toString",
   ],
   [
     `actions: {}, properties: { "p/view": always(() => true), p: refines(adoSpecification(), () => ({ rounds: [], answers: [] })) }`,
@@ -85,6 +86,12 @@ test.for([
   ["return (s.last ?? { id: 0 }).di === 0;", /lacks: go$/],
 ] as const)("the verdict names %s", async ([body, text]) => {
   expect(await assumedWith(body)).toEqual([expect.stringMatching(text)]);
+});
+
+test("the verdict names Array.from of what may be a record of the state", async () => {
+  const parts = "actions: { go: action({}, (s) => nodes > 2 && void Array.from(s.like ?? { length: 0 })) }";
+  const source = sourceOf({ state: "owner: id, like: option(record({ length: range(1, 2) }))", parts });
+  expect(await assumedFor(instantiate(modelFrom(source)))).toEqual([expect.stringMatching(/lacks: go$/)]);
 });
 
 test("the verdict names a missing field of what may be a chosen record", async () => {
