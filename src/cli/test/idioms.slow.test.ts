@@ -121,6 +121,7 @@ test.each([
   "all[at] = EMPTY",
   "all[at] &&= EMPTY",
   "[all[at] = EMPTY] = []",
+  "[...[all[at]]] = [EMPTY]",
   "({ EMPTY: all[at] } = { EMPTY })",
   "all.splice(at, 1, EMPTY)",
   "all.fill(EMPTY, at, at + 1)",

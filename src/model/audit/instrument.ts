@@ -76,6 +76,7 @@ class Probes {
     else if (node?.type === "ObjectPattern") for (const property of node.properties) this.#target(property);
     else if (node?.type === "Property") this.#target(node.value);
     else if (node?.type === "AssignmentPattern") this.#target(node.left);
+    else if (node?.type === "RestElement") this.#target(node.argument);
     else if (node?.type === "MemberExpression" && node.computed && node.object.type !== "Super")
       this.#wrap(node.object, " $probeTarget((", "))");
   }
