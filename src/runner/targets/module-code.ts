@@ -1,10 +1,10 @@
 /** Finds the files that a model's module is made of, by bundling it without the engine and installed packages. */
 
-import { existsSync, readFileSync } from "node:fs";
 import { isAbsolute, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "esbuild";
 import { engineFiles, engineNameOf } from "../../model/bundling/engine-modules.ts";
+import { manifestIn } from "../../model/bundling/manifest.ts";
 import { isEngineFile } from "../../model/stack.ts";
 import { entry } from "../../schema/plain/entry.ts";
 
@@ -87,9 +87,8 @@ const leaveOut = (hasWorkspace: boolean, names: ExternalNames): Plugin => ({
       const found = isUrl
         ? named
         : (await build.resolve(path, { kind, resolveDir, pluginData: leaveOut })).path;
-      const installed = found.includes(NODE_MODULES) ? versioned(found) : undefined;
-      if (installed !== undefined) return external(installed);
-      // A package of the workspace or without a manifest, or an alias, is the user's own code: it changes without a new version.
+      if (found.includes(NODE_MODULES)) return external(versioned(found));
+      // A package of the workspace, or an alias, is the user's own code: it changes without a new version.
       const isOwn = isLocal || (hasWorkspace && isAbsolute(found) && !isEngineFile(found));
       return isOwn ? undefined : external(path);
     });
@@ -98,14 +97,12 @@ const leaveOut = (hasWorkspace: boolean, names: ExternalNames): Plugin => ({
 
 const NODE_MODULES = `${sep}node_modules${sep}`;
 
-/** `name@1.2.3/file.js`; `undefined` if its package has no manifest. */
-function versioned(file: string): string | undefined {
+/** `name@1.2.3/file.js` */
+function versioned(file: string): string {
   const at = file.lastIndexOf(NODE_MODULES) + NODE_MODULES.length;
   const parts = file.slice(at).split(sep);
   const name = parts.slice(0, parts[0]!.startsWith("@") ? 2 : 1);
   const rest = parts.slice(name.length);
-  const manifest = join(file.slice(0, at), ...name, "package.json");
-  if (!existsSync(manifest)) return undefined;
-  const { version } = JSON.parse(readFileSync(manifest, "utf8")) as { version?: string };
-  return [`${name.join("/")}@${version}`, ...rest].join("/");
+  const manifest = manifestIn(join(file.slice(0, at), ...name));
+  return [`${name.join("/")}@${manifest?.version}`, ...rest].join("/");
 }

@@ -1,8 +1,9 @@
 /** The process that bundles a harness into its folder, loads it once, and prints a {@link Building}. */
 
-import { existsSync, readFileSync, statSync, writeFileSync, writeSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { statSync, writeFileSync, writeSync } from "node:fs";
+import { dirname } from "node:path";
 import { bundleModule, bundleProblem } from "../../../model/bundling/bundle-module.ts";
+import { manifestIn } from "../../../model/bundling/manifest.ts";
 import { HostError } from "../host.ts";
 import { digestOf } from "../process/toolchain.ts";
 import { reveal } from "./graph/reveal.ts";
@@ -45,10 +46,8 @@ const packageOf = (file: string): string | undefined =>
   /^.*node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0];
 
 function versionOf(folder: string): string {
-  const manifest = join(folder, "package.json");
-  if (!existsSync(manifest)) return "";
-  const { name, version } = JSON.parse(readFileSync(manifest, "utf8"));
-  return `${name}@${version}`;
+  const manifest = manifestIn(folder);
+  return manifest === undefined ? "" : `${manifest.name}@${manifest.version}`;
 }
 
 function explain(error: unknown): Building {

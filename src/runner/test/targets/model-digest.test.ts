@@ -141,13 +141,17 @@ test("a built-in model is known by its name and revision, and not by its code", 
   expect(others.map((digest) => digest === first)).toEqual([true, false]);
 });
 
-test("a package without a manifest counts by its code", async () => {
-  const digestWith = (top: number): Promise<string> => {
-    const cwd = folder({ "m.js": 'export { top as default } from "limits";' });
-    mkdirSync(join(cwd, "node_modules/limits"), { recursive: true });
-    writeFileSync(join(cwd, "node_modules/limits/index.js"), `export const top = ${top};`);
+test.for([
+  [undefined, "{}"],
+  ['\uFEFF{ "version": "1.0.0" }', '{ "version": "1.0.0" }'],
+])("a package whose manifest is %j counts as with %s", async (manifests) => {
+  const digests = manifests.map((manifest) => {
+    const cwd = folder({ "m.js": 'export { default } from "limits";' });
+    const installed = join(cwd, "node_modules/limits");
+    mkdirSync(installed, { recursive: true });
+    writeFileSync(join(installed, "index.js"), "module.exports = 2;");
+    if (manifest !== undefined) writeFileSync(join(installed, "package.json"), manifest);
     return moduleDigest({ module: pathToFileURL(join(cwd, "m.js")).href, export: "default" });
-  };
-  expect(await digestWith(2)).toBe(await digestWith(2));
-  expect(await digestWith(2)).not.toBe(await digestWith(3));
+  });
+  expect(await digests[0]).toBe(await digests[1]);
 });
