@@ -53,7 +53,7 @@ class Probes {
     if (
       type === "AssignmentExpression" &&
       STORING.includes(node.operator) &&
-      !PRIMITIVE.includes(node.right.type)
+      (node.left.type.endsWith("Pattern") || !PRIMITIVE.includes(node.right.type))
     )
       this.#target(node.left);
     if (type === "BlockStatement") this.#statements(node.body);
