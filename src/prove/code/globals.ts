@@ -146,7 +146,7 @@ const OBJECT = functions("Object", {
   assign: [
     "object ...object",
     (target, sources: List) => {
-      const object = expecting(target, "an object", (one) => one instanceof Thing);
+      const object = expecting(target, "an object", (one) => one instanceof Thing && one.type === "object");
       for (const source of sources.fixedItems())
         entriesOf(source, (name, value) => void writeMember(object, name, value));
       return object;

@@ -1,7 +1,7 @@
 /** The engine's own functions, for symbolic values: `system` with its words, and what bodies and properties import. */
 
 import { branch } from "../../ado/ado-r.ts";
-import { system } from "../../model/model.ts";
+import { system, vocabulary } from "../../model/model.ts";
 import { adoOptionsOf, adoSpecification, matchesBranch } from "../../refine/refines-ado.ts";
 import { systemWithHistory } from "../../refine/with-history.ts";
 import type { Domain } from "../../schema/domain.ts";
@@ -96,7 +96,7 @@ const DECLARING = declarations("muchado", {
   system: [
     "types callback",
     (fields, parts) => {
-      const made = call(parts, new Fields(WORDS));
+      const made = call(parts, new Fields(Object.keys(vocabulary).map((name) => [name, WORDS.get(name)!])));
       const state = recordType(entriesIn(fields));
       return distribute(made, (one) => new Fields([["state", state], ...entriesIn(one)]));
     },

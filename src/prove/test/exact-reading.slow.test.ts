@@ -130,6 +130,7 @@ test("such a name is refused even if the variable outside holds a function of th
 
 test.for([
   ["a global class under another name", "return kind === Number;", "has no source"],
+  ["a number that Object.assign would box", "Object.assign(Math.min(), {});", "needs an object"],
   [
     "a template that changes the array in it",
     `const all = id.values(); return \`\${all}\${(all.pop(), "")}\` === all.join();`,

@@ -50,6 +50,16 @@ test.for([
   });
 });
 
+test("the words of a system are listed in their real order", async () => {
+  const parts =
+    "actions: { go: action({}, (s) => void (s.owner = Object.keys(words)[4] === 'refines' ? 1 : 0)) }";
+  const source = sourceOf({ state: "owner: id", parts }).replace(
+    /\(\{ action, [^}]*\}\)/,
+    "(words, { action } = words)",
+  );
+  expect((await checked(instantiate(modelFrom(source)), EFFORT)).summary.steps).toBeGreaterThan(0);
+});
+
 test("an explanation that is an instance of a class is refused", async () => {
   const source = sourceOf({
     state: "owner: id",
