@@ -80,6 +80,8 @@ export class Prover {
   readonly #soughtUpTo: { [bound: string]: number } = {};
   /** The properties outside the proof whose code could not be followed. */
   #unread: readonly string[] = [];
+  /** Assumptions that exclude the sizes with a branch that the check cannot reach. */
+  #beyondCheck: readonly string[] = [];
   #stage = "translating";
 
   constructor(task: ProofTask) {
@@ -106,6 +108,7 @@ export class Prover {
         "these properties change nothing outside the state, as sorting a shared array would",
         this.#unread,
       ),
+      ...this.#beyondCheck,
       ...(this.#all ? assumedOf(this.#all, this.#task.instance) : []),
       IS_EXACT,
     ];
@@ -163,9 +166,8 @@ export class Prover {
     if (check.breaches.length === 0) await all.tryOpen(ALL);
     this.#stage = CHECKING;
     if (all.open.length === 0) {
-      await new MissedBranches(check, all, this.#task, (at, use) => this.#at(at, use, WRITING.seek)).seek(
-        instance.bounds,
-      );
+      const missed = new MissedBranches(check, all, this.#task, (at, use) => this.#at(at, use, WRITING.seek));
+      this.#beyondCheck = await missed.seek(instance.bounds);
       await pace.run(() => check.varyWitnesses());
     }
     // A sampled state may be far larger than a counterexample needs to be.

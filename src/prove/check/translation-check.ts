@@ -137,6 +137,11 @@ export class TranslationCheck {
     }
   }
 
+  /** The sizes at which states were compared. */
+  get tried(): Assignments[] {
+    return [...this.#trials.values()].flatMap((trial) => (trial ? [trial.instance.bounds] : []));
+  }
+
   /** The ways of the model's own code that no comparison has taken, or only one that ended in an error. */
   get missed(): Way[] {
     return this.#bench.coverage.ways.filter((way) => isMissed(way) && way.place.isOfModel());
@@ -210,7 +215,7 @@ export class TranslationCheck {
       of === "condition" || (of === "loop" && !isImpossible);
     const untaken = this.missed.filter((way) => !way.isTakenInError && isWay(way));
     return {
-      sizes: [...this.#trials.values()].filter((trial) => trial !== undefined).length,
+      sizes: this.tried.length,
       ...counts,
       branches: coverage.ways.filter((way) => way.place.isOfModel() && isWay(way)).length,
       untaken: [...new Set(untaken.map(({ place, outcome }) => placed(place, outcome)))],

@@ -1,16 +1,18 @@
 /** Has the solver find sizes and states for the branches that random states have missed, and compares the translation there. */
 
-import type { Assignments } from "../../model/assignments.ts";
+import { type Assignments, assignmentsText } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
 import { distinct, isSame } from "../../schema/plain/same.ts";
 import { type InState, isMissed, type Way } from "../check/coverage.ts";
 import { attempt, isOfType } from "../check/plain-steps.ts";
 import type { TranslationCheck } from "../check/translation-check.ts";
 import type { Sample, Trial } from "../check/trial.ts";
-import { or } from "../logic/formulas.ts";
+import { and, atMost, or } from "../logic/formulas.ts";
 import { forSome, skolemized } from "../logic/goals.ts";
 import { LEVELS } from "../logic/sizes.ts";
+import { literal, type Term } from "../logic/term.ts";
 import { describes } from "../values/concrete.ts";
+import { placed } from "../values/execution.ts";
 import type { AllSizes, Setting } from "./all-sizes.ts";
 import type { Found, SmallSize } from "./small-size.ts";
 
@@ -41,8 +43,12 @@ export class MissedBranches {
     this.#at = at;
   }
 
-  /** @param bounds those of the search.  @throws Difference */
-  async seek(bounds: Assignments): Promise<void> {
+  /**
+   * @param bounds those of the search
+   * @returns an assumption for each branch that needs a size which is too large for the check
+   * @throws Difference
+   */
+  async seek(bounds: Assignments): Promise<string[]> {
     const [check, { pace }] = [this.#check, this.#setting];
     const ways = check.missed
       .filter((way) => !way.isTakenInError || originsOf(way).length > 0)
@@ -63,18 +69,41 @@ export class MissedBranches {
       await pace.run(() => check.sampleAt(size));
       await this.#seekAt(size, ways);
     }
+    const beyond: string[] = [];
+    for (const [i, way] of left.entries()) {
+      if (await this.#needsTooLarge(way, sizes[i]!))
+        beyond.push(
+          `the sizes are too small for this branch, since those like ${assignmentsText(sizes[i]!)} are too large to check its translation: ${placed(way.place, way.outcome)}`,
+        );
+    }
+    return beyond;
+  }
+
+  /** Whether `size` is too large for the check, and the code cannot go this way at or below any size that it has tried. */
+  async #needsTooLarge(way: Way, size: Assignments): Promise<boolean> {
+    const [check, { system }, { scope, pace }] = [this.#check, this.#all, this.#setting];
+    if (!isSought(way) || (await pace.run(() => check.trialAt(size))) !== undefined) return false;
+    const isUpTo = (most: Assignments): Term =>
+      and(...scope.free.map((name) => atMost(system.bounds.get(name)!, literal(most[name]!))));
+    return (await this.#ask([way], or(...check.tried.map(isUpTo)))).outcome === "unsat";
+  }
+
+  /** Asks for bounds at which the code goes one of some ways. */
+  #ask(ways: readonly Way[], ...conditions: readonly Term[]) {
+    const visits = ways.flatMap((way) => way.visits);
+    const [{ system }, { scope, queries }] = [this.#all, this.#setting];
+    return queries.ask(
+      [system.setup.term, skolemized(or(...visits.map(({ when }) => forSome(when)))), ...conditions],
+      { steps: STEPS.size, level: LEVELS.counts, options: { "smt.mbqi": true } },
+      scope.free.map((name) => system.bounds.get(name)!),
+    );
   }
 
   /** Bounds at which the code may go one of some ways. If the solver cannot tell, they are somewhat larger ones. */
   async #sizeFor(ways: readonly Way[], bounds: Assignments): Promise<Assignments> {
     if (!ways.some(isSought)) return bounds;
-    const visits = ways.flatMap((way) => way.visits);
-    const [{ system }, { scope, queries }] = [this.#all, this.#setting];
-    const { outcome, values } = await queries.ask(
-      [system.setup.term, skolemized(or(...visits.map(({ when }) => forSome(when))))],
-      { steps: STEPS.size, level: LEVELS.counts, options: { "smt.mbqi": true } },
-      scope.free.map((name) => system.bounds.get(name)!),
-    );
+    const { scope } = this.#setting;
+    const { outcome, values } = await this.#ask(ways);
     for (const way of ways) way.isImpossible = outcome === "unsat";
     const free = scope.free.map((name, i) => [name, outcome === "sat" ? values[i] : bounds[name]! + 2]);
     return { ...bounds, ...Object.fromEntries(free) };

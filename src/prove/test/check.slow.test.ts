@@ -101,6 +101,20 @@ describe("the check of a translation", () => {
     expect((await checked(instantiate(model), { sizes: 1 })).uncompared).toEqual(["long"]);
   });
 
+  test.for([
+    [20, undefined],
+    [50000, expect.stringMatching(/^the sizes are too small for this branch.* nodes=50000 .*is true$/)],
+  ] as const)("says if it cannot try a branch that needs %i nodes", async ([least, assumed]) => {
+    const proof = await prove(
+      modelWith(`if (nodes >= ${least}) s.isOn = id.values().includes(to);`),
+      OPTIONS,
+    );
+    expect([proof.verdict, proof.assumptions!.find((text) => text.includes("too small"))]).toEqual([
+      "proved",
+      assumed,
+    ]);
+  });
+
   test("stops a proof if a built-in function is not what it should be", async () => {
     const { trunc } = Math;
     Math.trunc = (number) => (number === 6.5 ? 7 : trunc(number));
