@@ -2,6 +2,7 @@
 
 import { elementsOf, UNORDERED } from "./drafts/collection.ts";
 import { Misread } from "./drafts/errors.ts";
+import { isKeyOf } from "./plain/same.ts";
 
 const isUnordered = (value: object): boolean =>
   UNORDERED in value || (Symbol.toStringTag in value && (value instanceof Set || value instanceof Map));
@@ -33,9 +34,11 @@ function isEqual(a: unknown, b: unknown): boolean {
     }
     return true;
   }
-  const names = Object.keys(a);
+  const [names, others] = [Object.keys(a), Object.keys(b)];
   return (
-    names.length === Object.keys(b).length &&
-    names.every((name) => Object.hasOwn(b, name) && isEqual(a[name as never], b[name as never]))
+    names.length === others.length &&
+    names.every(
+      (name, i) => (others[i] === name || isKeyOf(b, name)) && isEqual(a[name as never], b[name as never]),
+    )
   );
 }

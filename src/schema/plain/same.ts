@@ -38,15 +38,20 @@ export function isSameData(a: unknown, b: unknown): boolean {
   }
   if (hasJson(a) || hasJson(b)) return isSameJson(a, b);
   if (!isRecord(a) || !isRecord(b)) return JSON.stringify(a) === JSON.stringify(b);
+  const others = Object.keys(b);
   let names = 0;
   for (const name of Object.keys(a)) {
     if (a[name] === undefined) continue;
-    if (!Object.hasOwn(b, name) || !isSameData(a[name], b[name])) return false;
+    if ((others[names] !== name && !isKeyOf(b, name)) || !isSameData(a[name], b[name])) return false;
     names++;
   }
-  for (const name of Object.keys(b)) if (b[name] !== undefined) names--;
+  for (const name of others) if (b[name] !== undefined) names--;
   return names === 0;
 }
+
+/** Whether `Object.keys` lists a name. It does not list all own fields: a state has `spent` and its history besides. */
+export const isKeyOf = (object: object, name: string): boolean =>
+  Object.prototype.propertyIsEnumerable.call(object, name);
 
 const hasJson = (value: unknown): boolean =>
   typeof value === "object" && value !== null && "toJSON" in value && typeof value.toJSON === "function";

@@ -7,12 +7,12 @@ import { noted } from "../drafts/alarm.ts";
 import { OutOfRange } from "../drafts/errors.ts";
 import { Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
-import { equal } from "../equal.ts";
 import { addressSpace } from "../plain/address-space.ts";
 import { entry } from "../plain/entry.ts";
 import { hashConsJson, isHashConsed } from "../plain/hash-consing.ts";
 import { hashText } from "../plain/hash-text.ts";
 import { asJson } from "../plain/json.ts";
+import { isSameData } from "../plain/same.ts";
 import type { NodeType } from "./values.ts";
 
 /** The total length of JSON text that one dictionary can hold, in characters. */
@@ -322,7 +322,7 @@ export class InternedType<V> extends Scalar<V> {
       this.decode(number),
       image.map((_, id) => image.indexOf(id)),
     );
-    if (!equal(value, back))
+    if (!isSameData(value, back))
       throw new BrokenRename(value, `cannot be undone: it comes back as ${JSON.stringify(back)}`);
     return number;
   }

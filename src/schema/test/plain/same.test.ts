@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { testForAll } from "../../../test/fixtures/for-all.ts";
+import { equal } from "../../equal.ts";
 import { isSame, isSameData } from "../../plain/same.ts";
 
 const values = fc.oneof(
@@ -31,4 +32,10 @@ test("Values are the same data if they have the same JSON text once their fields
     expect(isSameData({ toJSON: () => a }, JSON.parse(textOf(a)))).toBe(true);
   });
   fc.assert(property, { numRuns: 500 });
+});
+
+test.for([isSameData, equal])("a field that is no key stands in for no other (%#)", (compare) => {
+  const state = Object.defineProperty({ up: true, x: 0 }, "spent", { value: 1 });
+  expect(compare({ up: true, spent: 1 }, state)).toBe(false);
+  expect(compare({ x: 0, up: true }, state)).toBe(true);
 });
