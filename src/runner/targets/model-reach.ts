@@ -17,7 +17,7 @@ const SETTLED_IMPORT = /^muchado(\/compiled)?$|^(node:)?(assert|buffer|crypto|ev
 const MARKS = { process: "$$process", globalThis: "$$global", global: "$$global" };
 const NAMED_VARIABLE = /\$\$process\??\.env\??\.([\w$]+)(?![\w$(])/g;
 const READS_SURROUNDINGS =
-  /\$\$process(?!\??\.std(out|err)\b)|\$\$global(?!\.(?!process\b|fetch\b))|\bfetch\(|\bimport\(|\bparseArgs\b/;
+  /\$\$process(?!\??\.std(out|err)\b)|\$\$global(?!\.(?!process\b|fetch\b))|\bfetch\(|\bimport\(|\btypeof require\b|\bparseArgs\b/;
 
 export async function reachOf({ module }: ModelReference): Promise<Reach> {
   const { text, externals } = await codeOf(module);

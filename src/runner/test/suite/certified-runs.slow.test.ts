@@ -9,6 +9,7 @@ test.each([
     "a file that it reads",
     'import { readFileSync } from "fs"; const limit = +readFileSync("limit.json", "utf8");',
   ],
+  ["a file that it requires by a computed name", 'const limit = require(["./limit", "json"].join("."));'],
   ["the environment", "const limit = +process.env.LIMIT;"],
   ["the environment by another name", "const { env } = globalThis.process; const limit = +env.LIMIT;"],
   ["what an installed package reads", 'import limit from "limits";'],
