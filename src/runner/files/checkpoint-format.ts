@@ -21,7 +21,7 @@ export interface Identity {
   readonly model: string;
   /** See `modelDigest`. */
   readonly code: string;
-  /** Digests of the bytes of the harnesses that a toolchain has built. Earlier releases did not record them. */
+  /** Digests of the bytes of the harnesses that a toolchain has built, and of the packages of those in JavaScript. Earlier releases did not record them. */
   readonly executables?: readonly string[];
   /** What the model read besides its code; see `inputsOf`. Absent if that is not known, as in earlier releases. */
   readonly inputs?: readonly Input[];

@@ -27,7 +27,8 @@ async function build(): Promise<Building> {
   const digest = digestOf(dirname(setup.harness), files, [packages, setup.random ?? null]);
   // A patch keeps a package's version. Where a package lies depends on the installer, so that is left out.
   const contents = installed.map((file) => digestOf(packageOf(file)!, [file], null)).sort();
-  return { digest, executableDigest: digestOf("", [], contents), files, hasDump: harness.dump !== undefined };
+  const bytes = contents.length > 0 && { executableDigest: digestOf("", [], contents) };
+  return { digest, ...bytes, files, hasDump: harness.dump !== undefined };
 }
 
 async function writeBundle(files: Set<string>): Promise<void> {

@@ -23,8 +23,8 @@ export type Building =
   | { readonly problem: string }
   | {
       readonly digest: string;
-      /** Of the bytes of the installed files that it loads. */
-      readonly executableDigest: string;
+      /** Of the bytes of the installed files that it loads, if there are any. */
+      readonly executableDigest?: string;
       readonly files: readonly string[];
       readonly hasDump: boolean;
     };
