@@ -184,7 +184,7 @@ export interface Vocabulary<D> {
 
 type Body<D, P> = (state: D, choice: Arguments<P>) => boolean | undefined | void;
 
-export const vocabulary: Vocabulary<unknown> = {
+export const vocabulary: Vocabulary<unknown> = Object.freeze<Vocabulary<unknown>>({
   action(parameters, body, options = {}, ...more) {
     if ("budget" in Object(options))
       throw new TypeError("an action has no budget: one that has is a fault(…)");
@@ -254,7 +254,7 @@ export const vocabulary: Vocabulary<unknown> = {
       requireArity(specification?.[name], 1, `a specification's ${name}`, "one view", name);
     return only("refines(specification, view)", more, { kind: "refines", specification, view });
   },
-};
+});
 
 const INDEPENDENT = "compare parameters with each other in the body";
 

@@ -121,6 +121,7 @@ test.each([
   "all[at] = EMPTY",
   "all[at] &&= EMPTY",
   "[all[at] = EMPTY] = []",
+  "for (all[at] of [EMPTY]) {}",
   "({ row: all[at] = EMPTY } = 0)",
   "[...[all[at]]] = [EMPTY]",
   "({ EMPTY: all[at] } = { EMPTY })",

@@ -56,6 +56,7 @@ class Probes {
       (node.left.type.endsWith("Pattern") || !PRIMITIVE.includes(node.right.type))
     )
       this.#target(node.left);
+    if (type === "ForOfStatement") this.#target(node.left);
     if (type === "BlockStatement") this.#statements(node.body);
     else if (type === "SwitchCase") this.#statements(node.consequent);
     else if (type === "IfStatement") this.#statement(node.consequent, node.alternate);

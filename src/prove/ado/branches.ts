@@ -68,7 +68,7 @@ export class Branches {
   /** `matchesBranch(rounds, held, replay)` */
   matches(rounds: Value, held: Value, replay: Value): Value {
     const [at, content] = [field(held, "at"), field(held, "content")];
-    requirePrintable(field(held, "where"));
+    for (const printed of [field(held, "where"), at]) requirePrintable(printed);
     const isSame = (): Value => sameData(content, call(replay, this.at(rounds, at)));
     const holds = truth(branch(truth(this.#run(exists, rounds, at)), isSame, () => FALSE));
     return merge(holds, TRUE, concatenated([literal("the log does not match: "), SOME_TEXT]));

@@ -224,7 +224,7 @@ function runOver(items: List, jumps: Jumps, pass: (item: Value, inner: Jumps) =>
 
 function runForOf(node: ForOfStatement, scope: Scope, jumps: Jumps): void {
   const { left, right, body, await: waits } = node;
-  if (left.type !== "VariableDeclaration" || left.kind === "var" || waits)
+  if (left.type !== "VariableDeclaration" || !["let", "const"].includes(left.kind) || waits)
     refuse("a proof needs for (const … of …) here");
   const withNames = (): Scope => {
     const own = new Scope(scope);

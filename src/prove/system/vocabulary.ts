@@ -96,7 +96,10 @@ const DECLARING = declarations("muchado", {
   system: [
     "types callback",
     (fields, parts) => {
-      const made = call(parts, new Fields(Object.keys(vocabulary).map((name) => [name, WORDS.get(name)!])));
+      const made = call(
+        parts,
+        new Fields(Object.keys(vocabulary).map((name) => [name, WORDS.get(name)!])).frozen(),
+      );
       const state = recordType(entriesIn(fields));
       return distribute(made, (one) => new Fields([["state", state], ...entriesIn(one)]));
     },

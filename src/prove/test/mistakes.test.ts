@@ -28,6 +28,10 @@ test.for([
   [large("if (head.sender !== 0) return false;"), "sender is not a field"],
   [large("if (s.logs[0] !== s.logs[1]) return false;"), "never the same object"],
   [`actions: {}, init: action({}, (s) => { if (nodes > 2) { ${LOST} } })`, "took a copy"],
+  [
+    large("matchesBranch([], { where: '', at: { round: 1, index: { toString: 1 } }, content: 0 }, () => 0);"),
+    "an object with toString",
+  ],
   [large("oneOf('a', 'a');"), "different names"],
   [large("return s.spent.crash > 0;"), "cannot read spent"],
   [
@@ -58,6 +62,15 @@ test("the words of a system are listed in their real order", async () => {
     "(words, { action } = words)",
   );
   expect((await checked(instantiate(modelFrom(source)), EFFORT)).summary.steps).toBeGreaterThan(0);
+});
+
+test("the words of a system cannot carry a value to another system", () => {
+  const writing = sourceOf({
+    before: "system({}, (words) => void (words.shared = 1));",
+    state: "owner: id",
+    parts: "actions: {}",
+  });
+  expect(() => instantiate(modelFrom(writing))).toThrow("not extensible");
 });
 
 test("an explanation that is an instance of a class is refused", async () => {
