@@ -12,9 +12,8 @@ export function fieldsReadBy(properties: {
 }): Set<string> {
   const names = Object.values(properties).flatMap((property) => {
     const states = property?.kind === "step" ? [0, 1] : [0];
-    // An instance of a class inherits its test.
-    const { test } = (property ?? {}) as { readonly test?: unknown };
-    return Object.values<unknown>({ ...property, test })
+    return ["test", "from", "view"]
+      .map((name): unknown => Object(property)[name])
       .filter((part): part is AnyFunction => typeof part === "function")
       .flatMap((code) => states.flatMap((position) => fieldsOf(wrapped.get(code) ?? code, position)));
   });

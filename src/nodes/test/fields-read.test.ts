@@ -20,7 +20,12 @@ test.each([
   expect(fieldsReadBy({ own })).toEqual(new Set(names.split(" ")));
 });
 
-test("a property that inherits its test reads what that reads", () => {
-  const own = Object.create(vocabulary.always((s) => (s as { network: boolean }).network));
-  expect(fieldsReadBy({ own })).toEqual(new Set(["network"]));
+test("a property that inherits its functions reads what they read", () => {
+  const own = Object.create(
+    vocabulary.leadsTo(
+      (s) => (s as { requests: boolean }).requests,
+      (s) => (s as { network: boolean }).network,
+    ),
+  );
+  expect(fieldsReadBy({ own })).toEqual(new Set(["requests", "network"]));
 });
