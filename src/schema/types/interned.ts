@@ -307,24 +307,23 @@ export class InternedType<V> extends Scalar<V> {
 
   /** A memoized map from a value's number to its number after renaming; only for a type with {@link ids}. */
   renaming(image: readonly number[]): (number: number) => number {
-    const known = this.#images.get(image.join()) ?? [];
-    this.#images.set(image.join(), known);
-    return (number) => {
-      known[number] ??= this.#imageOf(this.decode(number), image);
-      return known[number];
+    const inverse = image.map((_, id) => image.indexOf(id));
+    const tableOf = (one: readonly number[]) => entry(this.#images, one.join(), () => []);
+    const [images, origins] = [tableOf(image), tableOf(inverse)];
+    const imageOf = (number: number): number => {
+      const value = this.decode(number);
+      const renamed = this.encode(this.#renamed(value, image), "");
+      // A rename that loses a part of a value would merge states that differ.
+      const back = this.#renamed(this.decode(renamed), inverse);
+      if (!isSameData(value, back))
+        throw new BrokenRename(value, `cannot be undone: it comes back as ${JSON.stringify(back)}`);
+      origins[renamed] = number;
+      return renamed;
     };
-  }
-
-  /** A `rename` that loses a part of a value would merge states that differ. */
-  #imageOf(value: V, image: readonly number[]): number {
-    const number = this.encode(this.#renamed(value, image), "");
-    const back = this.#renamed(
-      this.decode(number),
-      image.map((_, id) => image.indexOf(id)),
-    );
-    if (!isSameData(value, back))
-      throw new BrokenRename(value, `cannot be undone: it comes back as ${JSON.stringify(back)}`);
-    return number;
+    return (number) => {
+      images[number] ??= imageOf(number);
+      return images[number];
+    };
   }
 
   /** A memoized map from a value's number to its sign for `id`; only for a type with {@link IdsWithin.signOf}. */
