@@ -10,6 +10,7 @@ import type {
   Pattern,
   Statement,
   SwitchStatement,
+  VariableDeclaration,
 } from "acorn";
 import { entry } from "../../schema/plain/entry.ts";
 import { childrenOf, namesIn } from "../../schema/plain/function-source.ts";
@@ -118,8 +119,7 @@ function run(node: Statement, scope: Scope, jumps: Jumps): void {
       evaluate(node.expression, scope);
       break;
     case "VariableDeclaration":
-      if (node.kind !== "let" && node.kind !== "const")
-        refuse(`a proof cannot follow ${node.kind}: write let or const`);
+      requireLexical(node);
       for (const { id, init } of node.declarations)
         declare(id, init ? evaluate(init, scope) : undefined, scope);
       break;
@@ -222,10 +222,14 @@ function runOver(items: List, jumps: Jumps, pass: (item: Value, inner: Jumps) =>
   return when;
 }
 
+function requireLexical({ kind }: VariableDeclaration): void {
+  if (kind !== "let" && kind !== "const") refuse(`a proof cannot follow ${kind}: write let or const`);
+}
+
 function runForOf(node: ForOfStatement, scope: Scope, jumps: Jumps): void {
   const { left, right, body, await: waits } = node;
-  if (left.type !== "VariableDeclaration" || !["let", "const"].includes(left.kind) || waits)
-    refuse("a proof needs for (const … of …) here");
+  if (left.type !== "VariableDeclaration" || waits) refuse("a proof needs for (const … of …) here");
+  requireLexical(left);
   const withNames = (): Scope => {
     const own = new Scope(scope);
     reserve([left], own);

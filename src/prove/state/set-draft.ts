@@ -17,7 +17,7 @@ import { Journal } from "../values/journal.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { narrowed, type Segment, single } from "../values/segment.ts";
-import { contentsOf, distribute, is, merge, type Value } from "../values/value.ts";
+import { casesOf, contentsOf, distribute, is, merge, type Value } from "../values/value.ts";
 import { Draft } from "./draft.ts";
 import { familyOf, type Tuple, taken } from "./scalars.ts";
 import type { Form } from "./types.ts";
@@ -178,7 +178,7 @@ const COMMON: Entries<[SetDraft]> = {
   every: ["callback", asking(every)],
   find: ["callback", asking(find)],
   count: ["callback", asking((list, test) => filter(list, test).length)],
-  match: ["object", (set, pattern) => distribute(contentsOf(pattern), (one) => set.match(one))],
+  match: ["object", (set, pattern) => distribute(patternOf(pattern), (one) => set.match(one))],
   clear: ["", (set) => set.clear()],
   send: ["element", (set, value) => void set.add(value)],
 };
@@ -193,3 +193,10 @@ const OF_BAGS = methods("a bag", instanceOf(SetDraft), {
   ...COMMON,
   take: ["element", (bag, value) => bag.take(value)],
 });
+
+/** The real `match` also reads the fields that a state does not list, such as `spent`. */
+function patternOf(given: Value): Value {
+  if (casesOf(given).some(({ value }) => value instanceof Draft && value.isWholeState))
+    refuse("a proof cannot take the whole state as a pattern: write match({ ...s })");
+  return contentsOf(given);
+}
