@@ -139,7 +139,7 @@ export class TranslationCheck {
 
   /** The sizes at which states were compared. */
   get tried(): Assignments[] {
-    return [...this.#trials.values()].flatMap((trial) => (trial ? [trial.instance.bounds] : []));
+    return [...this.#trials.values()].flatMap((trial) => (trial?.hasCompared ? [trial.instance.bounds] : []));
   }
 
   /** The ways of the model's own code that no comparison has taken, or only one that ended in an error. */

@@ -58,6 +58,8 @@ const UNBOUNDED =
 export class Trial {
   readonly instance: Instance;
   readonly comparison: Comparison;
+  /** Whether some state took little enough work. */
+  hasCompared = false;
   readonly #bench: Bench;
   readonly #weight: number;
   readonly #values: RandomValues;
@@ -111,9 +113,11 @@ export class Trial {
     const isEntered = this.#testing(this.#bench.facts.ofStates, { state }, () =>
       this.comparison.enter(state),
     );
-    if (isEntered) this.#bench.counts.states++;
-    if (isEntered && step !== undefined) this.#step(state, step.action, step.picks);
-    return isEntered;
+    if (!isEntered) return false;
+    this.hasCompared = true;
+    this.#bench.counts.states++;
+    if (step !== undefined) this.#step(state, step.action, step.picks);
+    return true;
   }
 
   /**

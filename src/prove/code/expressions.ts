@@ -42,6 +42,7 @@ import { readMember, writeMember } from "./members.ts";
 import { binary, unary } from "./operators.ts";
 import { destructure, keyOf } from "./patterns.ts";
 import type { Scope } from "./scope.ts";
+import { notingThresholds } from "./thresholds.ts";
 
 export function evaluate(node: Expression, scope: Scope): Value {
   scope.visit(node);
@@ -82,7 +83,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
     case "BinaryExpression": {
       const [left, right] = [operand(node.left as Expression), operand(node.right)];
       probeOperands([left, right].map(termsAlone));
-      return binary(node.operator, left, right);
+      return notingThresholds(binary(node.operator, left, right));
     }
     case "LogicalExpression":
       return logical(node.operator, part(node.left), {
@@ -124,7 +125,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
 function asData(value: Value, node: Expression, scope: Scope): Value {
   if (value instanceof Term && value.sort === "Bool" && value.literal === undefined)
     noteTruthValue(value, scope.surroundings.placeOf(node));
-  return value;
+  return notingThresholds(value);
 }
 
 const dataIn = (node: Expression, scope: Scope): Value => asData(evaluate(node, scope), node, scope);
@@ -199,8 +200,8 @@ function chain(node: Expression, scope: Scope, rest: (value: Value, self?: Value
   return chain(inner, scope, (value, self) => {
     const next = (found: Value): Value =>
       node.type === "MemberExpression"
-        ? rest(readMember(found, keyIn(node, scope)), found)
-        : rest(calling(node, found, self, scope));
+        ? rest(notingThresholds(readMember(found, keyIn(node, scope))), found)
+        : rest(notingThresholds(calling(node, found, self, scope)));
     return node.optional
       ? branch(
           forked(isNullish(value), "the absence before ?.", scope.surroundings.placeOf(node)),

@@ -123,6 +123,8 @@ export class Term {
   readonly free: readonly Term[];
   /** How deeply quantifiers nest in it. */
   readonly height: number;
+  /** About how large a number must be to get past all constants in it. */
+  readonly magnitude: number;
   /** Depends only on the structure, so orders that use it are the same in every run. */
   readonly hash: number;
 
@@ -134,6 +136,7 @@ export class Term {
     this.details = details;
     this.free = operator === "variable" ? [this] : freeIn(operands).filter((one) => !bound.includes(one));
     this.height = operands.reduce((most, { height }) => Math.max(most, height), 0) + Number(bound.length > 0);
+    this.magnitude = magnitudeOf(operator, operands, details);
     const own = hashText(`${operator} ${value} ${symbol?.name} ${factors}`);
     this.hash =
       operands.reduce((hash, operand) => Math.imul(hash ^ (hash >>> 15), 31_337) + operand.hash, own) | 0;
@@ -147,6 +150,14 @@ export class Term {
   mentions(variables: readonly Term[]): boolean {
     return this.free.some((one) => variables.includes(one));
   }
+}
+
+function magnitudeOf(operator: Operator, operands: readonly Term[], { value, factors }: Details): number {
+  if (operator === "div" || operator === "mod") return operands[0]!.magnitude * operands[1]!.magnitude;
+  return operands.reduce(
+    (most, { magnitude }, i) => Math.max(most, magnitude, Math.abs(factors?.[i] ?? 1)),
+    typeof value === "number" ? Math.max(1, Math.abs(value)) : 1,
+  );
 }
 
 export function freeIn(terms: readonly Term[]): Term[] {

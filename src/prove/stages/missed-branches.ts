@@ -3,6 +3,7 @@
 import { type Assignments, assignmentsText } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
 import { distinct, isSame } from "../../schema/plain/same.ts";
+import { listing } from "../../verdict/proof.ts";
 import { type InState, isMissed, type Way } from "../check/coverage.ts";
 import { attempt, isOfType } from "../check/plain-steps.ts";
 import type { TranslationCheck } from "../check/translation-check.ts";
@@ -22,7 +23,7 @@ const STEPS = { size: 150_000, state: 1_000_000 };
 const MAX = { branches: 48, sizes: 12, origins: 3 };
 
 /** The order in which they are sought. */
-const TURNS = { condition: 0, loop: 0, error: 1, value: 2 };
+const TURNS = { condition: 0, loop: 0, threshold: 0, error: 1, value: 2 };
 
 /** Uses a small size, unless the model is too large to be written out there. */
 export type AtSmallSize = <T>(
@@ -45,7 +46,7 @@ export class MissedBranches {
 
   /**
    * @param bounds those of the search
-   * @returns an assumption for each branch that needs a size which is too large for the check
+   * @returns assumptions that exclude the runs which need larger numbers than the check can try
    * @throws Difference
    */
   async seek(bounds: Assignments): Promise<string[]> {
@@ -54,7 +55,7 @@ export class MissedBranches {
       .filter((way) => !way.isTakenInError || originsOf(way).length > 0)
       .sort((one, other) => TURNS[one.of] - TURNS[other.of]);
     // Mostly these are loops that cannot be empty and errors that cannot happen, and one question settles all of a kind.
-    for (const kind of ["loop", "error"]) {
+    for (const kind of ["loop", "error", "threshold"]) {
       const alike = ways.filter(({ of }) => of === kind);
       if (alike.length > 1) await this.#sizeFor(alike, bounds);
     }
@@ -76,13 +77,14 @@ export class MissedBranches {
           `the sizes are too small for this branch, since those like ${assignmentsText(sizes[i]!)} are too large to check its translation: ${placed(way.place, way.outcome)}`,
         );
     }
-    return beyond;
+    return [...beyond, ...unpassedThresholds(ways)];
   }
 
-  /** Whether `size` is too large for the check, and the code cannot go this way at or below any size that it has tried. */
+  /** Whether the check has not tried `size`, and the code cannot go this way at or below any size that it has tried. */
   async #needsTooLarge(way: Way, size: Assignments): Promise<boolean> {
-    const [check, { system }, { scope, pace }] = [this.#check, this.#all, this.#setting];
-    if (!isSought(way) || (await pace.run(() => check.trialAt(size))) !== undefined) return false;
+    const [check, { system }, { scope }] = [this.#check, this.#all, this.#setting];
+    if (!isSought(way) || way.of === "threshold" || check.tried.some((one) => isSame(one, size)))
+      return false;
     const isUpTo = (most: Assignments): Term =>
       and(...scope.free.map((name) => atMost(system.bounds.get(name)!, literal(most[name]!))));
     return (await this.#ask([way], or(...check.tried.map(isUpTo)))).outcome === "unsat";
@@ -137,6 +139,14 @@ export class MissedBranches {
 }
 
 const isSought = (way: Way): boolean => isMissed(way) && !way.isImpossible;
+
+function unpassedThresholds(ways: readonly Way[]): string[] {
+  const unpassed = ways.filter((way) => way.of === "threshold" && isSought(way) && !way.isTakenInError);
+  return listing(
+    "no value gets past the large number that this code uses, since the check of the translation found no such state",
+    distinct(unpassed.map(({ place }) => place.locate() ?? "a function without a file")),
+  );
+}
 
 /** Where a state for a branch is sought. The tests of a state also run after each action, which adds nothing. */
 function originsOf({ visits }: Way): InState[] {

@@ -115,6 +115,21 @@ describe("the check of a translation", () => {
     ]);
   });
 
+  test.for([
+    ["s.isOn = [false, true][Math.min(1, Math.floor(nodes / LIMIT))];", ""],
+    ["s.isOn = nodes * nodes > LIMIT * LIMIT;", ""],
+    ["s.isOn = [false, true].at(Math.sign(far));", "const far = Math.max(0, nodes - LIMIT);"],
+    ["s.b = Math.floor(s.a / (10 * LIMIT));", ""],
+  ] as const)("says if it cannot get past the number in %s %s", async ([statement, before]) => {
+    const isAssumedAt = async (limit: number): Promise<boolean> => {
+      const code = `if (id.values().includes(to)) ${statement}`;
+      const proof = await prove(modelWith(code, `const LIMIT = ${limit}; ${before}`), OPTIONS);
+      expect(proof.verdict).toBe("proved");
+      return proof.assumptions!.some((text) => text.startsWith("no value gets past"));
+    };
+    expect([await isAssumedAt(20), await isAssumedAt(50_000)]).toEqual([false, true]);
+  });
+
   test("stops a proof if a built-in function is not what it should be", async () => {
     const { trunc } = Math;
     Math.trunc = (number) => (number === 6.5 ? 7 : trunc(number));

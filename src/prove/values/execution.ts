@@ -82,13 +82,13 @@ export const seemsDefined = (hazards: readonly Hazard[]): Term =>
 /** Tells the check of the translation which way the code goes in a state, and with what. No obligation depends on it. */
 export type Probe = Branch | Operands | InLoop | Extent;
 
-/** One side of a condition or of a truth value that is used as data, one number of iterations, or an error. */
+/** One side of a condition, a threshold or a truth value that is used as data, one number of iterations, or an error. */
 export interface Branch {
   readonly kind: "branch";
   readonly place: CodeLocation;
   /** What happens there, to end a sentence: "the condition is false". */
   readonly outcome: string;
-  readonly of: "condition" | "value" | "loop" | "error";
+  readonly of: "condition" | "threshold" | "value" | "loop" | "error";
   when(): Term;
 }
 
@@ -171,6 +171,8 @@ const noRemains = () => ({
   listings: [] as CodeLocation[],
   doubts: new Set<Doubt>(),
   absences: [] as Absence[],
+  /** The terms in which thresholds have been sought. */
+  scanned: new Set<Term>(),
 });
 
 export const execution = {
