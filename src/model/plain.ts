@@ -178,19 +178,19 @@ export function* attempts(
     yield { label: labelOf(transition, choice), after };
 }
 
-/** The values that each parameter of an action can have in a state, as printed. */
+/** The values that each parameter of an action can have in a state, as printed. One without values guards all later ones. */
 export function openChoices(
   instance: Instance,
   state: object,
   { name: action, parameters }: Transition,
 ): [string, string[]][] {
   const stage = stageOf(instance);
-  return parameters.map(([name, domain]) => [
-    name,
-    [...choices(stage, { name: action, parameters: [[name, domain]] }, state)].map((choice) =>
-      domain.print(choice[name]),
-    ),
-  ]);
+  let isGuarded = false;
+  return parameters.map(([name, domain]) => {
+    const values = isGuarded ? [] : valuesOf(stage, action, [name, domain], state, undefined);
+    isGuarded = values.length === 0;
+    return [name, Array.from(values, (value) => domain.print(value))];
+  });
 }
 
 function* runAll(

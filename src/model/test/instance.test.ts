@@ -3,7 +3,7 @@ import { received } from "../../schema/received.ts";
 import { channels, messages, range } from "../../schema/schema.ts";
 import { instantiate } from "../instance.ts";
 import { BoundsError, model, system, type Vocabulary } from "../model.ts";
-import { initialStates, steps } from "../plain.ts";
+import { initialStates, openChoices, steps } from "../plain.ts";
 import type { Specification } from "../property.ts";
 
 /** A counter that may be lost twice, or stuck once. */
@@ -254,4 +254,21 @@ test("a field called spent is refused: fault budgets are kept there", () => {
     system: () => system({ spent: range(0, 1) }, () => ({ actions: {} })),
   });
   expect(() => instantiate(broken)).toThrow('broken: "spent" is where fault budgets are kept');
+});
+
+test("a parameter without values keeps a later one from being computed", () => {
+  const made = system({ count: range(0, 1) }, ({ action, chosen, where }) => ({
+    actions: {
+      take: action(
+        { at: where(range(0, 1), (s) => s.count > 0), item: chosen((s) => [[1]][s.count - 1]!.slice()) },
+        () => {},
+      ),
+    },
+    properties: {},
+  }));
+  const instance = instantiate(model({ name: "guarded", about: "", bounds: {}, system: () => made }));
+  expect(openChoices(instance, instance.root.initial, instance.transitions[0]!)).toEqual([
+    ["at", []],
+    ["item", []],
+  ]);
 });
