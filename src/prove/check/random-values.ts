@@ -14,7 +14,7 @@ import { SetPlace } from "../../schema/types/set.ts";
 import { SubsetType } from "../../schema/types/subset.ts";
 import { OptionType, RangeType, SequenceType } from "../../schema/types/values.ts";
 import { unwrapped } from "../../schema/types/wide.ts";
-import { tick } from "../logic/work.ts";
+import { spend, tick } from "../logic/work.ts";
 
 /** A loop up to a larger number may take long, so a list or set gets more items only if the code has that number. */
 const MAX_ITEMS = 70;
@@ -81,6 +81,26 @@ export class RandomValues {
     const isRepeated = this.#earlier.has(type) && this.#random.oneIn(5);
     if (!isRepeated) this.#earlier.set(type, this.#fromCode(type) ?? this.#fresh(type));
     return this.#earlier.get(type);
+  }
+
+  /** Data in which each number is the least or the greatest, and each list or set is empty or longer than a number in the code. */
+  extreme(given: AnyType): unknown {
+    const [type, random] = [unwrapped(given), this.#random];
+    if (type instanceof RecordPlace)
+      return Object.fromEntries(type.fields.map(([name, field]) => [name, this.extreme(field)]));
+    if (type instanceof CellsPlace || type instanceof RowsPlace) {
+      const items = [this.extreme(itemOf(type)), this.extreme(itemOf(type))];
+      spend(type.index.size * numbersIn(items).length);
+      return Array.from({ length: type.index.size }, () => random.pick(items));
+    }
+    if (random.oneIn(2)) return type.initial;
+    if (type instanceof RangeType) return type.high;
+    const long = Math.max(...this.#notable.filter((one) => one <= MAX_NOTABLE_LENGTH)) + random.below(2);
+    if (type instanceof ListPlace || type instanceof SequenceType)
+      return Array.from({ length: Math.min(long, type.max) }, () => this.of(type.item));
+    if (type instanceof SetPlace)
+      return this.#some(type.item, Math.min(long, type.item.size, Math.floor(type.capacity)));
+    return this.of(type);
   }
 
   /** Now and then, an array of the code that the type takes, or all of it but one item. */

@@ -25,7 +25,14 @@ import type { Translation } from "./translation.ts";
 import { type Bench, Trial } from "./trial.ts";
 
 /** The steps of evaluation for all sizes together. Ten million take a second or two. */
-const EFFORT = { least: 1_200_000, forEachTerm: 150, forEachCell: 1500, most: 20_000_000 };
+const EFFORT = {
+  least: 1_200_000,
+  forEachTerm: 150,
+  forEachCell: 1500,
+  most: 20_000_000,
+  ofExtremes: 10_000_000,
+};
+const ROUNDS_OF_EXTREMES = 64;
 /** What one state costs besides its formulas, and what a plain step costs at least. */
 const STEPS_OF_ROUND = 2000;
 const STEPS_OF_PLAIN = 30;
@@ -156,6 +163,16 @@ export class TranslationCheck {
       end -= STEPS_OF_ROUND
     )
       trial.round();
+  }
+
+  /** Compares states with empty and full parts, at the sizes that the numbers in the code call for.  @throws Difference */
+  sampleExtremes(isDone: () => boolean): void {
+    const end = stepsTaken() + EFFORT.ofExtremes;
+    for (let round = 0; round < ROUNDS_OF_EXTREMES; round++)
+      for (const bounds of [this.#instance.bounds, ...this.sizesOfNumbers]) {
+        if (isDone() || stepsTaken() > end) return;
+        this.trialAt(bounds)?.extremeRound();
+      }
   }
 
   /** Compares more states on each rare way, and then on others, those that were found last first.  @throws Difference */

@@ -90,7 +90,7 @@ export class Trial {
 
   /** Compares one more state, with some steps. */
   round(): void {
-    const [{ random, translation }, { initial }] = [this.#bench, this.instance.root];
+    const [{ random }, { initial }] = [this.#bench, this.instance.root];
     if (this.#rounds++ % 16 === 0) {
       this.compare({ state: initial, step: { action: undefined, picks: this.#picks(initial, undefined) } });
       this.compare({ state: this.#latest });
@@ -101,7 +101,18 @@ export class Trial {
     const state = seed === undefined || random.oneIn(4) ? this.#nextState() : this.#changed(seed.state);
     if (!this.compare({ state })) return;
     if (seed?.step?.action !== undefined) this.#step(state, seed.step.action, seed.step.picks);
-    const actions = [...translation.steps.keys()].filter((action) => action !== undefined);
+    this.#someSteps(state);
+  }
+
+  /** The same for a state whose numbers and lengths are all at one of their ends. */
+  extremeRound(): void {
+    this.#rounds++;
+    const state = withinSteps(MAX_STEPS, () => this.#asState(this.#values.extreme(this.instance.root)));
+    if (state !== undefined && this.compare({ state })) this.#someSteps(state);
+  }
+
+  #someSteps(state: object): void {
+    const actions = [...this.#bench.translation.steps.keys()].filter((action) => action !== undefined);
     for (let i = 0; i < Math.min(actions.length, MAX_ACTIONS); i++) {
       const action = actions[(this.#rounds * MAX_ACTIONS + i) % actions.length]!;
       this.#step(state, action, this.#picks(state, action));

@@ -3,35 +3,57 @@
  * difference and quotient with such a number is a *threshold*, and the check of the translation needs a state on either side.
  */
 
-import { atMost, not } from "../logic/formulas.ts";
+import { and, atMost, not } from "../logic/formulas.ts";
+import { dependsOnState } from "../logic/smt-lib.ts";
 import { ONE, Term } from "../logic/term.ts";
 import { execution, probe } from "../values/execution.ts";
+import { List } from "../values/list.ts";
+import { existsFor, type Segment, variablesOf } from "../values/segment.ts";
 import { casesOf, type Value } from "../values/value.ts";
 
 /** The usual sizes of the check get past numbers up to this one. */
 const MAX_SMALL = 16;
 
+interface Threshold {
+  readonly term: Term;
+  /** Tells its sides apart. */
+  test(): Term;
+}
+
 /** Notes the thresholds in the result of an expression that no earlier one has had.  @returns the value */
 export function notingThresholds(value: Value): Value {
-  let count = 0;
-  const visit = (term: Term): void => {
-    if (term.magnitude <= MAX_SMALL || term.operator === "forall" || execution.scanned.has(term)) return;
-    execution.scanned.add(term);
-    term.operands.forEach(visit);
-    const test = thresholdOf(term);
-    if (test === undefined) return;
-    const name = `threshold ${++count} near ${term.magnitude}`;
+  const all = casesOf(value).flatMap(({ when, value: one }) => [
+    ...thresholdsIn(when),
+    ...(one instanceof Term ? thresholdsIn(one) : []),
+    ...(one instanceof List ? one.probed.flatMap(thresholdsOfSegment) : []),
+  ]);
+  for (const [i, { term, test }] of all.entries()) {
+    // A helper may get a field of the state from one caller, and a bound from another.
+    const isOfBounds = term.free.length === 0 && !dependsOnState([term]);
+    const name = `threshold ${isOfBounds ? term.hash : i} near ${term.magnitude}`;
     probe(`${name} holds`, test, execution.place, "threshold");
     probe(`${name} fails`, () => not(test()), execution.place, "threshold");
-  };
-  for (const one of casesOf(value)) {
-    visit(one.when);
-    if (one.value instanceof Term) visit(one.value);
   }
   return value;
 }
 
-function thresholdOf(term: Term): (() => Term) | undefined {
+function thresholdsIn(term: Term): Threshold[] {
+  if (term.magnitude <= MAX_SMALL || term.operator === "forall" || execution.scanned.has(term)) return [];
+  execution.scanned.add(term);
+  const test = testOf(term);
+  return [...term.operands.flatMap(thresholdsIn), ...(test ? [{ term, test }] : [])];
+}
+
+/** A threshold on the items, as in `log.slice(2500)`, is passed where there are some. */
+function thresholdsOfSegment(segment: Segment): Threshold[] {
+  const { when, guard } = segment;
+  const test = (): Term => and(when, existsFor(variablesOf(segment), guard));
+  return [when, guard]
+    .flatMap(thresholdsIn)
+    .map((one) => (one.term.mentions(variablesOf(segment)) ? { term: one.term, test } : one));
+}
+
+function testOf(term: Term): Threshold["test"] | undefined {
   const [first, second] = term.operands;
   switch (term.operator) {
     case "=":
@@ -40,8 +62,10 @@ function thresholdOf(term: Term): (() => Term) | undefined {
     case "div":
     case "mod":
       return () => atMost(second!, first!);
-    case "sum":
-      return () => atMost(ONE, term);
+    case "sum": {
+      const numbers = [term.details.value as number, ...term.details.factors!];
+      return Math.min(...numbers) < 0 && Math.max(...numbers) > 0 ? () => atMost(ONE, term) : undefined;
+    }
     default:
       return undefined;
   }

@@ -6,7 +6,7 @@ import type { Handed } from "../logic/loop.ts";
 import { assuming, substitution } from "../logic/quantifiers.ts";
 import { theoryIfAny } from "../logic/sequences.ts";
 import { lengthOf } from "../logic/sizes.ts";
-import { linear, minus, plus, shifted, times, valuesOf } from "../logic/sums.ts";
+import { ifExact, linear, minus, plus, shifted, times, valuesOf } from "../logic/sums.ts";
 import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { List } from "../values/list.ts";
 import { earlierIn, lastIn } from "../values/portions.ts";
@@ -70,7 +70,7 @@ function goingOn(term: Term, exit: Term): Term {
 
 /** A number to which some items add a constant. */
 export const counterOf = (part: Handed, context: Context): Course | undefined =>
-  part.before.sort === "Int" ? (steady(part, context) ?? counted(part, context)) : undefined;
+  part.before.sort === "Int" ? (ifExact(() => steady(part, context)) ?? counted(part, context)) : undefined;
 
 /** Guesses that it goes up or down by one with each item of an interval. The guess is right if an iteration keeps it. */
 function steady({ before, after, initial }: Handed, { segment, exit }: Context): Course | undefined {

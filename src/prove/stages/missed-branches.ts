@@ -19,11 +19,11 @@ import type { Found, SmallSize } from "./small-size.ts";
 
 /** The solver's steps to find a size, and a state there. */
 const STEPS = { size: 150_000, state: 1_000_000 };
-/** For how many branches it looks for a size, how many sizes are tried, and in how many actions each branch. */
-const MAX = { branches: 48, sizes: 12, origins: 3 };
+/** For how many branches and thresholds it looks for a size, how many sizes are tried, and in how many actions each branch. */
+const MAX = { branches: 48, thresholds: 256, sizes: 12, origins: 3 };
 
 /** The order in which they are sought. */
-const TURNS = { condition: 0, loop: 0, threshold: 0, error: 1, value: 2 };
+const TURNS = { condition: 0, loop: 0, error: 1, value: 2, threshold: 3 };
 
 /** Uses a small size, unless the model is too large to be written out there. */
 export type AtSmallSize = <T>(
@@ -61,7 +61,9 @@ export class MissedBranches {
     }
     // A size that is written out answers sooner than the formulas for all sizes.
     await this.#seekAt(bounds, ways);
-    const left = ways.filter(isSought).slice(0, MAX.branches);
+    const left = ways
+      .filter(isSought)
+      .filter(({ of }, i) => i < (of === "threshold" ? MAX.thresholds : MAX.branches));
     const sizes = await Promise.all(left.map((way) => this.#sizeFor([way], bounds)));
     const tried = [bounds];
     for (const [i, size] of sizes.entries()) {
@@ -70,6 +72,7 @@ export class MissedBranches {
       await pace.run(() => check.sampleAt(size));
       await this.#seekAt(size, ways);
     }
+    await pace.run(() => check.sampleExtremes(() => !ways.some(isUnpassed)));
     const beyond: string[] = [];
     for (const [i, way] of left.entries()) {
       if (await this.#needsTooLarge(way, sizes[i]!))
@@ -140,11 +143,12 @@ export class MissedBranches {
 
 const isSought = (way: Way): boolean => isMissed(way) && !way.isImpossible;
 
+const isUnpassed = (way: Way): boolean => way.of === "threshold" && isSought(way) && !way.isTakenInError;
+
 function unpassedThresholds(ways: readonly Way[]): string[] {
-  const unpassed = ways.filter((way) => way.of === "threshold" && isSought(way) && !way.isTakenInError);
   return listing(
     "no value gets past the large number that this code uses, since the check of the translation found no such state",
-    distinct(unpassed.map(({ place }) => place.locate() ?? "a function without a file")),
+    distinct(ways.filter(isUnpassed).map(({ place }) => place.locate() ?? "a function without a file")),
   );
 }
 

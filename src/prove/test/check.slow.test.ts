@@ -120,6 +120,8 @@ describe("the check of a translation", () => {
     ["s.isOn = nodes * nodes > LIMIT * LIMIT;", ""],
     ["s.isOn = [false, true].at(Math.sign(far));", "const far = Math.max(0, nodes - LIMIT);"],
     ["s.b = Math.floor(s.a / (10 * LIMIT));", ""],
+    ["{ let k = 0; for (const i of id.values()) { k++; s.b = Math.min(1, Math.floor(i / LIMIT)); } }", ""],
+    ["s.b = id.values().toSorted((a, b) => Number(a < LIMIT) - Number(b < LIMIT)).length;", ""],
   ] as const)("says if it cannot get past the number in %s %s", async ([statement, before]) => {
     const isAssumedAt = async (limit: number): Promise<boolean> => {
       const code = `if (id.values().includes(to)) ${statement}`;
@@ -128,6 +130,15 @@ describe("the check of a translation", () => {
       return proof.assumptions!.some((text) => text.startsWith("no value gets past"));
     };
     expect([await isAssumedAt(20), await isAssumedAt(50_000)]).toEqual([false, true]);
+  });
+
+  test("gets past the size of a batch", async () => {
+    const parts = `properties: { within: always((s) => s.sent <= s.log.length && s.log.length <= nodes) }, actions: {
+      append: action({}, (s) => s.log.length < nodes && void s.log.push(0)),
+      ship: action({}, (s) => void (s.sent = Math.min(s.log.length, s.sent + 100))) }`;
+    const model = modelFrom(sourceOf({ state: "log: list(id, nodes), sent: range(0, nodes)", parts }));
+    const { verdict, assumptions } = await prove(model, OPTIONS);
+    expect([verdict, assumptions!.join()]).toEqual(["proved", expect.not.stringContaining("gets past")]);
   });
 
   test("stops a proof if a built-in function is not what it should be", async () => {

@@ -223,8 +223,8 @@ export function sealed<T>(code: () => T): T {
 
 /** Runs `code`, and returns its hazards and probes instead of noting them. */
 export function apart<T>(code: () => T): { readonly result: T } & Pick<Remains, "hazards" | "probes"> {
-  const outer = { hazards: execution.hazards, probes: execution.probes };
-  Object.assign(execution, { hazards: [], probes: [] });
+  const outer = { hazards: execution.hazards, probes: execution.probes, scanned: execution.scanned };
+  Object.assign(execution, { hazards: [], probes: [], scanned: new Set(outer.scanned) });
   try {
     return { result: code(), hazards: execution.hazards, probes: execution.probes };
   } finally {

@@ -32,11 +32,15 @@ export function sorted(list: List, compare: Value): List {
 function compared(compare: Value, [a, b]: readonly [Segment, Segment], are: Term): Term {
   const { place } = execution;
   const ask = (): Term => integer(call(compare, a.item, b.item));
-  const { result, hazards } = apart(() =>
+  const { result, hazards, probes } = apart(() =>
     where(are, () => withoutEffects(ask, "a proof needs a comparison that changes nothing"), ZERO),
   );
+  const forSomePair = (condition: Term): Term => existsFor([a, b].flatMap(variablesOf), condition);
+  for (const one of probes)
+    if (one.kind === "branch" && one.of !== "error")
+      execution.probes.push({ ...one, when: () => forSomePair(one.when()) });
   for (const one of hazards) {
-    const when = existsFor([a, b].flatMap(variablesOf), one.when);
+    const when = forSomePair(one.when);
     execution.hazards.push({ ...one, kind: "limit", isOfValues: false, happens: when, when, surely: when });
   }
   execution.place = place;
