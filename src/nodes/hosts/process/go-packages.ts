@@ -35,6 +35,7 @@ export type Package = { readonly [list in (typeof FILE_LISTS)[number]]?: readonl
 /** A module in a folder `vendor` has neither `Dir` nor `GoMod`. */
 export interface Module {
   readonly Path: string;
+  readonly Version?: string;
   readonly Main?: boolean;
   readonly Dir?: string;
   readonly GoMod?: string;

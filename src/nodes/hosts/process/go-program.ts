@@ -81,8 +81,10 @@ const ASSUMPTION_OF_DUMP = `${DUMP_IS_WHOLE}, no \`sync.Map\` is copied, and no 
 const ASSUMPTION_OF_JSON =
   "it does no harm that values travel and are compared as JSON, in which 1 equals 1.0, no two pointers lead to one object, and no escape, spelling of a number, sign of zero or repeated key is kept";
 const ASSUMPTION_OF_RUNTIME =
-  "the code does the same whatever GOMAXPROCS is, whatever `len` and `cap` say of a timer's channel, and whether or not a time has a monotonic reading";
+  "the code does the same with the versions and build tags that you ship, whatever GOMAXPROCS is, whatever `len` and `cap` say of a timer's channel, and whether or not a time has a monotonic reading";
 const ASSUMPTION_OF_C = "the memory of C holds no state of a node";
+const assumptionOfOriginal = (module: string): string =>
+  `the original ${module} does the same as the library's replacement for it: the harness's go.mod lacks that \`replace\` line`;
 
 function built(options: GoProgramOptions): Built {
   const { replace = [], assumptions = [], flags = [], goroutines = false } = options;
@@ -110,6 +112,7 @@ function built(options: GoProgramOptions): Built {
       ASSUMPTION_OF_RUNTIME,
       ASSUMPTION_OF_JSON,
       ...(packages.some(usesC) ? [ASSUMPTION_OF_C] : []),
+      ...go.lostReplacements(packages).map(assumptionOfOriginal),
       ...assumptions,
     ],
   };

@@ -5,7 +5,7 @@ import { dirname, join, resolve, sep } from "node:path";
 import { packageFolder } from "../../../model/stack.ts";
 import { canWrite, toolCache } from "../../../toolchain/cache.ts";
 import { HostError } from "../host.ts";
-import { type Module, PACKAGE_FIELDS, type Package } from "./go-packages.ts";
+import { isEditable, type Module, PACKAGE_FIELDS, type Package } from "./go-packages.ts";
 import { digestOf, isDeniedAccess, runTool } from "./toolchain.ts";
 
 const SETTINGS = ["GOMOD", "GOWORK", "GOFLAGS", "GOCACHE", "GOHOSTOS", "GOHOSTARCH"] as const;
@@ -14,7 +14,17 @@ type Settings = { readonly [name in (typeof SETTINGS)[number]]: string };
 /** As `go work edit -json` prints it. */
 interface Workspace {
   readonly Use: readonly { readonly DiskPath: string }[] | null;
-  readonly Replace: readonly { readonly Old: { readonly Path: string } }[] | null;
+  readonly Replace: readonly ReplaceLine[] | null;
+}
+
+/** As `go mod edit -json` prints it. */
+interface Manifest {
+  readonly Module: Module;
+  readonly Replace?: readonly ReplaceLine[] | null;
+}
+
+interface ReplaceLine {
+  readonly Old: Pick<Module, "Path" | "Version">;
 }
 
 /** The user's flags, and the tags that Muchado adds to the user's own. */
@@ -119,13 +129,24 @@ export class GoTool {
     return packages;
   }
 
+  /** The modules that a library replaces and its harness does not. Go heeds only the `replace` lines of a main module. */
+  lostReplacements(packages: readonly Package[]): string[] {
+    const libraries = packages.filter((one) => isEditable(one) && !one.Module!.Main);
+    const originals = packages.flatMap(({ Module: one }) => (one && !one.Main && !one.Replace ? one : []));
+    const isBuilt = ({ Old }: ReplaceLine): boolean =>
+      originals.some(({ Path, Version }) => Path === Old.Path && Version === (Old.Version ?? Version));
+    const files = new Set(libraries.flatMap(({ Module: one }) => one!.GoMod ?? []));
+    const lines = [...files].flatMap((file) => this.#manifest(file).Replace ?? []);
+    return [...new Set(lines.filter(isBuilt).map(({ Old }) => Old.Path))];
+  }
+
   /** Without its workspace, a harness could get a published version in place of the code that the user works on. */
   #refuseOtherCopies(packages: readonly Package[], work: string): void {
     const replaced = (this.#workspace(work).Replace ?? []).map(({ Old }) => Old.Path);
-    const members = this.#foldersOf(work).map((folder) => {
-      const printed = this.run("mod", "edit", "-json", join(folder, "go.mod"));
-      return { folder, path: (JSON.parse(printed) as { Module: Module }).Module.Path };
-    });
+    const members = this.#foldersOf(work).map((folder) => ({
+      folder,
+      path: this.#manifest(join(folder, "go.mod")).Module.Path,
+    }));
     const isOther = ({ Path, Dir, Replace }: Module): boolean => {
       const taken = realPathOf(Dir ?? resolve(this.moduleFolder, Replace?.Path ?? "vendor"));
       return replaced.includes(Path) || members.some(({ path, folder }) => path === Path && folder !== taken);
@@ -135,6 +156,10 @@ export class GoTool {
       throw new HostError(
         `the harness would be built with another ${other.Module!.Path} than that of ${work}: run \`go work use .\` in ${this.moduleFolder}`,
       );
+  }
+
+  #manifest(file: string): Manifest {
+    return JSON.parse(this.run("mod", "edit", "-json", file));
   }
 
   #workspace(work: string): Workspace {

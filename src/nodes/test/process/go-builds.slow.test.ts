@@ -92,6 +92,19 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
     },
   );
 
+  test("names a replace line that only its library has", () => {
+    const bundled = (file: string): string =>
+      readFileSync(join(packageFolder, "models/libraries/etcd-raft", file), "utf8");
+    const [required] = /^require google.golang.org\/protobuf .*\n/m.exec(bundled("go.mod"))!;
+    const root = project({
+      "go.mod": `module example.com/vote\ngo 1.22\n${required}replace google.golang.org/protobuf => ./fork\n`,
+      "wire.go": 'package vote\nimport _ "google.golang.org/protobuf/encoding/protowire"\n',
+      "check/go.sum": bundled("go.sum"),
+    });
+    vi.stubEnv("GOFLAGS", "-mod=mod");
+    expect(hostIn(root).prepare!().assumptions.join()).toContain("the original google.golang.org/protobuf");
+  });
+
   test("that is bundled takes neither the user's workspace nor the flags", () => {
     vi.stubEnv("GOWORK", join(project({ "go.work": "go 1.22\nuse .\n" }), "go.work"));
     vi.stubEnv("GOFLAGS", "-mod=vendor -modfile=other.mod");
