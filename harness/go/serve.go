@@ -9,6 +9,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"slices"
+	"time"
 )
 
 // Serve answers Muchado's calls until stdin closes. It calls start for each new node, also after
@@ -23,6 +24,8 @@ func Serve[Message, Request any](start func(*Host) Node[Message, Request], omit 
 	runtime.GOMAXPROCS(1)
 	debug.SetGCPercent(400)
 	debug.SetMaxStack(64 << 20)
+	// Go fills in the local zone on first use, which would change the dump of every time in it.
+	_ = time.Local.String()
 
 	in, out := bufio.NewReaderSize(os.Stdin, 1<<16), json.NewEncoder(os.Stdout)
 	os.Stdout = os.Stderr
