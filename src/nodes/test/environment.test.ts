@@ -175,3 +175,26 @@ describe("a message that is ignored until another has come", () => {
     expect(live.verdict).not.toBe("holds");
   });
 });
+
+test.for([
+  [["write"], [expect.stringMatching(/never answers them: read$/)]],
+  [["read", "write"], []],
+])("a verdict names the methods without an answer if only %j get one", async ([answered, named]) => {
+  const step: PlainNode<{ open?: number }>["step"] = (node, input, effects) => {
+    if (input.kind === "request") node.open = answered!.includes(String(input.request)) ? input.id : 0;
+    else if (node.open) effects.push({ kind: "answer", id: node.open, result: null });
+  };
+  const { verdict, remarks } = await check(
+    single(
+      { step },
+      {
+        timers: { flush: 1 },
+        request: 1,
+        requests: () => [["read"], ["write"]],
+        object: { initial: "", apply: (held) => [held, null], key: String },
+        without: ["refines-ado"],
+      },
+    ),
+  );
+  expect([verdict, remarks!.filter((one) => one.includes("never answers"))]).toEqual(["holds", named]);
+});

@@ -6,6 +6,7 @@ import { isSameData } from "../../schema/plain/same.ts";
 import type { Call, Calls } from "../calls/calls.ts";
 import type { Local } from "../calls/values.ts";
 import type { World } from "../steps/cluster.ts";
+import { unansweredMethods } from "./unanswered-methods.ts";
 
 const APPLIES_ITS_LOG =
   "a node applies just the committed entries of its log, and its snapshot holds what the others commit, even if it commits and compacts in one call: only a list as `applied` would show that";
@@ -25,6 +26,8 @@ const READS_BACK =
   "a node that reads back what it has stored needs neither the order of its keys nor to tell a stored null from a missing key";
 const NO_SEND_FAILS =
   "no send or call is reported as failed, although a node has some that can fail: only the option `sendFailed` would try that";
+const NEEDS_NO_ANSWER =
+  "these methods would give right results, which `linearizable` cannot tell, since the harness never answers them";
 const READS_STAND_INS =
   "the model's own properties and its object expect these values as the plain objects that traces show, on which `size`, `length`, `<` and `===` do not work";
 
@@ -54,7 +57,9 @@ export function blindSpots(
   });
   const changes = (reached.some(membersOf) ? all : []).map(stepOf).filter(changesMembers);
   const standIns = standInsOf(calls, reached, allEffects, readers).join(", ");
+  const unanswered = readers.hasObject ? unansweredMethods(calls, world.requests).join(", ") : "";
   return [
+    ...(unanswered === "" ? [] : [`${NEEDS_NO_ANSWER}: ${unanswered}`]),
     ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),
     ...(reached.some(listsFewerThanCompacted) ? [SNAPSHOT_IS_WHOLE] : []),
     ...(commitsOnlyNoOps(reached) ? [COMMITS_NO_VALUE] : []),

@@ -1,22 +1,21 @@
 /** Finds out whether the observations ever show what a client has asked. If not, all logs are equal for lack of content. */
 
 import type { Call, Calls } from "../calls/calls.ts";
-import { isOpenInput } from "../calls/open-inputs.ts";
 import { isEmpty } from "../calls/unread-fields.ts";
 import type { Local } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
+import { possibleCalls } from "./possible-calls.ts";
 
 /** Why a complete search with requests is vacuous; `undefined` if it is not, or if the nodes show no entries. */
 export function whyRequestsAreUnseen(calls: Calls, reached: readonly Local[]): string | undefined {
-  const all = [...calls.all()];
   const values = reached.flatMap(valuesOf);
   if (values.length === 0) return reached.some(listsOnlyApplied) ? NOTHING_APPLIED : undefined;
-  const unasked = calls.localsAfter(callsWithoutRequests(calls, all));
+  const unasked = calls.localsAfter(possibleCalls(calls, () => false));
   const ofNodes = new Set(unasked.flatMap(valuesOf).map((one) => JSON.stringify(one)));
   const ofClients = new Set(
     values.flatMap((one) => (isEmpty(one) ? [] : JSON.stringify(one))).filter((text) => !ofNodes.has(text)),
   );
-  if (ofClients.size > 1 || (ofClients.size === 1 && !appendAlike(calls, all))) return undefined;
+  if (ofClients.size > 1 || (ofClients.size === 1 && !appendAlike(calls, [...calls.all()]))) return undefined;
   const unread = [...(calls.nodes.unread?.names ?? [])].sort().join(", ");
   const advice = unread && `; the entries also have ${unread}, but only term and value are read`;
   return `no request's value is ever observed in a log entry, so wrong values would pass${advice}`;
@@ -29,26 +28,6 @@ const listsOnlyApplied = ({ log, applied }: Local): boolean => log === undefined
 
 function valuesOf({ log = [], applied }: Local): Json[] {
   return [...log.map(({ value = null }) => value), ...(Array.isArray(applied) ? applied : [])];
-}
-
-/** The calls that can happen before any request and any crash. */
-function callsWithoutRequests({ nodes: { inputs } }: Calls, all: readonly Call[]): Call[] {
-  const [locals, sent, found] = [new Set<number>(), new Set<number>(), new Set<Call>()];
-  const isPossible = ({ local, input }: Call): boolean => {
-    const given = inputs.decode(input);
-    if (given.kind === "start") return Object.keys(given.stored).length === 0;
-    return locals.has(local) && (given.kind === "timer" || isOpenInput(given) || sent.has(input));
-  };
-  for (let size = -1; size < found.size; ) {
-    size = found.size;
-    for (const call of all) {
-      if (found.has(call) || !isPossible(call)) continue;
-      found.add(call);
-      locals.add(call.next);
-      for (const effect of call.effects) if (typeof effect === "number") sent.add(effect);
-    }
-  }
-  return [...found];
 }
 
 /** Whether different requests each add an entry with a value. If there is only one value, it then does not show the request. */

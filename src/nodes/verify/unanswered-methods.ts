@@ -1,0 +1,25 @@
+/** A request without an answer is always linearizable, so a harness that forgets to answer reads would pass any stale one. */
+
+import type { Call, Calls } from "../calls/calls.ts";
+import type { Json } from "../hosts/host.ts";
+import { possibleCalls } from "./possible-calls.ts";
+
+/**
+ * The methods that get no answer before a crash. If there is only one method, the witness `answered` tells that.
+ * @param requests the choices of each client
+ */
+export function unansweredMethods(calls: Calls, requests: readonly (readonly Json[])[]): string[] {
+  const methods = [...new Set(requests.flat().map(methodOf))];
+  const isAnswered = (method: string, client: number): boolean =>
+    possibleCalls(calls, ({ id, request }) => id !== client || methodOf(request) === method).some((call) =>
+      answers(call, client),
+    );
+  return methods.length < 2
+    ? []
+    : methods.filter((method) => !requests.some((_, i) => isAnswered(method, i + 1)));
+}
+
+const methodOf = (request: Json): string => String(Object(request)[0]);
+
+const answers = ({ effects }: Call, client: number): boolean =>
+  effects.some((effect) => typeof effect !== "number" && effect.kind === "answer" && effect.id === client);
