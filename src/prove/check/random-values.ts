@@ -18,7 +18,7 @@ import { spend, tick } from "../logic/work.ts";
 
 /** A loop up to a larger number may take long, so a list or set gets more items only if the code has that number. */
 const MAX_ITEMS = 70;
-const MAX_NOTABLE_LENGTH = 2000;
+export const MAX_NOTABLE_LENGTH = 2000;
 
 const MAX_RECENT = 6;
 

@@ -5,7 +5,8 @@
 
 import { and, atMost, not } from "../logic/formulas.ts";
 import { dependsOnState } from "../logic/smt-lib.ts";
-import { ONE, Term } from "../logic/term.ts";
+import { ifExact } from "../logic/sums.ts";
+import { FALSE, ONE, Term } from "../logic/term.ts";
 import { execution, probe } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { existsFor, type Segment, variablesOf } from "../values/segment.ts";
@@ -31,8 +32,10 @@ export function notingThresholds(value: Value): Value {
     // A helper may get a field of the state from one caller, and a bound from another.
     const isOfBounds = term.free.length === 0 && !dependsOnState([term]);
     const name = `threshold ${isOfBounds ? term.hash : i} near ${term.magnitude}`;
-    probe(`${name} holds`, test, execution.place, "threshold");
-    probe(`${name} fails`, () => not(test()), execution.place, "threshold");
+    const note = (outcome: string, side: () => Term): void =>
+      probe(`${name} ${outcome}`, () => ifExact(side) ?? FALSE, execution.place, "threshold");
+    note("holds", test);
+    note("fails", () => not(test()));
   }
   return value;
 }

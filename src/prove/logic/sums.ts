@@ -16,6 +16,7 @@ export function linear(term: Term): { readonly parts: ReadonlyMap<Term, number>;
 /** A number lies beyond 2^53. */
 export class InexactNumber extends Error {
   override readonly name = "InexactNumber";
+  override readonly message = INEXACT;
 }
 
 export const INEXACT = "a proof cannot follow numbers beyond 2^53, which are not exact";

@@ -6,6 +6,7 @@ import { distinct, isSame } from "../../schema/plain/same.ts";
 import { listing } from "../../verdict/proof.ts";
 import { type InState, isMissed, type Way } from "../check/coverage.ts";
 import { attempt, isOfType } from "../check/plain-steps.ts";
+import { MAX_NOTABLE_LENGTH } from "../check/random-values.ts";
 import type { TranslationCheck } from "../check/translation-check.ts";
 import type { Sample, Trial } from "../check/trial.ts";
 import { and, atMost, or } from "../logic/formulas.ts";
@@ -24,6 +25,9 @@ const MAX = { branches: 48, thresholds: 256, sizes: 12, origins: 3 };
 
 /** The order in which they are sought. */
 const TURNS = { condition: 0, loop: 0, error: 1, value: 2, threshold: 3 };
+
+const STAYS_BELOW =
+  "no value gets past the large number that this code uses, since the check of the translation found no such state";
 
 /** Uses a small size, unless the model is too large to be written out there. */
 export type AtSmallSize = <T>(
@@ -73,21 +77,39 @@ export class MissedBranches {
       await this.#seekAt(size, ways);
     }
     await pace.run(() => check.sampleExtremes(() => !ways.some(isUnpassed)));
-    const beyond: string[] = [];
-    for (const [i, way] of left.entries()) {
-      if (await this.#needsTooLarge(way, sizes[i]!))
-        beyond.push(
-          `the sizes are too small for this branch, since those like ${assignmentsText(sizes[i]!)} are too large to check its translation: ${placed(way.place, way.outcome)}`,
+    return this.#assumptions(ways, new Map(left.map((way, i) => [way, sizes[i]!])));
+  }
+
+  /** @param sizes those that the solver has found for some of the ways */
+  async #assumptions(ways: readonly Way[], sizes: ReadonlyMap<Way, Assignments>): Promise<string[]> {
+    const branches: string[] = [];
+    const thresholds = new Set<string>();
+    for (const way of ways.filter(isSought)) {
+      const size = sizes.get(way);
+      const isBeyond =
+        (isUnpassed(way) && !this.#hasTriedAbove(way)) || (size && (await this.#needsTooLarge(way, size)));
+      if (!isBeyond) continue;
+      if (way.of === "threshold") thresholds.add(way.place.locate() ?? "a function without a file");
+      else
+        branches.push(
+          `the sizes are too small for this branch, since those like ${assignmentsText(size!)} are too large to check its translation: ${placed(way.place, way.outcome)}`,
         );
     }
-    return [...beyond, ...unpassedThresholds(ways)];
+    return [...branches, ...listing(STAYS_BELOW, [...thresholds])];
+  }
+
+  /** Whether the check has had sizes and lists beyond all numbers of a way. If it is missed, that is then not for its numbers. */
+  #hasTriedAbove({ visits }: Way): boolean {
+    const most = Math.max(...visits.map(({ when }) => when.magnitude));
+    const isAbove = (size: Assignments): boolean =>
+      this.#setting.scope.free.every((name) => size[name]! > most);
+    return most < MAX_NOTABLE_LENGTH && this.#check.tried.some(isAbove);
   }
 
   /** Whether the check has not tried `size`, and the code cannot go this way at or below any size that it has tried. */
   async #needsTooLarge(way: Way, size: Assignments): Promise<boolean> {
     const [check, { system }, { scope }] = [this.#check, this.#all, this.#setting];
-    if (!isSought(way) || way.of === "threshold" || check.tried.some((one) => isSame(one, size)))
-      return false;
+    if (check.tried.some((one) => isSame(one, size))) return false;
     const isUpTo = (most: Assignments): Term =>
       and(...scope.free.map((name) => atMost(system.bounds.get(name)!, literal(most[name]!))));
     return (await this.#ask([way], or(...check.tried.map(isUpTo)))).outcome === "unsat";
@@ -144,13 +166,6 @@ export class MissedBranches {
 const isSought = (way: Way): boolean => isMissed(way) && !way.isImpossible;
 
 const isUnpassed = (way: Way): boolean => way.of === "threshold" && isSought(way) && !way.isTakenInError;
-
-function unpassedThresholds(ways: readonly Way[]): string[] {
-  return listing(
-    "no value gets past the large number that this code uses, since the check of the translation found no such state",
-    distinct(ways.filter(isUnpassed).map(({ place }) => place.locate() ?? "a function without a file")),
-  );
-}
 
 /** Where a state for a branch is sought. The tests of a state also run after each action, which adds nothing. */
 function originsOf({ visits }: Way): InState[] {

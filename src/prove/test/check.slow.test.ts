@@ -132,6 +132,15 @@ describe("the check of a translation", () => {
     expect([await isAssumedAt(20), await isAssumedAt(50_000)]).toEqual([false, true]);
   });
 
+  test.for([
+    "s.isOn = s.a - Number.MAX_SAFE_INTEGER < 0;",
+    "let low = Number.MAX_SAFE_INTEGER; for (const i of id.values()) low = Math.min(low, i); s.isOn = low > 0;",
+  ])("does not fail at the large number in %s", async (statements) => {
+    const parts = `properties: { fine: always((s) => s.a >= 0) }, actions: { act: action({}, (s) => { ${statements} }) }`;
+    const model = modelFrom(sourceOf({ state: "a: id, isOn: flag()", parts }));
+    expect((await prove(model, OPTIONS)).verdict).toBe("proved");
+  });
+
   test("gets past the size of a batch", async () => {
     const parts = `properties: { within: always((s) => s.sent <= s.log.length && s.log.length <= nodes) }, actions: {
       append: action({}, (s) => s.log.length < nodes && void s.log.push(0)),
