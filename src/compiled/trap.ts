@@ -89,7 +89,8 @@ export function trapOf(error: unknown, { debug, placeOf, rounds }: TrapSite): un
   const own = around.find(({ name }) => !REASON.test(name))?.name;
   const line = known === undefined ? undefined : lineAt(known);
   const where = [own, line && `${line.file}:${line.line}`].filter(Boolean).join(", ");
-  return new Trap(`${what(error, rounds, reason)}${where ? ` in ${where}` : ""}`);
+  const text = what(error, rounds, reason);
+  return new Trap(where ? `${text} in ${where}` : text.replace(/,$/, ""));
 }
 
 function what(error: Error, rounds: number, reason: string | undefined): string {
