@@ -1,6 +1,7 @@
 /** Gets the module of a harness: compiles its sources with the runtime in `harness/c`, or reads it. */
 
 import { readFileSync } from "node:fs";
+import { basename } from "node:path";
 import {
   codeDigest,
   compileModule,
@@ -18,6 +19,7 @@ export interface LoadedCode {
   readonly module: Uint8Array;
   readonly digest: string;
   readonly files: readonly string[];
+  readonly assumptions?: readonly string[];
 }
 
 /** @throws HostError if the file cannot be read, the sources do not compile, or there is no compiler */
@@ -36,7 +38,11 @@ export function loadCode(code: Code): LoadedCode {
 
 function readModule(path: string): LoadedCode {
   try {
-    return { ...loadCode(readFileSync(path)), files: [path] };
+    return {
+      ...loadCode(readFileSync(path)),
+      files: [path],
+      assumptions: [`${basename(path)} was built from the current sources`],
+    };
   } catch {
     throw new HostError(`${path} cannot be read: build the module first`);
   }

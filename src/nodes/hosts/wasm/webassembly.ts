@@ -58,7 +58,7 @@ export function webassembly(options: WebAssemblyOptions): Host {
   let loaded: { readonly node: WasmNode; readonly prepared: Prepared } | undefined;
   const load = () => {
     if (loaded !== undefined) return loaded;
-    const { module, digest, files } = loadCode(code);
+    const { module, digest, files, assumptions: ofCode = [] } = loadCode(code);
     const node = new WasmNode(module, Math.min(MAX_ROUNDS, Math.ceil(callSeconds * ROUNDS_PER_SECOND)), omit);
     const assumptions = [
       ...node.assumptions,
@@ -66,6 +66,7 @@ export function webassembly(options: WebAssemblyOptions): Host {
       ASSUMPTION_OF_MEMORY,
       ASSUMPTION_OF_TARGET,
       ...assumptionsOfRust(module),
+      ...ofCode,
     ];
     loaded = { node, prepared: { digest, files, assumptions } };
     return loaded;
