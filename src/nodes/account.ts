@@ -41,7 +41,7 @@ const NODES_AS_SHOWN =
 const STEPS_AS_TAKEN =
   "the model's own properties of steps accept an input that changes nothing, and a crash within a call if they accept the call and then the crash";
 const FIRST_RESULTS =
-  "the model's own properties need only the first two different results of a request, with sorted keys: an answer that comes twice is listed once";
+  "the model's own properties need only the first two different results of a request, with sorted keys: an answer that comes twice is listed once, and a request has no fields but `request`, `after` and `results`";
 const NETWORK_UNREAD =
   "the model's own properties do not look into the network, which lacks ignored messages";
 const COUNTS_UNREAD =

@@ -198,3 +198,28 @@ export function namedBy<Option extends "settings" | "properties">(
     `${options.name}: ${option} must return a plain object at once, as in ${FUNCTIONS[option]}`,
   );
 }
+
+/** Other unknown names may be optional.  @throws TypeError if `settings` reads `prevote`, and the bound is `preVote` */
+export function requireRightSpelling(
+  { settings }: NodeOptions,
+  bounds: { readonly [name: string]: number },
+): void {
+  if (typeof settings !== "function") return;
+  const unknown: string[] = [];
+  const get = (_: object, name: string | symbol): unknown => {
+    if (!(name in bounds)) unknown.push(String(name));
+    return Reflect.get(bounds, name);
+  };
+  try {
+    settings(new Proxy<typeof bounds>(bounds, { get }));
+  } catch {
+    // It may refuse a proxy, as structuredClone does. The real call reports other errors.
+  }
+  for (const name of unknown) {
+    const meant = Object.keys(bounds).find((own) => lettersOf(own) === lettersOf(name));
+    if (meant !== undefined)
+      throw new TypeError(`settings reads ${name}, which is no bound; did you mean ${meant}?`);
+  }
+}
+
+const lettersOf = (name: string): string => name.replaceAll(/[-_]/g, "").toLowerCase();

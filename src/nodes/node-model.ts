@@ -26,6 +26,7 @@ import {
   checkOptions,
   namedBy,
   queuesOf,
+  requireRightSpelling,
   restrictionsOf,
   scriptOf,
 } from "./node-bounds.ts";
@@ -94,6 +95,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
   const { bounds, budgets, deviations } = run;
   const prepared = host.prepare?.();
   const [locals, inputs] = [new LocalType(), deliveryType()];
+  requireRightSpelling(options, bounds);
   const settings = asJson(namedBy(options, "settings", bounds) ?? {}, "settings");
   // A harness that cannot even start a node is the user's mistake, and no step is to blame.
   const started = checkedRun(

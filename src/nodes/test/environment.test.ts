@@ -198,3 +198,10 @@ test.for([
   );
   expect([verdict, remarks!.filter((one) => one.includes("never answers"))]).toEqual(["holds", named]);
 });
+
+test("settings may pass the bounds on, and may not misspell one", () => {
+  const build = (settings: NonNullable<NodeOptions["settings"]>) => () =>
+    instantiate(single({}, { timers: { checkQuorum: 1 }, settings }));
+  expect(build((at) => ({ at: structuredClone(at), window: at.window ?? 0 }))).not.toThrow();
+  expect(build((at) => ({ isOn: at.check_quorum === 1 }))).toThrow("did you mean checkQuorum?");
+});
