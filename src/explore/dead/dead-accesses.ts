@@ -1,6 +1,6 @@
 /** Watches one call of a body for accesses to the parts that are dead in its state. */
 
-import { muted } from "../../schema/drafts/alarm.ts";
+import { muted, unswallowed } from "../../schema/drafts/alarm.ts";
 import { type Bits, bitsOf, differ } from "../../schema/drafts/bits.ts";
 import type { Scalar } from "../../schema/drafts/type.ts";
 import type { SetWatcher, Watcher } from "../../schema/drafts/watcher.ts";
@@ -239,7 +239,7 @@ export class DeadAccesses implements Watcher {
     const messages = entry(this.#messages, rule, () => this.#map.messagesIn(part));
     return muted(() => {
       try {
-        return messages.some((message) => Boolean(test(message as never)) === sought);
+        return unswallowed(() => messages.some((message) => Boolean(test(message as never)) === sought));
       } catch {
         return true;
       }

@@ -179,7 +179,9 @@ export class Observer implements Watcher, CallWatcher {
     if (type === undefined || !isHarmless(test)) return [{}];
     this.looks += type.size;
     try {
-      return muted(() => type.values().filter((one) => Boolean(test(one as never)) === sought));
+      return muted(() =>
+        unswallowed(() => type.values().filter((one) => Boolean(test(one as never)) === sought)),
+      );
     } catch {
       return [{}];
     }
