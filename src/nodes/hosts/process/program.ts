@@ -4,7 +4,7 @@ import { existsSync, statSync } from "node:fs";
 import { basename, isAbsolute, resolve } from "node:path";
 import { requireOptions } from "../../../schema/arguments.ts";
 import { sourceAt } from "../../../toolchain/sources.ts";
-import { DUMP_IS_WHOLE, type Host, HostError } from "../host.ts";
+import { DUMP_IS_WHOLE, type Host, HostError, IS_CURRENT } from "../host.ts";
 import { type Built, ProgramHost } from "./program-host.ts";
 import { digestOf, filesAt, folderAt, oncePerRun, runTool } from "./toolchain.ts";
 
@@ -56,7 +56,7 @@ function built({ command, build, assumptions = [], ...options }: ProgramOptions)
   const digest = digestOf(folder, sources(), portable);
   // Watching what the build writes would start it again and again.
   const files = sources().filter((file) => !outputs.includes(file));
-  const assumed = [DUMP_IS_WHOLE, ...(build === undefined ? [] : [BUILD_STAYS]), ...assumptions];
+  const assumed = [DUMP_IS_WHOLE, build === undefined ? IS_CURRENT : BUILD_STAYS, ...assumptions];
   return { command, folder, digest, files, assumptions: [...new Set(assumed)] };
 }
 

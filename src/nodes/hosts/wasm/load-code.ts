@@ -1,7 +1,6 @@
 /** Gets the module of a harness: compiles its sources with the runtime in `harness/c`, or reads it. */
 
 import { readFileSync } from "node:fs";
-import { basename } from "node:path";
 import {
   codeDigest,
   compileModule,
@@ -10,7 +9,7 @@ import {
   sourceFiles,
 } from "../../../compiled/compile.ts";
 import { CompileError, sourceAt } from "../../../toolchain/sources.ts";
-import { HostError } from "../host.ts";
+import { HostError, IS_CURRENT } from "../host.ts";
 
 /** C or C++ sources, or a `.wasm` file as its bytes, URL or path. */
 export type Code = Sources | Uint8Array | URL | string;
@@ -24,7 +23,8 @@ export interface LoadedCode {
 
 /** @throws HostError if the file cannot be read, the sources do not compile, or there is no compiler */
 export function loadCode(code: Code): LoadedCode {
-  if (code instanceof Uint8Array) return { module: code, digest: codeDigest(code), files: [] };
+  if (code instanceof Uint8Array)
+    return { module: code, digest: codeDigest(code), files: [], assumptions: [IS_CURRENT] };
   if (typeof code === "string" || "href" in code) return readModule(sourceAt(code));
   try {
     const files = sourceFiles(code);
@@ -38,11 +38,7 @@ export function loadCode(code: Code): LoadedCode {
 
 function readModule(path: string): LoadedCode {
   try {
-    return {
-      ...loadCode(readFileSync(path)),
-      files: [path],
-      assumptions: [`${basename(path)} was built from the current sources`],
-    };
+    return { ...loadCode(readFileSync(path)), files: [path] };
   } catch {
     throw new HostError(`${path} cannot be read: build the module first`);
   }

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { checkedRun } from "../../calls/checked-run.ts";
-import { DUMP_IS_WHOLE, HostError } from "../../hosts/host.ts";
+import { DUMP_IS_WHOLE, HostError, IS_CURRENT } from "../../hosts/host.ts";
 import { linesOfDump } from "../../hosts/process/dump-lines.ts";
 import { causeIn } from "../../hosts/process/last-words.ts";
 import { program } from "../../hosts/process/program.ts";
@@ -51,7 +51,7 @@ describe("a program", () => {
 
   test("adds its assumptions to the one about dumps", () => {
     const { assumptions } = program({ command, assumptions: ["the disk works"] }).prepare!();
-    expect(assumptions).toEqual([DUMP_IS_WHOLE, "the disk works"]);
+    expect(assumptions).toEqual([DUMP_IS_WHOLE, IS_CURRENT, "the disk works"]);
   });
 
   test("is not named by one text", () => {
