@@ -16,7 +16,7 @@ import { deviationsRemark } from "./steps/deviations.ts";
 import { NEVER_PREPARED, scriptRemark } from "./steps/preparation.ts";
 import { blindSpots } from "./verify/blind-spots.ts";
 import { unobservedFields } from "./verify/unobserved-fields.ts";
-import { whyRequestsAreUnseen } from "./verify/unseen-requests.ts";
+import { showsOnlyNoOps, whyRequestsAreUnseen } from "./verify/unseen-requests.ts";
 
 const SYMMETRIC =
   "the nodes differ only in their numbers, and no code, request or property names one, depends on their order in a tie or a loop, or computes with them other than to go round the ring, so the first timer may as well fire at n1";
@@ -36,6 +36,10 @@ const REPEATED_UNTIL_QUIET =
   "during the script, the network repeats every message until no copy changes anything";
 const ANSWERS_ARE_ASKED =
   "every answer has the id of a request that a client has made: others are ignored, and only no-trap objects to them";
+const CRASHES_UNTOLD =
+  "the crashes that this search leaves out do not matter: a wrapper must call `system(bounds, budgets)` with both arguments to get them all";
+const PROPERTIES_UNTOLD =
+  "these properties need none of the crashes, timers and messages that the search leaves out for the others, nor a test of the harness, which only the option `properties` of `nodeModel` would give them";
 const NODES_AS_SHOWN =
   "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node may crash and restart in one step, or be down in between, without fields; but each also has a field `_host`, so none is empty or equals another";
 const STEPS_AS_TAKEN =
@@ -49,6 +53,7 @@ const COUNTS_UNREAD =
 const OBSERVED_BETWEEN_CALLS =
   "observing, dumping or describing a node and its messages changes nothing, and no leadership, commit or other observed value comes and goes within one call";
 const LACKS_NOTHING = "the fields that observations lack, at times or always, would violate no property";
+const ONLY_NO_OPS = "all log entries are no-ops, as the observations say: none shows a value";
 const STORES_LAST =
   "each store is atomic, and durable at once, and a node needs neither the order of its keys nor to tell a stored null from a missing key";
 const JOBS_IN_ORDER =
@@ -108,9 +113,22 @@ export function assumptionsOf({ host, count, settings }: Nodes, world: World, de
   ];
 }
 
-/** What it also assumes because of the properties that a run leaves out. */
-export const assumptionsOfRun = ({ requests }: World, { properties }: RunChoice): string[] =>
-  requests.length > 0 && !properties.includes("no-trap") ? [ANSWERS_ARE_ASKED] : [];
+/**
+ * What it also assumes because a run leaves out properties, or has faults or properties of which `nodeModel` was not told.
+ * @param known the properties for which the steps were chosen
+ */
+export function assumptionsOfRun(
+  world: World,
+  known: readonly string[],
+  { properties, budgets }: RunChoice,
+): string[] {
+  const added = properties.filter((name) => !known.includes(name)).join(", ");
+  return [
+    ...(world.requests.length > 0 && !properties.includes("no-trap") ? [ANSWERS_ARE_ASKED] : []),
+    ...(budgets.crash && !world.canCrash ? [CRASHES_UNTOLD] : []),
+    ...(added === "" ? [] : [`${PROPERTIES_UNTOLD}: ${added}`]),
+  ];
+}
 
 /** A feature that a bound should switch on stays off if its setting is missing or misspelt. */
 function settingsAssumptions(names: readonly string[], hasUntoldBounds: boolean): string[] {
@@ -139,6 +157,15 @@ function otherSizesOf(reached: readonly Local[], count: number): number[] {
 const inputsRemark = (most: number): string =>
   `only runs with at most ${most} of all timers, requests and failed sends together`;
 
+/** Clients ask in the order of their ids. */
+function requestsRemarks({ requests }: World): string[] {
+  const id = requests.findIndex((choices) => choices.length === 0) + 1;
+  const blocksOthers = id > 0 && requests.slice(id).some((choices) => choices.length > 0);
+  return blocksOthers
+    ? [`only runs without the requests from ${id} on, since \`requests(${id})\` is empty`]
+    : [];
+}
+
 /** What is known before the search: the assumptions of the host, and the built-in properties whose names the model has taken. */
 interface Given {
   readonly assumptions: readonly string[];
@@ -148,10 +175,12 @@ interface Given {
   /** The optional bounds that are 0. */
   readonly off: readonly string[];
   readonly read: Demands["read"];
+  /** Whether the model has requests, at any bounds. */
+  readonly hasClients: boolean;
 }
 
 export function accountOf(nodes: RunningNodes, world: World, given: Given): Account {
-  const { assumptions, replaced, kept, off, read } = given;
+  const { assumptions, replaced, kept, off, read, hasClients } = given;
   const { calls } = nodes;
   const { asymmetry } = calls;
   const { unread, host, count } = calls.nodes;
@@ -165,6 +194,7 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
     ...assumptions.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
     ...(lost === "" ? [] : [`what JSON leaves out of effects and observations does not matter: ${lost}`]),
     ...(unobserved === "" ? [] : [`${LACKS_NOTHING}: ${unobserved}`]),
+    ...(unread && !hasClients && showsOnlyNoOps(reached) ? [ONLY_NO_OPS] : []),
     ...otherSizesOf(reached, count).flatMap((voters) => quorumAssumptions(world, voters)),
     ...blindSpots(calls, reached, world, {
       hasOwnProperties: read.size > 0,
@@ -183,6 +213,7 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
     remarks: [
       ...(world.deviations === 0 ? [] : [deviationsRemark(world, world.isSymmetric && !asymmetry)]),
       ...(world.inputs === 0 ? [] : [inputsRemark(world.inputs)]),
+      ...requestsRemarks(world),
       ...(world.script.length === 0 ? [] : [scriptRemark(world.script)]),
       ...nodes.failureRemarks(),
       ...replaced.map(

@@ -3,7 +3,8 @@
 import { types } from "node:util";
 import type { Bound } from "../model/model.ts";
 import { noField, show } from "../schema/drafts/errors.ts";
-import { BUILT_IN_PROPERTIES, type Budget, type ByBounds, type NodeOptions } from "./node-options.ts";
+import { atBounds } from "./at-bounds.ts";
+import { BUILT_IN_PROPERTIES, type Budget, type NodeOptions } from "./node-options.ts";
 import type { Script } from "./steps/preparation.ts";
 
 const OPTIONS: readonly (keyof NodeOptions)[] = [
@@ -71,7 +72,8 @@ export function checkOptions(options: NodeOptions): void {
     refuse(
       "the network `messages` keeps every message for good, so any may come twice or late: leave out duplicate and lose",
     );
-  if (Array.isArray(timers)) refuse("timers is a list: give each timer its budget, as in { election: 2 }");
+  const form = Array.isArray(timers) ? "list" : typeof timers;
+  if (form !== "object") refuse(`timers is a ${form}: give each timer its budget, as in { election: 2 }`);
   if (Object.keys(timers).length > MAX_TIMERS) refuse(`it has more than ${MAX_TIMERS} timers`);
   for (const timer of Object.keys(timers)) {
     if (!NAME.test(timer)) refuse(`the timer ${show(timer)} needs a name of letters, digits and _`);
@@ -160,9 +162,6 @@ export function boundsOf(options: NodeOptions): { [name: string]: Bound } {
   };
 }
 
-export const atBounds = <T>(option: ByBounds<T>, bounds: { readonly [name: string]: number }): T =>
-  typeof option === "function" ? (option as (bounds: object) => T)(bounds) : option;
-
 /** @throws TypeError */
 export function queuesOf(options: NodeOptions, bounds: { readonly [name: string]: number }): string[] {
   const { name, timers = {} } = options;
@@ -198,28 +197,3 @@ export function namedBy<Option extends "settings" | "properties">(
     `${options.name}: ${option} must return a plain object at once, as in ${FUNCTIONS[option]}`,
   );
 }
-
-/** Other unknown names may be optional.  @throws TypeError if `settings` reads `prevote`, and the bound is `preVote` */
-export function requireRightSpelling(
-  { settings }: NodeOptions,
-  bounds: { readonly [name: string]: number },
-): void {
-  if (typeof settings !== "function") return;
-  const unknown: string[] = [];
-  const get = (_: object, name: string | symbol): unknown => {
-    if (!(name in bounds)) unknown.push(String(name));
-    return Reflect.get(bounds, name);
-  };
-  try {
-    settings(new Proxy<typeof bounds>(bounds, { get }));
-  } catch {
-    // It may refuse a proxy, as structuredClone does. The real call reports other errors.
-  }
-  for (const name of unknown) {
-    const meant = Object.keys(bounds).find((own) => lettersOf(own) === lettersOf(name));
-    if (meant !== undefined)
-      throw new TypeError(`settings reads ${name}, which is no bound; did you mean ${meant}?`);
-  }
-}
-
-const lettersOf = (name: string): string => name.replaceAll(/[-_]/g, "").toLowerCase();

@@ -15,21 +15,13 @@ import { possibleOf } from "../schema/types/counters.ts";
 import { InboxType } from "../schema/types/inbox.ts";
 import type { InternedType } from "../schema/types/interned.ts";
 import { accountOf, assumptionsOf, assumptionsOfRun } from "./account.ts";
+import { atBounds } from "./at-bounds.ts";
 import { checkedRun } from "./calls/checked-run.ts";
 import { UnreadFields } from "./calls/unread-fields.ts";
 import { type Delivery, deliveryType, type Local, LocalType, MAX_VALUES } from "./calls/values.ts";
 import { fieldsReadBy } from "./fields-read.ts";
 import type { Host } from "./hosts/host.ts";
-import {
-  atBounds,
-  boundsOf,
-  checkOptions,
-  namedBy,
-  queuesOf,
-  requireRightSpelling,
-  restrictionsOf,
-  scriptOf,
-} from "./node-bounds.ts";
+import { boundsOf, checkOptions, namedBy, queuesOf, restrictionsOf, scriptOf } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
 import { RecoveryTest } from "./recovery/recovery-test.ts";
 import { planOf } from "./recovery-option.ts";
@@ -56,7 +48,7 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
   const restrictions = restrictionsOf(options);
   const hosts = new Map<string, Host>();
   const hostAt = (bounds: Bounds): Host =>
-    typeof host === "function" ? entry(hosts, JSON.stringify(bounds), () => host(bounds)) : host;
+    typeof host === "function" ? entry(hosts, JSON.stringify(bounds), () => atBounds(host, bounds)) : host;
   return {
     name,
     about,
@@ -95,8 +87,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
   const { bounds, budgets, deviations } = run;
   const prepared = host.prepare?.();
   const [locals, inputs] = [new LocalType(), deliveryType()];
-  requireRightSpelling(options, bounds);
-  const settings = asJson(namedBy(options, "settings", bounds) ?? {}, "settings");
+  const settings = asJson(atBounds((at) => namedBy(options, "settings", at), bounds) ?? {}, "settings");
   // A harness that cannot even start a node is the user's mistake, and no step is to blame.
   const started = checkedRun(
     host,
@@ -104,7 +95,10 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     bounds.nodes!,
   );
   const words = vocabulary as Vocabulary<Draft>;
-  const own = namedBy(options, "properties", words as never, bounds) as Properties | undefined;
+  const own = atBounds(
+    (at) => namedBy(options, "properties", words as never, at) as Properties | undefined,
+    bounds,
+  );
   const plan = planOf(options, bounds);
   const recovery = plan && new RecoveryTest(() => nodes.calls, plan);
   const builtIn = builtInProperties(options, { words, bounds, recovery });
@@ -162,10 +156,11 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     // Bodies depend on the state alone if the harness does. `verify` tests that.
     isPure: true,
     warnings: lacksDump ? [NO_DUMP] : [],
-    account: () => accountOf(nodes, world, { assumptions, replaced, kept, off, read }),
+    account: () =>
+      accountOf(nodes, world, { assumptions, replaced, kept, off, read, hasClients: "request" in bounds }),
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
-  noteForeignAssumptions(fields.nodes, (run) => assumptionsOfRun(world, run));
+  noteForeignAssumptions(fields.nodes, (run) => assumptionsOfRun(world, Object.keys(properties), run));
   for (const file of prepared?.files ?? []) foreignFiles.add(file);
   packedSteps.set(made, (instance) => nodes.packedSteps(instance));
   blackBoxes.set(made, nodes);
@@ -219,7 +214,10 @@ function worldOf(
     budgets: possibleOf(budgets),
     allBudgets: budgets,
     requests: Array.from({ length: bounds.request ?? 0 }, (_, i) => {
-      const choices = asJson(requests(i + 1, bounds), `requests(${i + 1})`);
+      const choices = asJson(
+        atBounds((at) => requests(i + 1, at), bounds),
+        `requests(${i + 1})`,
+      );
       if (!Array.isArray(choices))
         throw new TypeError("requests must return a list of what a client may ask");
       return choices;

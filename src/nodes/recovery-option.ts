@@ -3,7 +3,7 @@
 import { majorityOf, neededWith } from "../refine/members.ts";
 import { noField } from "../schema/drafts/errors.ts";
 import { asJson } from "../schema/plain/json.ts";
-import { atBounds } from "./node-bounds.ts";
+import { atBounds } from "./at-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
 import type { Plan } from "./recovery/plan.ts";
 
@@ -34,7 +34,7 @@ export function planOf(options: NodeOptions, bounds: { readonly [name: string]: 
     keepsAlive: timersOf("keepsAlive"),
     firstId: (bounds.request ?? 0) + 1,
     request(id) {
-      const request = recovery.request ? recovery.request(id) : requests(id, bounds)?.[0];
+      const request = recovery.request ? recovery.request(id) : requests(id, { ...bounds })?.[0];
       if (request === undefined)
         throw new TypeError(`${name}: recovers needs a write with the id ${id}: give recovery.request`);
       return asJson(request, "the request of recovery");

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { check } from "../../embed/check.ts";
+import { type Model, withConjuncts } from "../../index.ts";
 import { instantiate } from "../../model/instance.ts";
 import { type Effect, type NodeOptions, type NodeState, nodeModel } from "../nodes.ts";
 import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
@@ -177,7 +178,7 @@ describe("a message that is ignored until another has come", () => {
 });
 
 test.for([
-  [["write"], [expect.stringMatching(/never answers them: read$/)]],
+  [["write"], [expect.stringMatching(/no answer to them: read$/)]],
   [["read", "write"], []],
 ])("a verdict names the methods without an answer if only %j get one", async ([answered, named]) => {
   const step: PlainNode<{ open?: number }>["step"] = (node, input, effects) => {
@@ -196,12 +197,58 @@ test.for([
       },
     ),
   );
-  expect([verdict, remarks!.filter((one) => one.includes("never answers"))]).toEqual(["holds", named]);
+  expect([verdict, remarks!.filter((one) => one.includes("no answer to them"))]).toEqual(["holds", named]);
 });
 
 test("settings may pass the bounds on, and may not misspell one", () => {
   const build = (settings: NonNullable<NodeOptions["settings"]>) => () =>
     instantiate(single({}, { timers: { checkQuorum: 1 }, settings }));
-  expect(build((at) => ({ at: structuredClone(at), window: at.window ?? 0 }))).not.toThrow();
+  expect(build((at) => ({ at, copy: structuredClone(at), window: at.window ?? 0 }))).not.toThrow();
   expect(build((at) => ({ isOn: at.check_quorum === 1 }))).toThrow("did you mean checkQuorum?");
+});
+
+test("settings that change their argument lower no bound", async () => {
+  const statesWith = async (settings: NonNullable<NodeOptions["settings"]>): Promise<number> =>
+    (await check(relay(() => true, { timers: { tick: 2 }, settings }))).states;
+  expect(await statesWith((at) => Object.assign(at, { tick: 1 }))).toBe(
+    await statesWith(() => ({ tick: 1 })),
+  );
+});
+
+describe("a verdict tells of the runs that are left out for", () => {
+  const base = relay(() => true);
+
+  test("a wrapper that does not pass the budgets on", async () => {
+    const wrapped: Model = { ...base, system: (bounds) => base.system(bounds) };
+    const options = { faults: { crash: 1 } };
+    expect(String(await check(wrapped, options))).toContain("system(bounds, budgets)");
+    expect(String(await check(base, options))).not.toContain("system(bounds, budgets)");
+  });
+
+  test("a property that is added from outside", async () => {
+    const wrapped = withConjuncts(base, () => ({ added: () => true }));
+    expect(String(await check(wrapped, { properties: ["added"] }))).toContain("would give them: added");
+  });
+
+  test("a client without a choice", async () => {
+    const model = single({}, { request: 3, requests: (id) => (id === 2 ? [] : [id]) });
+    expect((await check(model)).remarks!.join()).toContain("without the requests from 2 on");
+  });
+});
+
+test.for([
+  [null, true],
+  ["v", false],
+] as const)(
+  "without clients, entries of the value %s are assumed to be no-ops: %s",
+  async ([value, isSaid]) => {
+    const { remarks } = await check(
+      single({ observe: () => ({ log: [{ term: 1, value }] }) }, { without: ["refines-ado", "log-match"] }),
+    );
+    expect(remarks!.join().includes("entries are no-ops")).toBe(isSaid);
+  },
+);
+
+test("timers cannot be a function", () => {
+  expect(() => single({}, { timers: (() => ({ tick: 1 })) as never })).toThrow("timers is a function");
 });

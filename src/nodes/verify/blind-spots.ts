@@ -27,7 +27,7 @@ const READS_BACK =
 const NO_SEND_FAILS =
   "no send or call is reported as failed, although a node has some that can fail: only the option `sendFailed` would try that";
 const NEEDS_NO_ANSWER =
-  "these methods would give right results, which `linearizable` cannot tell, since the harness never answers them";
+  "these methods would give right results, which `linearizable` cannot tell, since it sees no answer to them";
 const READS_STAND_INS =
   "the model's own properties and its object expect these values as the plain objects that traces show, on which `size`, `length`, `<` and `===` do not work";
 

@@ -5,7 +5,7 @@ import type { Json } from "../hosts/host.ts";
 import { possibleCalls } from "./possible-calls.ts";
 
 /**
- * The methods that get no answer before a crash. If there is only one method, the witness `answered` tells that.
+ * The methods that get no answer before a crash.
  * @param requests the choices of each client
  */
 export function unansweredMethods(calls: Calls, requests: readonly (readonly Json[])[]): string[] {
@@ -14,9 +14,7 @@ export function unansweredMethods(calls: Calls, requests: readonly (readonly Jso
     possibleCalls(calls, ({ id, request }) => id !== client || methodOf(request) === method).some((call) =>
       answers(call, client),
     );
-  return methods.length < 2
-    ? []
-    : methods.filter((method) => !requests.some((_, i) => isAnswered(method, i + 1)));
+  return methods.filter((method) => !requests.some((_, i) => isAnswered(method, i + 1)));
 }
 
 const methodOf = (request: Json): string => String(Object(request)[0]);

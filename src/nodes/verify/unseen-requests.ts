@@ -21,6 +21,12 @@ export function whyRequestsAreUnseen(calls: Calls, reached: readonly Local[]): s
   return `no request's value is ever observed in a log entry, so wrong values would pass${advice}`;
 }
 
+/** Whether nodes have entries, and none with a value. */
+export function showsOnlyNoOps(reached: readonly Local[]): boolean {
+  const values = reached.flatMap(valuesOf);
+  return values.length > 0 && values.every((value) => value === null);
+}
+
 const NOTHING_APPLIED = "no node is ever observed to apply a value, so wrong values would pass";
 
 /** For nodes with a log, `refines-ado` asks for a commit. */
