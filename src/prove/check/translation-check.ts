@@ -68,7 +68,7 @@ export class TranslationCheck {
       ...actions.flatMap((action) => steps.get(action)!.map(({ formula }) => [{ action }, formula] as const)),
     ];
     const inStates = code.flatMap(([origin, formula]) => (origin === "system" ? [] : [formula]));
-    requireOwnOrders(instance, inStates);
+    requireOwnOrders(instance, [system.setup, ...inStates]);
     requireKnownFields(instance, inStates);
     for (const action of actions)
       for (const { probes } of obligations.step(action).parameters) coverage.watch({ action }, probes);
