@@ -5,7 +5,7 @@ import type { Interpretation } from "../evaluate/interpretation.ts";
 import { type Datum, keyOf } from "../logic/data.ts";
 import { equals, not } from "../logic/formulas.ts";
 import { literal, type Term } from "../logic/term.ts";
-import { tick } from "../logic/work.ts";
+import { tick, withinSteps } from "../logic/work.ts";
 import { arbitraryTerms, type StatePart } from "../state/layout.ts";
 import type { Store } from "../state/store.ts";
 
@@ -67,19 +67,31 @@ export interface Mismatch {
   readonly symbolic: readonly Datum[];
 }
 
-export function mismatchOf(world: Interpretation, store: Store, cells: Cells): Mismatch | undefined {
-  for (const [part, own] of cells) {
-    const [{ leaf, type }, terms] = [part, store.terms(part.leaf)];
-    const at = (keys: readonly Datum[]): Mismatch => ({
-      part,
-      keys,
-      symbolic: world.with(leaf.keys, keys, () => terms.map((term) => world.value(term))),
-    });
-    for (const { keys, data } of own.values()) if (keyOf(at(keys).symbolic) !== keyOf(data)) return at(keys);
+const MAX_STEPS_OF_LISTING = 300_000;
+
+/** @param before the cells of the previous state. Its elements are tried where those of a symbolic set cannot be listed */
+export function mismatchOf(
+  world: Interpretation,
+  store: Store,
+  { before, after }: { readonly before: Cells; readonly after: Cells },
+): Mismatch | undefined {
+  const at = (part: StatePart, keys: readonly Datum[]): Mismatch => ({
+    part,
+    keys,
+    symbolic: world.with(part.leaf.keys, keys, () => store.terms(part.leaf).map((term) => world.value(term))),
+  });
+  for (const [part, own] of after)
+    for (const { keys, data } of own.values())
+      if (keyOf(at(part, keys).symbolic) !== keyOf(data)) return at(part, keys);
+  for (const [part, own] of after) {
+    const [{ leaf, type }, [term]] = [part, store.terms(part.leaf)];
     if (type.form.kind !== "set") continue;
-    const isHeld = type.form.isBag ? not(equals(terms[0]!, literal(0))) : terms[0]!;
-    const extra = world.solutions(leaf.keys, isHeld).find((keys) => !own.has(keyOf(keys)));
-    if (extra !== undefined) return at(extra);
+    const isHeld = type.form.isBag ? not(equals(term!, literal(0))) : term!;
+    const members =
+      withinSteps(MAX_STEPS_OF_LISTING, () => world.solutions(leaf.keys, isHeld)) ??
+      [...before.get(part)!.values()].map(({ keys }) => keys).filter((keys) => at(part, keys).symbolic[0]);
+    const extra = members.find((keys) => !own.has(keyOf(keys)));
+    if (extra !== undefined) return at(part, extra);
   }
   return undefined;
 }

@@ -8,7 +8,7 @@ import { blankDatum, type Datum, keyOf } from "../logic/data.ts";
 import { exceedsCapacity, isOverflow } from "../system/overflows.ts";
 import type { Parameter, Step } from "../system/symbolic-system.ts";
 import { describes, plainOf } from "../values/concrete.ts";
-import { cellsOf, load, mismatchOf } from "./cells.ts";
+import { type Cells, cellsOf, load, mismatchOf } from "./cells.ts";
 import { hasLargePicks, labelWith, type Picks, PlainSteps, positionOf, type Result } from "./plain-steps.ts";
 import { SameClaims } from "./same-claims.ts";
 import { SameOperands } from "./same-operands.ts";
@@ -30,6 +30,8 @@ export class Comparison {
   readonly #operands: SameOperands;
   readonly #claims: SameClaims;
   readonly #audit: SampleAudit;
+  /** Those of the current state. */
+  #cells: Cells = new Map();
 
   /** @throws Difference, as its methods do. They also throw TooMuchWork */
   constructor(translation: Translation, instance: Instance, findings: Findings) {
@@ -45,7 +47,8 @@ export class Comparison {
   enter(state: object): void {
     const { scene } = this;
     scene.enter(state);
-    load(scene.world, cellsOf(scene.world, this.#translation.system.root, state));
+    this.#cells = cellsOf(scene.world, this.#translation.system.root, state);
+    load(scene.world, this.#cells);
     this.#claims.ofState();
   }
 
@@ -179,7 +182,7 @@ export class Comparison {
   #compareStates(step: Step, after: object): void {
     const { scene } = this;
     const cells = cellsOf(scene.world, this.#translation.system.root, after);
-    const mismatch = mismatchOf(scene.world, step.after, cells);
+    const mismatch = mismatchOf(scene.world, step.after, { before: this.#cells, after: cells });
     if (mismatch === undefined) return;
     const { part, keys, symbolic } = mismatch;
     const real = cells.get(part)!.get(keyOf(keys))?.data ?? [false];

@@ -98,9 +98,10 @@ export class RandomValues {
     const long = Math.max(...this.#notable.filter((one) => one <= MAX_NOTABLE_LENGTH)) + random.below(2);
     if (type instanceof ListPlace || type instanceof SequenceType)
       return Array.from({ length: Math.min(long, type.max) }, () => this.of(type.item));
-    if (type instanceof SetPlace)
-      return this.#some(type.item, Math.min(long, type.item.size, Math.floor(type.capacity)));
-    return this.of(type);
+    if (!(type instanceof SetPlace)) return this.of(type);
+    const item = unwrapped(type.item) as Scalar<unknown>;
+    const length = Math.min(long, type.capacity, type.isBag ? Infinity : item.size);
+    return Array.from({ length }, (_, code) => item.decode(code % item.size));
   }
 
   /** Now and then, an array of the code that the type takes, or all of it but one item. */

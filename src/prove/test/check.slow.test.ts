@@ -141,6 +141,18 @@ describe("the check of a translation", () => {
     expect((await prove(model, OPTIONS)).verdict).toBe("proved");
   });
 
+  test.for([
+    ["set(id)", "for (const i of id.values()) { if (s.seen.has(at)) s.seen.clear(); s.seen.add(i); }"],
+    ["set(range(0, 2 ** 32 - 1), { capacity: 4 })", "if (s.seen.size < 100) s.seen.add(1);"],
+  ])("takes every branch with a %s in %s", async ([type, statement]) => {
+    const parts = `properties: { fine: always(() => true) }, actions: { act: action({ at: id }, (s, { at }) => { ${statement} }) }`;
+    const { verdict, translation } = await prove(
+      modelFrom(sourceOf({ state: `seen: ${type}`, parts })),
+      OPTIONS,
+    );
+    expect([verdict, translation?.untaken]).toEqual(["proved", []]);
+  });
+
   test("gets past the size of a batch", async () => {
     const parts = `properties: { within: always((s) => s.sent <= s.log.length && s.log.length <= nodes) }, actions: {
       append: action({}, (s) => s.log.length < nodes && void s.log.push(0)),
