@@ -56,7 +56,7 @@ const refines = (
   answers: s.log.length < 2 ? [] : [{ at: { round: 1, index: 2 }, result: true }] })) }`;
 
 const checkedWith = (parts: Parameters<typeof sourceOf>[0]) =>
-  checked(instantiate(modelFrom(sourceOf(parts))), { share: 0.05 });
+  checked(instantiate(modelFrom(sourceOf(parts))), { share: 0.2 });
 
 test.for([
   [
