@@ -30,6 +30,7 @@ export function assumedOf({ obligations, steps, system }: Translation, instance:
     ...(system.hasOwnPrint
       ? about(has("print"), "the `print` of a type only returns a text where these call it")
       : []),
+    ...listing("these functions, which a proof does not read, change nothing", system.hooks),
     ...(system.hasBareObject ? ["no code turns an object without a prototype into a string"] : []),
     ...about(
       has("identity"),

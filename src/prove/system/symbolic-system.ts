@@ -77,6 +77,8 @@ export interface Step extends Formula {
 export const PARTS = ["actions", "faults", "properties", "extraProperties", "invariant"] as const;
 export type PartName = (typeof PARTS)[number];
 
+const HOOKS = ["cost", "dead", "objects", "account"];
+
 export class SymbolicSystem {
   readonly isFinite: boolean;
   readonly bounds: ReadonlyMap<string, Term>;
@@ -169,6 +171,18 @@ export class SymbolicSystem {
   /** The budget that a fault declares. */
   budgetOf(fault: string): Value {
     return execute(this.isFinite, () => field(this.find(fault, "faults"), "budget")).result;
+  }
+
+  /** The functions that only searches and reports call, as far as the model has them at some size. */
+  get hooks(): string[] {
+    const { result } = execute(this.isFinite, () => {
+      const steps = this.names("actions", "faults").map((name) => this.find(name, "actions", "faults"));
+      const tells = [this.#parts.get("init"), ...steps]
+        .flatMap(casesOf)
+        .some(({ value }) => value instanceof Fields && value.get("tells"));
+      return [...(tells ? ["tells"] : []), ...HOOKS.filter((name) => this.#parts.get(name))];
+    });
+    return result;
   }
 
   /** What each claim rests on, if it says so. */

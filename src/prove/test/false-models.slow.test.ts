@@ -30,6 +30,17 @@ test("a value that system computes only the first time is refused", async () => 
   expect(refusal).toContain("this changes a variable or an object outside the state");
 });
 
+test.for([
+  ["tells", "actions: { stay: { ...action({}, () => {}), tells: () => [order.sort().join()] } }"],
+  ["cost", "actions: { stay: action({}, () => {}) }, cost: nodes > 10 ? () => order.sort()[0] : undefined"],
+])("a proof assumes that %s changes nothing", async ([hook, own]) => {
+  const parts = `${own}, properties: { last: always(() => order.at(-1) === nodes - 1) }`;
+  const source = sourceOf({ before: "const order = id.values();", state: "owner: id", parts });
+  expect((await prove(modelFrom(source), OPTIONS)).assumptions).toContain(
+    `these functions, which a proof does not read, change nothing: ${hook}`,
+  );
+});
+
 test("a property outside the proof may not sort what an action reads, and is named if it cannot be read", async () => {
   const provedWith = (sorting: string) => {
     const source = sourceOf({
