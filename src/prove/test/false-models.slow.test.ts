@@ -11,9 +11,10 @@ import { sliceOf } from "../../test/fixtures/length.ts";
 import { AllSizes, translate } from "../stages/all-sizes.ts";
 import { digestOfFormulas } from "../stages/digest.ts";
 import { checked, settingOf } from "./fixtures/checked.ts";
-import { FALSE_MODELS, sourceOf, WIDE_SET } from "./fixtures/false-models.ts";
+import { FALSE_MODELS, sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
 import { OPTIONS } from "./fixtures/solver.ts";
+import { WIDE_SET } from "./fixtures/wide-set.ts";
 
 test.for(sliceOf(Object.entries(FALSE_MODELS), 12))("%s is not proved", async ([, parts]) => {
   const { verdict, failure } = await prove(modelFrom(sourceOf(parts)), OPTIONS);

@@ -5,14 +5,18 @@ import { FALSE, type Term, TRUE, variable } from "../logic/term.ts";
 import { Compound } from "./compound.ts";
 import { along, birth, execution, pathSince } from "./execution.ts";
 import { Cell, type Holdable, Journal, Shared } from "./journal.ts";
-import { reversed, type Segment } from "./segment.ts";
+import { renamed, reversed, type Segment, variablesOf } from "./segment.ts";
 import type { Value } from "./value.ts";
 
 /** Stands for a position in the reads and writes of an array. */
 export const POSITION = variable("Int");
 
+/** What a loop has collected binds the loop's own variables, which must not capture those of the condition. */
 export const guarded = (segments: readonly Segment[], condition: Term): Segment[] =>
-  segments.map((segment) => ({ ...segment, when: and(condition, segment.when) }));
+  segments.map((segment) => ({
+    ...(condition.mentions(variablesOf(segment)) ? renamed(segment) : segment),
+    when: and(condition, segment.when),
+  }));
 
 /** The start or the end of an array, where a loop can collect items without reading it. */
 export interface End {
