@@ -39,7 +39,7 @@ export function sizesFor(
   ];
   const turns = comparisonsOfBounds(formulas).flatMap((test) =>
     free.flatMap((name) => {
-      const holds = (value: number): boolean => holdsAt(translation, { ...bounds, [name]: value }, test);
+      const holds = (value: number) => holdsAt(translation, { ...bounds, [name]: value }, test);
       const isUsed = subterms([test]).includes(translation.system.bounds.get(name)!);
       const values = isUsed ? turningPoints(model.bounds[name]!.min, holds) : [];
       return values.flatMap((value) => [at([name], () => value - 1), at([name], () => value)]);
@@ -72,15 +72,16 @@ export function sizesFor(
   return { all: withBuilt(all), ofNumbers: withBuilt([...reaching.toReversed(), ...turns.toReversed()]) };
 }
 
-const holdsAt = (translation: Translation, bounds: Assignments, test: Term): boolean =>
-  ifExact(() => worldAt(translation, bounds).holds(test)) ?? false;
+/** `undefined` where a number is not exact. */
+const holdsAt = (translation: Translation, bounds: Assignments, test: Term): boolean | undefined =>
+  ifExact(() => worldAt(translation, bounds).holds(test));
 
 const MAX_RAISE = 128;
 
 /** If `system` throws at a size, one where it does not, with one bound raised: `nodes >= 3 * faulty + 1` needs more nodes. */
 function builtNear(translation: Translation, size: Assignments): Assignments[] {
   const { scope, system } = translation;
-  const isBuilt = (one: Assignments): boolean => holdsAt(translation, one, system.setup.term);
+  const isBuilt = (one: Assignments): boolean => holdsAt(translation, one, system.setup.term) === true;
   if (isBuilt(size)) return [];
   for (let by = 1; by <= MAX_RAISE; by++) {
     const found = scope.free.map((name) => ({ ...size, [name]: size[name]! + by })).find(isBuilt);
@@ -107,12 +108,13 @@ const MAX_TURNS = 2;
 const LARGEST = 2 ** 31;
 
 /** The first numbers above `least` at which a test changes its answer. Beyond the first few, it must change only once in a doubling. */
-function turningPoints(least: number, holds: (value: number) => boolean): number[] {
+function turningPoints(least: number, holds: (value: number) => boolean | undefined): number[] {
   const points: number[] = [];
   for (let low = least; low < LARGEST && points.length < MAX_TURNS; ) {
     let high = low - least < 16 ? low + 1 : least + 2 * (low - least);
-    const before = holds(low);
-    if (holds(high) !== before) {
+    const [before, after] = [holds(low), holds(high)];
+    if (after === undefined) break;
+    if (after !== before) {
       while (high - low > 1) {
         const middle = Math.floor((low + high) / 2);
         if (holds(middle) === before) low = middle;

@@ -153,6 +153,13 @@ describe("the check of a translation", () => {
     expect([verdict, translation?.untaken]).toEqual(["proved", []]);
   });
 
+  test("makes up no size at which the square of a bound is not exact", async () => {
+    const parts = `properties: { fine: always((s) => s.sent >= 0) },
+      actions: { send: action({}, (s) => s.sent < nodes * nodes && void s.sent++) }`;
+    const model = modelFrom(sourceOf({ state: "sent: range(0, nodes * nodes)", parts }));
+    expect((await prove(model, OPTIONS)).verdict).toBe("proved");
+  });
+
   test("gets past the size of a batch", async () => {
     const parts = `properties: { within: always((s) => s.sent <= s.log.length && s.log.length <= nodes) }, actions: {
       append: action({}, (s) => s.log.length < nodes && void s.log.push(0)),
