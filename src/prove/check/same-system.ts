@@ -8,6 +8,7 @@ import { adoOptionsOf } from "../../refine/refines-ado.ts";
 import { reorderedIn } from "../../schema/common-order.ts";
 import { field } from "../code/members.ts";
 import { Interpretation } from "../evaluate/interpretation.ts";
+import { TWO_ORDERS } from "../state/constructors.ts";
 import type { StatePart } from "../state/layout.ts";
 import { PARTS } from "../system/symbolic-system.ts";
 import { AdoSpecification } from "../system/vocabulary.ts";
@@ -74,11 +75,7 @@ export function requireOwnOrders(instance: Instance, code: readonly Pick<Remains
     reorderedIn(typesOf(instance)),
     code.flatMap(({ listings }) => listings),
   ];
-  if (subset)
-    throw new Unprovable(
-      NOWHERE,
-      "two subsets have the same elements in different orders: declare them in one order",
-    );
+  if (subset) throw new Unprovable(NOWHERE, TWO_ORDERS);
   if (record && listing !== undefined)
     throw new Unprovable(
       listing,
