@@ -65,7 +65,7 @@ const SECOND_OPINION = { sizes: 6, beyond: 16, steps: 500_000 };
 
 /** The formulas have integers of any size. */
 const IS_EXACT =
-  "arithmetic is exact: numbers stay below 2^53, 2^42 where fractions are used, and 2^31 before >>";
+  "arithmetic is exact: numbers stay within ±2^53, ±2^42 where fractions are used, and ±2^31 before >>";
 
 export class Prover {
   /** The actions that no state enables, as far as the solver can tell. */

@@ -177,9 +177,10 @@ export class SymbolicSystem {
   get hooks(): string[] {
     const { result } = execute(this.isFinite, () => {
       const steps = this.names("actions", "faults").map((name) => this.find(name, "actions", "faults"));
+      // An instance of a class may inherit one.
       const tells = [this.#parts.get("init"), ...steps]
         .flatMap(casesOf)
-        .some(({ value }) => value instanceof Fields && value.get("tells"));
+        .some(({ value }) => (value instanceof Fields ? value.get("tells") : value));
       return [...(tells ? ["tells"] : []), ...HOOKS.filter((name) => this.#parts.get(name))];
     });
     return result;
