@@ -9,7 +9,15 @@ import { exceedsCapacity, isOverflow } from "../system/overflows.ts";
 import type { Parameter, Step } from "../system/symbolic-system.ts";
 import { describes, plainOf } from "../values/concrete.ts";
 import { type Cells, cellsOf, load, mismatchOf } from "./cells.ts";
-import { hasLargePicks, labelWith, type Picks, PlainSteps, positionOf, type Result } from "./plain-steps.ts";
+import {
+  hasLargePicks,
+  isOfType,
+  labelWith,
+  type Picks,
+  PlainSteps,
+  positionOf,
+  type Result,
+} from "./plain-steps.ts";
 import { SameClaims } from "./same-claims.ts";
 import { SameOperands } from "./same-operands.ts";
 import { SampleAudit } from "./sample-audit.ts";
@@ -130,8 +138,10 @@ export class Comparison {
           : differ(`choosing ${name} has no error, and the formulas have one`);
       if ("error" in real) return scene.unforeseen(startOf(step), `choosing ${name}`, real.error);
       // The constants still stand for the last value that was tried.
-      this.#operands.compare(parameter.probes, ({ steps }) =>
-        steps.offered(scene.state, steps.transition(action).parameters[i]![1], picks[i]),
+      this.#operands.compare(
+        parameter.probes,
+        ({ steps }) => steps.offered(scene.state, steps.transition(action).parameters[i]![1], picks[i]),
+        { isOneOfMany: !isOfType(domain) },
       );
       const values = offers.map(({ value }) => value);
       if (!describes(values, real.value))

@@ -77,8 +77,8 @@ export class Coverage {
 
   watch(origin: Origin, probes: readonly Probe[]): void {
     const prepare = (probe: Probe): Watched[] => {
-      if (probe.kind === "extent" || probe.kind === "operands") return [];
       if (probe.kind === "loop") return [{ ...probe, inner: probe.probes.flatMap(prepare) }];
+      if (probe.kind !== "branch") return [];
       // A hypothesis leaves out the states in which its claim throws, so each such error needs a witness. Goals must exclude the others.
       if (probe.of === "error" && origin !== "state") return [];
       const [key, { place, outcome, of }] = [keyOfWay(probe), probe];

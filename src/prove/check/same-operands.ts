@@ -1,6 +1,7 @@
 /**
  * Compares the operands of operators, calls and arrays. The answer of `equal(plan, [1, 2, 3])` is false in nearly all states, whether `plan`
- * is read right or not. So answers alone would hide a misreading, which the operands show at once.
+ * is read right or not. So answers alone would hide a misreading, which the operands show at once. They also show code that runs
+ * although the formulas leave it out, such as the body of a loop over an array that is misread as empty.
  */
 
 import { elementsOf } from "../../schema/drafts/collection.ts";
@@ -12,7 +13,7 @@ import { type PlainClaims, plainClaims } from "./plain-claims.ts";
 import { attempt, PlainSteps } from "./plain-steps.ts";
 import type { Scene } from "./scene.ts";
 import type { Translation } from "./translation.ts";
-import { keyOfOperand, WatchedCode } from "./watched-code.ts";
+import { type Operand, WatchedCode } from "./watched-code.ts";
 
 /** The steps for going through all iterations of some code, and through a sample of them. Later operands are not compared. */
 const MAX_STEPS = { all: 10_000, sample: 200_000 };
@@ -37,6 +38,8 @@ interface Sides {
   readonly place: CodeLocation;
   readonly symbolic: Set<string>;
   readonly real: Set<string>;
+  /** Whether the formulas must have each real value. They need not if one of their own is unknown. */
+  isStrict: boolean;
 }
 
 export class SameOperands {
@@ -45,11 +48,13 @@ export class SameOperands {
   /** How often each piece of code has run at this size. */
   readonly #runs = new Map<readonly Probe[], number>();
   readonly #operands = new Map<string, Sides>();
+  /** The ranges of the operations whose operands the formulas do not tell. */
+  readonly #unwatched = new Set<string>();
 
   constructor({ scope }: Translation, scene: Scene) {
-    const instance = new WatchedCode((key, value, isWhole) => {
-      const isData = isWhole || Object(value) !== value;
-      if (isData) this.#operands.get(key)?.real.add(textOf(value));
+    const instance = new WatchedCode((operand, value, isWhole) => {
+      if (isWhole) this.#sidesOf(operand).isStrict = false;
+      if (isWhole || Object(value) !== value) this.#sidesOf(operand).real.add(textOf(value));
     }).of(scene.instance);
     this.#scene = scene;
     this.#watched = { steps: new PlainSteps(instance), claims: plainClaims(instance, scope) };
@@ -57,9 +62,10 @@ export class SameOperands {
 
   /**
    * Compares the operands of some code that has just run without an error: on a rare branch, and otherwise ever less often.
-   * @param run runs that code.  @throws Difference
+   * @param run runs that code.  @param isOneOfMany whether the probes stand for only one of several calls that `run` makes
+   * @throws Difference
    */
-  compare(probes: readonly Probe[], run: (watched: Watched) => unknown): void {
+  compare(probes: readonly Probe[], run: (watched: Watched) => unknown, { isOneOfMany = false } = {}): void {
     const runs = (this.#runs.get(probes) ?? 0) + 1;
     this.#runs.set(probes, runs);
     if (!this.#scene.isRare && !Number.isInteger(Math.log2(runs))) return;
@@ -71,22 +77,29 @@ export class SameOperands {
     // A branch may need a large size, where a loop would use up the steps for all code after it.
     if (!isWhole && this.#scene.isRare)
       withinSteps(MAX_STEPS.sample, () => this.#evaluate(probes, sampleFor(runs)));
-    if (this.#operands.size === 0) return;
     attempt(() => run(this.#watched));
-    if (this.#mismatch() === undefined) return;
+    if (this.#mismatch(isWhole === true && !isOneOfMany) === undefined) return;
     // The real value may be among those that took too many steps.
     this.#evaluate(probes, ALL);
-    const mismatch = this.#mismatch();
+    const mismatch = this.#mismatch(!isOneOfMany);
     if (mismatch !== undefined) this.#scene.differ(mismatch.place, mismatch.what);
   }
 
-  #mismatch(): { readonly place: CodeLocation; readonly what: string } | undefined {
-    for (const { place, symbolic, real } of this.#operands.values()) {
-      // Either may skip an operation that the other makes, so each must have a value that the other lacks.
-      const ours = [...symbolic].find((text) => !real.has(text));
+  #sidesOf({ place, side }: Operand): Sides {
+    const blank = (): Sides => ({ place, symbolic: new Set(), real: new Set(), isStrict: place.isOfModel() });
+    return entry(this.#operands, `${place.range()} ${side}`, blank);
+  }
+
+  /** @param isComplete whether all values of the formulas are at hand */
+  #mismatch(isComplete: boolean): { readonly place: CodeLocation; readonly what: string } | undefined {
+    for (const { place, symbolic, real, isStrict } of this.#operands.values()) {
+      // The formulas may have more values, since not every real function has a copy.
       const theirs = [...real].find((text) => !symbolic.has(text));
-      if (ours !== undefined && theirs !== undefined)
-        return { place, what: `this uses ${theirs}, and in the formulas ${ours}` };
+      if (theirs === undefined) continue;
+      const ours = [...symbolic].find((text) => !real.has(text));
+      if (ours !== undefined) return { place, what: `this uses ${theirs}, and in the formulas ${ours}` };
+      if (isStrict && isComplete && !this.#unwatched.has(place.range()))
+        return { place, what: `this uses ${theirs}, and the formulas leave that out` };
     }
     return undefined;
   }
@@ -97,12 +110,13 @@ export class SameOperands {
       if (probe.kind === "loop" && world.holds(probe.when))
         for (const data of thinned(probe.loop.run(world).iterations))
           world.with(probe.loop.variables, data, () => this.#evaluate(probe.probes, thinned));
+      if (probe.kind === "unwatched") for (const { range } of probe.places) this.#unwatched.add(range());
       if (probe.kind !== "operands" || !world.holds(probe.when)) continue;
       const { place } = probe;
       for (const [side, data] of probe.valuesIn(world).entries()) {
-        const blank = (): Sides => ({ place, symbolic: new Set(), real: new Set() });
-        if (isKnown(data))
-          entry(this.#operands, keyOfOperand(place.range(), side), blank).symbolic.add(textOf(data));
+        const sides = this.#sidesOf({ place, side });
+        if (isKnown(data)) sides.symbolic.add(textOf(data));
+        else sides.isStrict = false;
       }
     }
   }

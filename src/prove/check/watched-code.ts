@@ -13,11 +13,16 @@ import { entry } from "../../schema/plain/entry.ts";
 import { childrenOf, nodesIn } from "../../schema/plain/function-source.ts";
 import { outerWriteIn } from "../code/outer-writes.ts";
 import { type RealFunction, type Reflection, reflect } from "../code/reflection.ts";
+import type { CodeLocation } from "../values/execution.ts";
 
-/** @param key see {@link keyOfOperand}.  @param isWhole whether the contents of an object are compared, and not its identity */
-export type Watcher = (key: string, value: unknown, isWhole: boolean) => void;
+/** One side of an operator, one argument of a call, or one item of an array. */
+export interface Operand {
+  readonly place: CodeLocation;
+  readonly side: number;
+}
 
-export const keyOfOperand = (range: string, side: number): string => `${range} ${side}`;
+/** @param isWhole whether the contents of an object are compared, and not its identity */
+export type Watcher = (operand: Operand, value: unknown, isWhole: boolean) => void;
 
 /** The names under which a copy calls its watcher. */
 const [OPERAND, FUNCTION] = ["$$operand", "$$function"];
@@ -74,18 +79,19 @@ export class WatchedCode {
   #compiled(real: Reflection): RealFunction {
     const [outer, isCallerOfModel] = [outerValuesOf(real), isOfModel(real)];
     const helpers = new Set([...outer.values()].filter((value) => typeof value === "function"));
-    const onOperand = (key: string, value: unknown): unknown => {
-      this.#watcher(key, value, false);
+    const { source, operands } = watchedSource(real, (name) => typeof outer.get(name) === "function");
+    const onOperand = (hook: number, value: unknown): unknown => {
+      this.#watcher(operands[hook]!, value, false);
       return value;
     };
-    const onFunction = (range: string, code: RealFunction): unknown => {
+    const onFunction = (hook: number, code: RealFunction): unknown => {
       if (code !== equal) return helpers.has(code) ? this.#copyOf(code, isCallerOfModel) : code;
       return (a: unknown, b: unknown): boolean => {
-        for (const [side, value] of [a, b].entries()) this.#watcher(keyOfOperand(range, side), value, true);
+        for (const [side, value] of [a, b].entries())
+          this.#watcher({ ...operands[hook]!, side }, value, true);
         return equal(a, b);
       };
     };
-    const source = watchedSource(real, (name) => typeof outer.get(name) === "function");
     const make = new Function(OPERAND, FUNCTION, ...outer.keys(), `"use strict"; return ${source};`);
     const made = make(onOperand, onFunction, ...outer.values());
     return typeof made === "function" ? made : (Object.values(made)[0] as RealFunction);
@@ -112,14 +118,19 @@ function operandsOf(node: AnyNode): readonly (AnyNode | null)[] {
   return "arguments" in node ? node.arguments : [];
 }
 
-/** The text in which each operand goes through a hook, as does each helper that is called or passed on. */
-function watchedSource({ syntax, source, placeOf }: Reflection, isHelper: (name: string) => boolean): string {
+/** The text in which each operand goes through a hook, as does each helper that is called or passed on. A hook gets its index in `operands`. */
+function watchedSource(
+  { syntax, source, placeOf }: Reflection,
+  isHelper: (name: string) => boolean,
+): { readonly source: string; readonly operands: readonly Operand[] } {
+  const operands: Operand[] = [];
   const insertions: [position: number, text: string][] = [];
   const hookFor = (node: AnyNode, parent: AnyNode): string | undefined => {
-    if (parent.type === "CallExpression" && node.type === "Identifier" && isHelper(node.name))
-      return `${FUNCTION}("${placeOf(parent).range()}"`;
+    const isFunction = parent.type === "CallExpression" && node.type === "Identifier" && isHelper(node.name);
     const side = node.type === "SpreadElement" ? -1 : operandsOf(parent).indexOf(node);
-    return side < 0 ? undefined : `${OPERAND}("${keyOfOperand(placeOf(parent).range(), side)}"`;
+    if (!isFunction && side < 0) return undefined;
+    operands.push({ place: placeOf(parent), side });
+    return `${isFunction ? FUNCTION : OPERAND}(${operands.length - 1}`;
   };
   const visit = (parent: AnyNode): void => {
     for (const node of childrenOf(parent)) {
@@ -132,5 +143,5 @@ function watchedSource({ syntax, source, placeOf }: Reflection, isHelper: (name:
   visit(syntax as AnyNode);
   insertions.sort(([a], [b]) => a - b);
   const pieces = insertions.map(([at, text], i) => source.slice(insertions[i - 1]?.[0] ?? 0, at) + text);
-  return pieces.join("") + source.slice(insertions.at(-1)?.[0] ?? 0);
+  return { source: pieces.join("") + source.slice(insertions.at(-1)?.[0] ?? 0), operands };
 }

@@ -4,6 +4,7 @@ import type { Expression, ForStatement } from "acorn";
 import { equals, not } from "../logic/formulas.ts";
 import { shifted } from "../logic/sums.ts";
 import { FALSE, Term, ZERO } from "../logic/term.ts";
+import { noteUnwatched } from "../values/concrete.ts";
 import { execution, hazard } from "../values/execution.ts";
 import { ANCIENT, Cell, withoutEffects } from "../values/journal.ts";
 import { List } from "../values/list.ts";
@@ -61,6 +62,7 @@ export function counting({ init, test, update, body }: ForStatement, scope: Scop
   if (!(floor(limit) instanceof Term)) return undefined;
   const [start, end] = [integer(scope.find(id.name).value), endAt(limit)];
   if (Math.abs((end.literal as number) - (start.literal as number)) <= MAX_UNROLLED) return undefined;
+  noteUnwatched([scope.surroundings.placeOf(first)]);
 
   const at = (position: Value): Scope => {
     const inner = new Scope(scope);

@@ -4,7 +4,7 @@ import { elementsOf } from "../../schema/drafts/collection.ts";
 import { itemsIn } from "../logic/loop.ts";
 import { Term, type World } from "../logic/term.ts";
 import { Collection } from "./collection.ts";
-import { execution } from "./execution.ts";
+import { type CodeLocation, execution, type Probe } from "./execution.ts";
 import { List } from "./list.ts";
 import { Fields } from "./record.ts";
 import { asFamily, variablesOf } from "./segment.ts";
@@ -35,8 +35,22 @@ export function probeOperands(values: readonly Value[]): void {
   const { path: when, place } = execution;
   const valuesIn = (world: World): unknown[] => values.map((value) => plainOf(world, value));
   const isAnyKnown = values.flatMap(casesOf).some(({ value }) => !(value instanceof Opaque));
-  if (isAnyKnown && !execution.isFinite) execution.probes.push({ kind: "operands", place, when, valuesIn });
+  if (execution.isFinite) return;
+  if (isAnyKnown) execution.probes.push({ kind: "operands", place, when, valuesIn });
+  else noteUnwatched([place]);
 }
+
+export function noteUnwatched(places: readonly CodeLocation[]): void {
+  execution.probes.push({ kind: "unwatched", places });
+}
+
+/** The places of the operations among some probes. */
+export const operationsIn = (probes: readonly Probe[]): CodeLocation[] =>
+  probes.flatMap((one) => {
+    if (one.kind === "loop") return operationsIn(one.probes);
+    if (one.kind === "unwatched") return one.places;
+    return one.kind === "operands" ? [one.place] : [];
+  });
 
 /** Whether a result of {@link plainOf} describes a real value, which may have drafts in it. */
 export function describes(data: unknown, real: unknown): boolean {

@@ -80,7 +80,7 @@ export const seemsDefined = (hazards: readonly Hazard[]): Term =>
   not(or(...hazards.map(({ surely }) => surely)));
 
 /** Tells the check of the translation which way the code goes in a state, and with what. No obligation depends on it. */
-export type Probe = Branch | Operands | InLoop | Extent;
+export type Probe = Branch | Operands | Unwatched | InLoop | Extent;
 
 /** One side of a condition, a threshold or a truth value that is used as data, one number of iterations, or an error. */
 export interface Branch {
@@ -99,6 +99,12 @@ export interface Operands {
   readonly when: Term;
   /** As plain data. */
   valuesIn(world: World): unknown[];
+}
+
+/** Operations that the formulas follow without telling their operands. */
+export interface Unwatched {
+  readonly kind: "unwatched";
+  readonly places: readonly CodeLocation[];
 }
 
 /** The probes of a loop's body, which have the variables of the loop. */

@@ -6,6 +6,7 @@ import { linear, minus, plus, sum, times } from "../../logic/sums.ts";
 import { FALSE, literal, ONE, type Term, ZERO } from "../../logic/term.ts";
 import { asOne } from "../../loops/effects.ts";
 import { call } from "../../values/callable.ts";
+import { noteUnwatched, operationsIn } from "../../values/concrete.ts";
 import { apart, execution, hazard, refuse, where } from "../../values/execution.ts";
 import { withoutEffects } from "../../values/journal.ts";
 import { List } from "../../values/list.ts";
@@ -36,6 +37,7 @@ function compared(compare: Value, [a, b]: readonly [Segment, Segment], are: Term
     where(are, () => withoutEffects(ask, "a proof needs a comparison that changes nothing"), ZERO),
   );
   const forSomePair = (condition: Term): Term => existsFor([a, b].flatMap(variablesOf), condition);
+  noteUnwatched(operationsIn(probes));
   for (const one of probes)
     if (one.kind === "branch" && one.of !== "error")
       execution.probes.push({ ...one, when: () => forSomePair(one.when()) });
