@@ -12,7 +12,7 @@ import { entry } from "../plain/entry.ts";
 import { hashConsJson, isHashConsed } from "../plain/hash-consing.ts";
 import { hashText } from "../plain/hash-text.ts";
 import { asJson } from "../plain/json.ts";
-import { isSameData } from "../plain/same.ts";
+import { isSame, isSameData } from "../plain/same.ts";
 import type { NodeType } from "./values.ts";
 
 /** The total length of JSON text that one dictionary can hold, in characters. */
@@ -317,7 +317,7 @@ export class InternedType<V> extends Scalar<V> {
       const back = this.#renamed(this.decode(renamed), inverse);
       if (!isSameData(value, back))
         throw new BrokenRename(value, `cannot be undone: it comes back as ${JSON.stringify(back)}`);
-      origins[renamed] = number;
+      if (isSame(value, back)) origins[renamed] = number;
       return renamed;
     };
     return (number) => {
