@@ -34,7 +34,9 @@ export function planOf(options: NodeOptions, bounds: { readonly [name: string]: 
     keepsAlive: timersOf("keepsAlive"),
     firstId: (bounds.request ?? 0) + 1,
     request(id) {
-      const request = recovery.request ? recovery.request(id) : requests(id, { ...bounds })?.[0];
+      const request = recovery.request
+        ? recovery.request(id)
+        : atBounds((own) => requests(id, own), bounds)?.[0];
       if (request === undefined)
         throw new TypeError(`${name}: recovers needs a write with the id ${id}: give recovery.request`);
       return asJson(request, "the request of recovery");
