@@ -12,19 +12,28 @@ import { AllSizes } from "../stages/all-sizes.ts";
 import { Unprovable } from "../values/execution.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { outcomeOf } from "./fixtures/fuzz.ts";
-import { randomPrograms } from "./fixtures/random-program.ts";
+import { programWith, randomPrograms } from "./fixtures/random-program.ts";
 import { withQueries } from "./fixtures/solver.ts";
 
-const ONCE_FAILED = [
-  11_277, // A loop exits with an array whose items are chosen under a quantifier.
-  54_655, // Each iteration of a long loop reads the size of the set that the one before has changed.
-  311_474, // An endless loop compares only constants, so it makes no term that would count as a step.
-];
+const ONCE_FAILED = {
+  "exits with an array whose items are chosen under a quantifier":
+    "for (const e of quorum) { if (e > n) { xs = ys; break; } if (s.chosen.every((i) => i > e)) ys.push(e); }",
+  "reads the size of a set that its last iteration has changed":
+    "for (let i = 0; i < y; i++) s.chosen.add(s.chosen.size);",
+  "compares only constants, and never ends":
+    "for (let e = table.size; e <= seen.size; e++) if (!seen.has(e)) seen.add(e);",
+};
+
+test.for(Object.entries(ONCE_FAILED))("a loop that %s is not misread", ([, statements]) =>
+  withQueries(async (queries) => {
+    expect(await outcomeOf(programWith(statements), queries)).not.toBe("proved");
+  }),
+);
 
 /** `MUCHADO_TEST_PROGRAMS=100-200` tries the programs with those seeds. */
 function programSeeds(): number[] {
   const [first, end] = process.env.MUCHADO_TEST_PROGRAMS?.split("-").map(Number) ?? [];
-  if (first === undefined) return [...ONCE_FAILED, ...seedsOf({ few: 50, all: 2000 })];
+  if (first === undefined) return seedsOf({ few: 50, all: 2000 });
   return Array.from({ length: (end ?? first + 1) - first }, (_, i) => first + i);
 }
 
