@@ -83,7 +83,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
     case "BinaryExpression": {
       const [left, right] = [operand(node.left as Expression), operand(node.right)];
       probeOperands([left, right].map(termsAlone));
-      return notingThresholds(binary(node.operator, left, right));
+      return operate(node.operator, left, right);
     }
     case "LogicalExpression":
       return logical(node.operator, part(node.left), {
@@ -119,6 +119,13 @@ export function evaluate(node: Expression, scope: Scope): Value {
     default:
       return refuse(`a proof cannot follow this ${inWords(node.type)}`);
   }
+}
+
+function operate(operator: string, left: Value, right: Value): Value {
+  const result = binary(operator, left, right);
+  // The term of a remainder does not show its divisor.
+  if (operator === "%") notingThresholds(binary(">=", left, right));
+  return notingThresholds(result);
 }
 
 /** Notes a value that is stored, passed on or computed with.  @returns the value */
@@ -268,7 +275,7 @@ function assign({ operator, left, right }: AssignmentExpression, scope: Scope): 
       place: scope.surroundings.placeOf(right),
       value: () => set(dataIn(right, scope)),
     });
-  return set(binary(combining, get(), dataIn(right, scope)));
+  return set(operate(combining, get(), dataIn(right, scope)));
 }
 
 /** Declares the variables of a pattern in `scope`. */

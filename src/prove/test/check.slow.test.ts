@@ -117,6 +117,8 @@ describe("the check of a translation", () => {
 
   test.for([
     ["s.isOn = [false, true][Math.min(1, Math.floor(nodes / LIMIT))];", ""],
+    ["s.b = nodes % LIMIT;", ""],
+    ["{ let k = nodes; k -= LIMIT; k %= LIMIT; }", ""],
     ["s.isOn = nodes * nodes > LIMIT * LIMIT;", ""],
     ["s.isOn = [false, true].at(Math.sign(far));", "const far = Math.max(0, nodes - LIMIT);"],
     ["s.b = Math.floor(s.a / (10 * LIMIT));", ""],
