@@ -25,7 +25,7 @@ import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { interval } from "../values/segment.ts";
 import { firstOf, truth, type Value } from "../values/value.ts";
-import { counting } from "./counting.ts";
+import { counting, MAX_UNCERTAIN } from "./counting.ts";
 import { declare, evaluate, inWords } from "./expressions.ts";
 import { itemsOf } from "./lists.ts";
 import { isNoFall, type LoopStatement, type Measure, measureOf } from "./measure.ts";
@@ -271,7 +271,7 @@ function leaveUnless(test: Expression, scope: Scope, breaks: Term[]): void {
 }
 
 /** The most iterations that run one by one: in all, and of those that may or may not happen. */
-const MAX_ITERATIONS = { all: 10_000, uncertain: 24, uncertainIfFinite: 256 };
+const MAX_ITERATIONS = { all: 10_000, uncertain: MAX_UNCERTAIN, uncertainIfFinite: 256 };
 
 /** Runs a loop one iteration after another, until no state is left on the path or its measure is no longer a constant. */
 function unroll(node: LoopStatement, first: Scope, jumps: Jumps): void {

@@ -30,6 +30,10 @@ const LOOPS: { readonly [name: string]: readonly [string, string] } = {
     "let n = 0; for (const [i, e] of a.entries()) { if (e !== b[i]) break; n++; }",
     COMMON_PREFIX,
   ],
+  "a batch of at most 100": [
+    "let n = 0; for (let i = 0; i < 100 && i < a.length; i++) n = i + 1;",
+    "n === Math.min(100, a.length)",
+  ],
   "a common prefix with while": [
     "let n = 0; while (n < a.length && n < b.length && a[n] === b[n]) n++;",
     COMMON_PREFIX,
