@@ -141,7 +141,7 @@ export class Comparison {
       this.#operands.compare(
         parameter.probes,
         ({ steps }) => steps.offered(scene.state, steps.transition(action).parameters[i]![1], picks[i]),
-        { isOneOfMany: !isOfType(domain) },
+        { mayDoMore: !isOfType(domain) },
       );
       const values = offers.map(({ value }) => value);
       if (!describes(values, real.value))

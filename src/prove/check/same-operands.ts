@@ -62,10 +62,10 @@ export class SameOperands {
 
   /**
    * Compares the operands of some code that has just run without an error: on a rare branch, and otherwise ever less often.
-   * @param run runs that code.  @param isOneOfMany whether the probes stand for only one of several calls that `run` makes
+   * @param run runs that code.  @param mayDoMore whether `run` may make further calls, for which the probes do not stand
    * @throws Difference
    */
-  compare(probes: readonly Probe[], run: (watched: Watched) => unknown, { isOneOfMany = false } = {}): void {
+  compare(probes: readonly Probe[], run: (watched: Watched) => unknown, { mayDoMore = false } = {}): void {
     const runs = (this.#runs.get(probes) ?? 0) + 1;
     this.#runs.set(probes, runs);
     if (!this.#scene.isRare && !Number.isInteger(Math.log2(runs))) return;
@@ -78,10 +78,10 @@ export class SameOperands {
     if (!isWhole && this.#scene.isRare)
       withinSteps(MAX_STEPS.sample, () => this.#evaluate(probes, sampleFor(runs)));
     attempt(() => run(this.#watched));
-    if (this.#mismatch(isWhole === true && !isOneOfMany) === undefined) return;
+    if (this.#mismatch(isWhole === true && !mayDoMore) === undefined) return;
     // The real value may be among those that took too many steps.
     this.#evaluate(probes, ALL);
-    const mismatch = this.#mismatch(!isOneOfMany);
+    const mismatch = this.#mismatch(!mayDoMore);
     if (mismatch !== undefined) this.#scene.differ(mismatch.place, mismatch.what);
   }
 

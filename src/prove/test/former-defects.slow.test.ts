@@ -86,6 +86,11 @@ const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[]
     ["code/statements.js", "unroll(node, scope.copy(),", "unroll(node, scope,"],
     /this uses \d+, and in the formulas \d+/,
   ],
+  [
+    "an array that a loop fills, and pushes to another in only one of two branches",
+    ["values/changing-items.js", "condition.mentions(variablesOf(segment))", "false"],
+    /this uses \d+, and the formulas leave that out/,
+  ],
   ["a test of where that keeps a running total", ["system/domains.js", "seal();", ""], /this uses/],
   [
     "a conjunct whose loop moves away from its limit, after a step that stores a constant",
