@@ -7,6 +7,7 @@
 import { type AnyType, Scalar } from "./drafts/type.ts";
 import { internedIn, typesIn } from "./parts.ts";
 import { entry } from "./plain/entry.ts";
+import { RecordPlace } from "./types/record.ts";
 import { RecordValueType } from "./types/record-values.ts";
 import { SubsetType } from "./types/subset.ts";
 import { RangeType } from "./types/values.ts";
@@ -39,7 +40,9 @@ export function reorderedIn(roots: readonly AnyType[]): {
   const types = roots.flatMap(typesIn);
   return {
     subset: types.some((type) => type instanceof SubsetType && type.isReordered),
-    record: types.some((type) => type instanceof RecordValueType && type.isReordered),
+    record: types.some(
+      (type) => (type instanceof RecordValueType || type instanceof RecordPlace) && type.isReordered,
+    ),
   };
 }
 

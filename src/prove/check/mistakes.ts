@@ -27,7 +27,7 @@ export function assumedOf({ obligations, steps, system }: Translation, instance:
   const has = (doubt: Doubt) => (code: Remains) => code.doubts.has(doubt);
   const mayBeMisspelt = spellingTest(instance);
   return [
-    ...(system.hasOwnPrint
+    ...(system.namedTypes.some((type) => Object.hasOwn(type, "print"))
       ? about(has("print"), "the `print` of a type only returns a text where these call it")
       : []),
     ...listing("these functions, which a proof does not read, change nothing", system.hooks),

@@ -1,14 +1,14 @@
 /** Builds the real system at some bounds, and compares it with what the proof takes it to be. */
 
 import { type Assignments, assignmentsText } from "../../model/assignments.ts";
-import { type Instance, instantiateUnpacked, systemOf, typesOf } from "../../model/instance.ts";
+import { type Instance, instantiateUnpacked, systemOf } from "../../model/instance.ts";
 import { isThrownByEngine } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { adoOptionsOf } from "../../refine/refines-ado.ts";
 import { reorderedIn } from "../../schema/common-order.ts";
+import type { AnyType } from "../../schema/drafts/type.ts";
 import { field } from "../code/members.ts";
 import { Interpretation } from "../evaluate/interpretation.ts";
-import { TWO_ORDERS } from "../state/constructors.ts";
 import type { StatePart } from "../state/layout.ts";
 import { PARTS } from "../system/symbolic-system.ts";
 import { AdoSpecification } from "../system/vocabulary.ts";
@@ -70,12 +70,16 @@ export function sameSystemAt(
 }
 
 /** Real values that are equal have one order, that of the first type, and the formulas do not know it.  @throws Unprovable */
-export function requireOwnOrders(instance: Instance, code: readonly Pick<Remains, "listings">[]): void {
-  const [{ subset, record }, [listing]] = [
-    reorderedIn(typesOf(instance)),
-    code.flatMap(({ listings }) => listings),
-  ];
-  if (subset) throw new Unprovable(NOWHERE, TWO_ORDERS);
+export function requireOwnOrders(
+  types: readonly AnyType[],
+  code: readonly Pick<Remains, "listings">[],
+): void {
+  const [{ subset, record }, [listing]] = [reorderedIn(types), code.flatMap(({ listings }) => listings)];
+  if (subset)
+    throw new Unprovable(
+      NOWHERE,
+      "two subsets have the same elements in different orders: declare them in one order",
+    );
   if (record && listing !== undefined)
     throw new Unprovable(
       listing,

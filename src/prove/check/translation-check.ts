@@ -5,7 +5,7 @@
 
 import { Random } from "../../explore/steps/random.ts";
 import { type Assignments, totalOf } from "../../model/assignments.ts";
-import type { Instance } from "../../model/instance.ts";
+import { type Instance, typesOf } from "../../model/instance.ts";
 import { distinct } from "../../schema/plain/same.ts";
 import type { TranslationTest } from "../../verdict/proof.ts";
 import { ifExact } from "../logic/sums.ts";
@@ -68,7 +68,7 @@ export class TranslationCheck {
       ...actions.flatMap((action) => steps.get(action)!.map(({ formula }) => [{ action }, formula] as const)),
     ];
     const inStates = code.flatMap(([origin, formula]) => (origin === "system" ? [] : [formula]));
-    requireOwnOrders(instance, [system.setup, ...inStates]);
+    requireOwnOrders([...typesOf(instance), ...system.namedTypes], [system.setup, ...inStates]);
     requireKnownFields(instance, inStates);
     for (const action of actions)
       for (const { probes } of obligations.step(action).parameters) coverage.watch({ action }, probes);

@@ -16,6 +16,8 @@ interface NamedExpression {
 }
 
 interface Names {
+  /** Whether `new Function` has made the script. */
+  readonly isOfConstructor: boolean;
   readonly expressions: readonly NamedExpression[];
   /** Whether a function may see a variable of that name although a jump has skipped its declaration. */
   isSkippable(name: string): boolean;
@@ -63,6 +65,7 @@ function findNames(script: string): Names {
   const inCases = nodes.flatMap((node) => (node.type === "SwitchCase" ? node.consequent : []));
   const known = new Map<string, boolean>();
   return {
+    isOfConstructor: /^\((async )?function anonymous\(/.test(script),
     expressions,
     isSkippable: (name) =>
       entry(

@@ -2,7 +2,7 @@
 
 import { types } from "node:util";
 import type { AnyNode, Function as FunctionNode, TryStatement } from "acorn";
-import { Place, Scalar } from "../../schema/drafts/type.ts";
+import { type AnyType, Place, Scalar } from "../../schema/drafts/type.ts";
 import { nodesIn } from "../../schema/plain/function-source.ts";
 import { literal, type Term } from "../logic/term.ts";
 import { Callable, callWith, type Source } from "../values/callable.ts";
@@ -47,11 +47,9 @@ export class Program {
     return this.#values.get(real);
   }
 
-  /** Whether a type that the code has named so far has a `print` of its own. */
-  get hasOwnPrint(): boolean {
-    return [...this.#values.keys()].some(
-      (real) => (real instanceof Scalar || real instanceof Place) && Object.hasOwn(real, "print"),
-    );
+  /** The real types that the code has named so far. */
+  get namedTypes(): AnyType[] {
+    return [...this.#values.keys()].filter((real) => real instanceof Scalar || real instanceof Place);
   }
 
   /** Whether it has named an object without a prototype, which is read as a plain one. */
@@ -110,6 +108,8 @@ export class Program {
     const surroundings: EnclosingFunction = {
       find: (name) => {
         const scope = scopeOf(name);
+        if (scope && reflection.isOfEval())
+          refuse(`a proof cannot tell what ${name} means in a function that eval has made`);
         if (reflection.isHidden(name))
           refuse(`a proof cannot tell whether ${name} is the function around this one: rename that`);
         if (scope && scope[name] === undefined && reflection.mayBeUnset(name)) execution.doubts.add("unset");

@@ -19,6 +19,8 @@ export interface Reflection extends Pick<FunctionFacts, "scopes" | "isInWith"> {
   placeOf(node: Node): CodeLocation;
   /** Whether a name may mean a function around it, and not the value that its scopes have. */
   isHidden(name: string): boolean;
+  /** Whether `eval` has made it, so that its script does not show the functions around it. */
+  isOfEval(): boolean;
   /** Whether a variable that seems `undefined` may not have been initialised. */
   mayBeUnset(name: string): boolean;
 }
@@ -61,6 +63,10 @@ export function reflect(code: RealFunction): Reflection | undefined {
     scopes,
     isInWith,
     isHidden,
+    isOfEval: () =>
+      start !== undefined &&
+      scriptAt(start) === undefined &&
+      !namesOfScript(code, start.scriptId).isOfConstructor,
     mayBeUnset,
     placeOf: (node) => entry(places, node, () => placeOf(node)),
   };

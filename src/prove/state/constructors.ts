@@ -165,8 +165,6 @@ export function declaredType(real: object, inner: (real: unknown) => Value): Val
   return replaced ? refuse(`a proof cannot follow a type whose method ${replaced} was replaced`) : type;
 }
 
-export const TWO_ORDERS = "two subsets have the same elements in different orders: declare them in one order";
-
 function typeOfClass(real: object, inner: (real: unknown) => Value): Value {
   const scalarOf = (type: unknown): Scalar => asType(inner(type)).scalar;
   const scalarsOf = ({ fields }: RecordValueType<object>) =>
@@ -177,7 +175,6 @@ function typeOfClass(real: object, inner: (real: unknown) => Value): Value {
   if (real instanceof FlagType) return valueType(flagScalar);
   if (real instanceof OptionType) return option(inner(real.some));
   if (real instanceof SequenceType) return sequence(inner(real.item), literal(Math.floor(real.max)));
-  if (real instanceof SubsetType && real.isReordered) return refuse(TWO_ORDERS);
   if (real instanceof SubsetType) return subset(inner(real.of), literal(real.atLeast), literal(real.atMost));
   if (real instanceof WideType) return inner(real.of);
   if (real instanceof InternedType) return refuse(INTERNED);

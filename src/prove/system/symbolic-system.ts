@@ -2,6 +2,7 @@
 
 import type { Assignments } from "../../model/assignments.ts";
 import type { Model } from "../../model/model.ts";
+import type { AnyType } from "../../schema/drafts/type.ts";
 import type { Branches } from "../ado/branches.ts";
 import { itemsOf } from "../code/lists.ts";
 import { field } from "../code/members.ts";
@@ -136,8 +137,8 @@ export class SymbolicSystem {
     this.setup = { ...remains, term: and(this.limits, isBuilt), hazards };
   }
 
-  get hasOwnPrint(): boolean {
-    return this.#program.hasOwnPrint;
+  get namedTypes(): AnyType[] {
+    return this.#program.namedTypes;
   }
 
   get hasBareObject(): boolean {

@@ -34,6 +34,9 @@ const pairwise = (a: Value, b: Value, test: (a: Single, b: Single) => Term): Ter
 /** `a === b` */
 export function identical(a: Value, b: Value): Term {
   return pairwise(a, b, (one, other) => {
+    // An update of history sees more fields of the state than a body does, and both get one real object.
+    if ([one, other].every((side) => isObject(side) && side.isWholeState) && kindOf(one) !== kindOf(other))
+      refuse("a proof cannot tell whether two states are the same object: compare them with equal(a, b)");
     if (mayMeanContents(one, other)) execution.doubts.add("identity");
     else if (isObject(one) && isObject(other) && one.isRow) execution.doubts.add("same row");
     if (!(one instanceof Compound && other instanceof Compound) || one === other)

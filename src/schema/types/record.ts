@@ -111,6 +111,11 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     return this.#value;
   }
 
+  /** Whether the values of {@link asScalar} have got another order of fields than it declares. */
+  get isReordered(): boolean {
+    return this.#value?.isReordered ?? false;
+  }
+
   get initial(): V {
     return Object.fromEntries(this.fields.map(([name, type]) => [name, type.initial])) as V;
   }

@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { instantiate } from "../../model/instance.ts";
+import { checked } from "./fixtures/checked.ts";
+import { sourceOf } from "./fixtures/false-models.ts";
+import { modelFrom } from "./fixtures/random-program.ts";
+
+const acting = (statements: string): string =>
+  sourceOf({
+    state: "owner: id, isOn: flag(), log: list(id, nodes)",
+    parts: `actions: { act: action({ whole: chosen((s) => [s]) }, (s) => { ${statements} }) },
+      properties: { off: always((s) => !s.isOn) }`,
+  });
+
+/** @param before runs once, as the top of a module does */
+const check = (source: string, before = "") =>
+  checked(instantiate(modelFrom(`(() => { ${before} return ${source}; })()`)), { share: 0.05 });
+
+test.for([
+  ['subset(oneOf("a", "b"))', 'subset(oneOf("b", "a"))', "two subsets"],
+  ["record({ a: flag(), b: flag() })", "record({ b: flag(), a: flag() })", "two records"],
+])("%s is refused once another model has reordered it", async ([type, first, message]) => {
+  const other = sourceOf({
+    state: `first: option(${first}), second: option(shared)`,
+    parts: "actions: { act: action({}, () => {}) }",
+  });
+  const source = acting(
+    "const last = option(shared).values().at(-1); s.isOn = (Array.isArray(last) ? last : Object.keys(last))[0] === 'b';",
+  );
+  await expect(check(source, `const shared = ${type}; instantiate(${other});`)).rejects.toThrow(message);
+});
+
+test("an outer name is refused in a function that eval has made", async () => {
+  const before = `const level = () => false;
+    const rule = (function level(k) { return k ?? eval("(k) => level(k)"); })();`;
+  await expect(check(acting("s.isOn = rule(false);"), before)).rejects.toThrow("eval has made");
+});
+
+test("an update of history may not ask whether its state is the one that a parameter holds", async () => {
+  const history = "{ fields: { isSame: flag() }, after: { act(s, { whole }) { s.isSame = whole === s; } } }";
+  await expect(check(`withHistory(${acting("")}, () => (${history}))`)).rejects.toThrow("two states");
+});
