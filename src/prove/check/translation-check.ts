@@ -52,6 +52,7 @@ export class TranslationCheck {
   /** The small sizes at which a type or a budget is invalid, each with the reason. */
   readonly unbuilt: string[] = [];
   readonly #trials = new Map<string, Trial | undefined>();
+  readonly #formulas: readonly Formula[];
   readonly #extents: readonly Extent[];
   readonly #stepsOfSize: number;
   /** How many values a state of the search has. */
@@ -68,7 +69,8 @@ export class TranslationCheck {
       ...actions.flatMap((action) => steps.get(action)!.map(({ formula }) => [{ action }, formula] as const)),
     ];
     const inStates = code.flatMap(([origin, formula]) => (origin === "system" ? [] : [formula]));
-    requireOwnOrders([...typesOf(instance), ...system.namedTypes], [system.setup, ...inStates]);
+    this.#formulas = [system.setup, ...inStates];
+    requireOwnOrders([...typesOf(instance), ...system.namedTypes], this.#formulas);
     requireKnownFields(instance, inStates);
     for (const action of actions)
       for (const { probes } of obligations.step(action).parameters) coverage.watch({ action }, probes);
@@ -196,6 +198,8 @@ export class TranslationCheck {
       const instance = ifSmall(() =>
         sameSystemAt(translation, this.#instance, { bounds, coverage, unbuilt: this.unbuilt }),
       );
+      // Each instance settles the orders of shared types anew.
+      if (instance !== undefined) requireOwnOrders(typesOf(instance), this.#formulas);
       const world = worldAt(translation, bounds);
       const amounts =
         instance && cellsIn(translation.system.root, world) <= this.#cells + MAX_CELLS
