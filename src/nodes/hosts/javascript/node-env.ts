@@ -1,6 +1,7 @@
 /** The `env` of one node, which turns what the node does into effects. */
 
 import { isDeepStrictEqual } from "node:util";
+import { thrownText } from "../../../model/thrown.ts";
 import { show } from "../../../schema/drafts/errors.ts";
 import type { Effect, Input, Json, Stored } from "../host.ts";
 import type { Env, Harness } from "./harness.ts";
@@ -16,7 +17,7 @@ export interface NodeContext {
   /** Takes an effect. */
   readonly emit: (effect: Effect) => void;
   /** Reports a mistake of the harness, and throws. */
-  readonly refuse: (problem: string) => never;
+  readonly refuse: (problem: string, origin?: unknown) => never;
 }
 
 /** The request of `env.call`, or its reply. Both have the same id. */
@@ -102,7 +103,13 @@ export class NodeEnv {
       apply: (_, __, given: never[]) => {
         if (given.slice(method.length).some((one) => one !== undefined))
           this.#around.wire.lost.add(`the further arguments of env.${name}`);
-        return method(...given);
+        try {
+          return method(...given);
+        } catch (error) {
+          // The library may catch this as an error of its transport. Only a full stack is its own fault.
+          if (thrownText(error).includes("call stack")) throw error;
+          return this.#around.refuse(`env.${name} fails with ${thrownText(error)}`, error);
+        }
       },
     });
   }

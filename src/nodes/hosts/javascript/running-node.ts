@@ -62,7 +62,8 @@ export class RunningNode {
           "the env of an earlier node is used; a module-level or global object must have kept that node",
         );
     };
-    const refuse = (problem: string): never => this.refuse(problem);
+    const refuse = (problem: string, origin?: unknown): never =>
+      this.refuse(problem, origin instanceof Error ? origin : undefined);
     this.#env = new NodeEnv(start, { ...shared, clock: this.#world.clock, emit, refuse });
     RunningNode.latest = this;
   }

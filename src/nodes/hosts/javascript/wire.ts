@@ -179,7 +179,9 @@ export class Wire {
     if (at.isForDisplay) return fields(value);
     const listed = this.#classes.find((one) => one.prototype === prototype);
     if (listed !== undefined) return { [`$${listed.name}`]: fields(value) };
-    const { name } = value.constructor;
+    const name = value.constructor?.name;
+    if (name === undefined)
+      throw new Unsendable(`${pathOf(at)} has a prototype of its own; convert it to plain data`);
     throw new Unsendable(
       `${pathOf(at)} is an instance of ${name}; list \`classes: [${name}]\` in the harness, or convert it to plain data`,
     );

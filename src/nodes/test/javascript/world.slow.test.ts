@@ -140,6 +140,7 @@ test.for(["drawFromNone", "abortAtFraction"])("%s fails as it does in Node", (na
 
 test.for([
   ["sendFunction", /^message\.done\[0\] is a function, which is no data at .*deeds\.ts:\d+$/],
+  ["swallowError", /^env\.send fails with .*no size at .*deeds\.ts:\d+$/],
   ["sendNowhere", /^a message goes to 3, but nodes are the numbers from 0 to 2/],
   ["makeServer", /^the node does real I\/O.* a server's listen at .*deeds\.ts:\d+/],
   ["write", /real I\/O.* fs\.writeFileSync at/],
