@@ -30,7 +30,8 @@ export function stackOf(module: LoadedModule): Stack {
   if (told !== undefined) return { bottom: told < top ? told : 0, top };
   const ends = [...outline.dataEnds, ...(debug?.variables ?? []).map(({ address, size }) => address + size)];
   // The linker gives removed variables an address of 2^31 or more.
-  if (ends.some((end) => end > top && end < 2 ** 31)) return { bottom: 0, top };
+  const hasDataAbove = ends.some((end) => end > top && end < 2 ** 31);
+  if (hasDataAbove && outline.dataEnds.every((end) => end > top)) return { bottom: 0, top };
   return {
     bottom: ends.reduce(
       (most, end) => (end <= top ? Math.max(most, end) : most),

@@ -82,7 +82,9 @@ export class Sandbox {
     const [{ exports }, outline] = [this.#current, this.#outline];
     if ("__data_end" in exports) return stackOf({ exports, outline, debug: undefined });
     const stack = stackOf({ exports, outline, debug: this.debugInfo() });
-    return outline.dataEnds.some((end) => end > stack.top) ? stack : NO_STACK;
+    // A module that was initialised in advance has data on both sides.
+    const isFirst = outline.dataEnds.length > 0 && outline.dataEnds.every((end) => end > stack.top);
+    return isFirst ? stack : NO_STACK;
   }
 
   /** It is detached when the memory grows. */

@@ -198,10 +198,12 @@ export class WasmNode {
   }
 }
 
+const withSign = (value: unknown): string => (Object.is(value, -0) ? "-0" : String(value));
+
 const digestOf = ({ node, elapsedMilliseconds, snapshot, stale }: Omit<WasmState, "digest">): string =>
   createHash("sha256")
     .update(
-      `${[node, elapsedMilliseconds, snapshot.pages, ...snapshot.globals]}${stale.map((one) => ` ${one}`).join("")};`,
+      `${[node, elapsedMilliseconds, snapshot.pages, ...snapshot.globals.map(withSign)]}${stale.map((one) => ` ${one}`).join("")};`,
     )
     .update(snapshot.changes)
     .digest("base64");

@@ -18,7 +18,7 @@ test.for([
 });
 
 /** A module with a stack of 7 KB above its variables. Its constructor sets one of them, and its timer traps if that is set. */
-function smallModule(): Uint8Array {
+function smallModule(isInitialised: boolean): Uint8Array {
   const sized = (bytes: Iterable<number>): number[] => [[...bytes].length, ...bytes];
   const section = (id: number, ...items: number[][]): number[] => [
     id,
@@ -54,16 +54,20 @@ function smallModule(): Uint8Array {
       ...functions.map((name, i) => named(name, 0, i)),
     ),
     ...section(10, body(...variable, ...one, ...store), body(), body(...variable, ...load, ...trapIfSet)),
+    ...section(11, ...(isInitialised ? [variable, top] : []).map((at) => [0, ...at, 0x0b, ...sized([0])])),
   ]);
 }
 
-test("a module has its constructors run, and keeps the variables below a small stack", () => {
-  const outcome = webassembly({ code: smallModule() }).run([
-    { kind: "start", node: 0, nodes: 1, stored: {}, settings: {} },
-    { kind: "timer", name: "tick" },
-  ]);
-  expect(outcome).toHaveProperty("failure");
-});
+test.for([false, true])(
+  "a module has its constructors run, and keeps the variables below a small stack (data above it: %s)",
+  (isInitialised) => {
+    const outcome = webassembly({ code: smallModule(isInitialised) }).run([
+      { kind: "start", node: 0, nodes: 1, stored: {}, settings: {} },
+      { kind: "timer", name: "tick" },
+    ]);
+    expect(outcome).toHaveProperty("failure");
+  },
+);
 
 describe("an image of memory", () => {
   const image = new MemoryImage(new Uint8Array(8192).fill(1).buffer, { bottom: 6, top: 64 });
