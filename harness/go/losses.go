@@ -54,13 +54,18 @@ func (l *losses) find(value any, within string, how use) {
 	if t := given.Type(); t.PkgPath() != "" || t.Name() == "" {
 		text := encode(value)
 		back = reflect.New(t).Elem()
-		// What cannot be decoded stays zero, and so counts as lost.
-		json.Unmarshal(text, back.Addr().Interface())
+		tryDecoding(text, back)
 		if how == compared {
 			l.findNamesakes(reflect.Indirect(given), text)
 		}
 	}
 	l.compare(given, back, within, how)
+}
+
+// tryDecoding leaves zero what cannot be decoded, which then counts as lost. A method of an embedded nil pointer may panic.
+func tryDecoding(text []byte, into reflect.Value) {
+	defer func() { recover() }()
+	json.Unmarshal(text, into.Addr().Interface())
 }
 
 // typesOf has, by their JSON, the named types of the values that have been compared.

@@ -122,6 +122,14 @@ func TestTypesAreNamedOnlyIfNothingElseTellsObservedValuesApart(t *testing.T) {
 	expectLost(t, host, "the type node.lock; the type node.unlock")
 }
 
+func TestAValueWhoseDecodingPanicsIsNamed(t *testing.T) {
+	host := &Host{isLast: true}
+	host.Answer(1, struct{ *big.Int }{big.NewInt(5)})
+	if len(host.lost) == 0 {
+		t.Error("no loss is named")
+	}
+}
+
 func expectLost(t *testing.T, host *Host, expected string) {
 	t.Helper()
 	if text := strings.Join(host.lost, "; "); text != expected {
