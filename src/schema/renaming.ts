@@ -46,7 +46,8 @@ export function rename(type: Scalar<unknown>, value: unknown, sort: Sort, image:
   const renamed = (part: Scalar<unknown>, of: unknown): unknown => rename(part, of, sort, image);
   if (sortOf(type)?.name === sort.name) return type.decode(image[type.encode(value, "")]!);
   if (type instanceof WideType) return renamed(type.of, value);
-  if (type instanceof InternedType && mentions(type, sort)) return type.ids!.rename(value, image);
+  if (type instanceof InternedType && mentions(type, sort))
+    return type.decode(type.renaming(image)(type.encode(value, "")));
   if (type instanceof OptionType) return value === null ? null : renamed(type.some, value);
   if (type instanceof SequenceType) return (value as unknown[]).map((item) => renamed(type.item, item));
   if (type instanceof SubsetType) return (value as unknown[]).map((element) => renamed(type.of, element));

@@ -140,7 +140,11 @@ export class DeadAccesses implements Watcher {
   look(word: number, mask: number): void {
     this.touched[word]! |= mask;
     if ((mask & this.counts[word]!) !== 0) this.countReads++;
-    if (this.#countsLooks && ++this.#looks > MAX_LOOKS) throw new RangeError("a body does not end");
+    if (this.#countsLooks && ++this.#looks > MAX_LOOKS) {
+      // The body may catch the error.
+      this.broken ??= this.guesses.at(-1)?.rule ?? this.dead[0];
+      throw new RangeError("a body does not end");
+    }
     const unknown = mask & this.#unknown[word]! & ~this.overwritten[word]! & ~this.guessed[word]!;
     if (unknown !== 0) this.#readDead(word, unknown);
   }

@@ -143,7 +143,7 @@ export class Ghosts {
         accesses.beginTrial();
         for (const [i, draw] of map.draws.entries()) if (draw.leaf === leaf) this.#receivers[i]!();
         for (const [i, bits] of accesses.touched.entries()) touched[i]! |= bits;
-        if (accesses.broken) this.received(-1, {}, false);
+        if (accesses.broken || accesses.countReads > 0) this.received(-1, {}, false);
       }
     } finally {
       accesses.ghost = undefined;

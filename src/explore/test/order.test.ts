@@ -20,26 +20,30 @@ describe("a search reduced by partial order", () => {
     compareOnRandomModels(1);
   });
 
-  test("does not take a body that catches all errors for one that is never enabled", () => {
-    const state = { cancels: range(0, 1), payouts: range(0, 1), isLate: flag() };
-    const made = system(state, ({ action, always }) => ({
-      actions: {
-        pay: action(
-          {},
-          (s) => s.payouts === 0 && void Object.assign(s, { payouts: 1, isLate: s.cancels > 0 }),
-        ),
-        cancel: action({}, (s) => {
-          try {
-            return s.cancels === 0 && void s.cancels++;
-          } catch {
-            return false;
-          }
-        }),
-      },
-      properties: { inTime: always((s) => !s.isLate) },
-    }));
-    expect(reduced(made).ending).toBe("violation");
-  });
+  test.for(["field", "row"])(
+    "does not take a body that catches all errors, and writes a %s, for one that is never enabled",
+    (part) => {
+      const state = { rows: array(1, record({ isOff: flag() })), payouts: range(0, 1), isLate: flag() };
+      const made = system(state, ({ action, always }) => ({
+        actions: {
+          pay: action(
+            {},
+            (s) => s.payouts === 0 && void Object.assign(s, { payouts: 1, isLate: s.rows[0]!.isOff }),
+          ),
+          cancel: action({}, (s) => {
+            try {
+              if (part === "row") Object.assign(s.rows, [{ isOff: true }]);
+              else s.rows[0]!.isOff = true;
+            } catch {
+              return false;
+            }
+          }),
+        },
+        properties: { inTime: always((s) => !s.isLate) },
+      }));
+      expect(reduced(made).ending).toBe("violation");
+    },
+  );
 
   test("heeds that clearing a set changes something once an element is added", () => {
     const state = { epoch: range(0, 1), keys: set(flag()), puts: range(0, 1), isLost: flag() };

@@ -3,7 +3,8 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../model/instance.ts";
 import { model, system } from "../../model/model.ts";
-import { interned, node } from "../../schema/schema.ts";
+import { rename, sortsOf } from "../../schema/renaming.ts";
+import { interned, node, option } from "../../schema/schema.ts";
 import { explore } from "../explore.ts";
 import { findSymmetry } from "../reduce/interchangeable.ts";
 
@@ -57,4 +58,9 @@ test.each<[string, Rename, RegExp]>([
   ],
 ])("A rename that %s is refused", (_, rename, message) => {
   expect(() => countOrbits(rename)).toThrow(message);
+});
+
+test("A rename that loses a field is refused within another value too", () => {
+  const type = option(interned<Log>([], { ids: { of: node(2), rename: () => [] } }));
+  expect(() => rename(type, [{ by: 0, turn: 0 }], sortsOf(type)[0]!, [1, 0])).toThrow("cannot be undone");
 });

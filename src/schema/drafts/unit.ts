@@ -244,8 +244,10 @@ export class Unit {
 
   /** Makes sure that an assignment to an element of an array of drafts is noticed. */
   readonly guard = (path: string, array: unknown[]): readonly unknown[] => {
-    if (this.onlyLooks) return Object.freeze(array);
-    if (this.#accessPatterns.assignsElements) return noticing(array, this.replaced);
+    // With `look`, a body runs here, and could catch the error of a frozen array.
+    if (this.onlyLooks) return this.#notes?.look ? noticing(array, readonly) : Object.freeze(array);
+    if (this.#accessPatterns.assignsElements)
+      return noticing(array, () => this.replaced.interrupt("assignsElements"));
     this.#guarded.add(path, array, this.replaced);
     return array;
   };
@@ -269,11 +271,11 @@ const watching =
     `if ((${masks}[${word}] & (${mask})) !== 0) watcher.${method}(${word}, ${mask});`;
 
 /** Gives the elements of `array` setters that interrupt the body. */
-function noticing(array: unknown[], replaced: Replaced): readonly unknown[] {
+function noticing(array: unknown[], interrupt: () => void): readonly unknown[] {
   for (const [i, part] of array.entries()) {
     Object.defineProperty(array, i, {
       get: () => part,
-      set: () => replaced.interrupt("assignsElements"),
+      set: interrupt,
       enumerable: true,
     });
   }

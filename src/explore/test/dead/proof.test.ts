@@ -53,6 +53,29 @@ describe("the proof refutes a rule if a step", () => {
     ["small", "depends on the value", shows((s) => s.small === 3)],
     ["small", "is enabled for some value only", doing((s) => s.small === 2)],
     ["small", "throws for some value", doing((s) => Object.assign(s, { out: s.small * 4 }))],
+    [
+      "small",
+      "runs long for some value, and catches all errors",
+      doing((s) => {
+        try {
+          return (
+            s.small === 2 &&
+            Array.from({ length: 150_000 }, () => s.out).length > 0 &&
+            Object.assign(s, { out: 1 })
+          );
+        } catch {
+          return false;
+        }
+      }),
+    ],
+    [
+      "post.mail",
+      "has a filter that reads the count of a fault",
+      ({ fault, where }) => {
+        const mail = where(received(state.post, "mail"), (s) => Object(s).spent.lose > 0);
+        return { faults: { lose: fault({ mail }, (s, { mail }) => s.post.mail.take(mail), { budget: 2 }) } };
+      },
+    ],
     ["large", "reads a field with many values", shows((s) => s.large > 100)],
     ["ids", "asks for an element", shows((s) => s.ids.has(7))],
     ["log", "appends to a list", doing((s) => s.log.push(1))],
