@@ -1,5 +1,7 @@
 /** What a system of black-box nodes needs from a run besides its steps. `nodes/node-model.ts` makes such systems. */
 
+import type { AnyType } from "../schema/drafts/type.ts";
+import { notesIn } from "./foreign-code.ts";
 import { type Instance, systemOf } from "./instance.ts";
 import type { System } from "./model.ts";
 import type { NamedStep, PlainStep, StepLabel } from "./plain.ts";
@@ -66,6 +68,12 @@ export interface NodeInput {
 
 /** A field would be copied to systems with other actions. */
 export const blackBoxes = new WeakMap<System<unknown>, BlackBox>();
+
+/** By the field of the state that holds the nodes, which a wrapper keeps. */
+export const blackBoxesOfFields = new WeakMap<AnyType, BlackBox>();
+
+/** The nodes of an instance, even if a wrapper has changed their system. */
+export const blackBoxesIn = ({ root }: Instance): BlackBox[] => notesIn(blackBoxesOfFields, root);
 
 /** Whether random runs can be scenarios, which keep to no restriction and seldom reach the end of a run. */
 export const hasScenarios = (instance: Instance): boolean =>

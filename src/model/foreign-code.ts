@@ -6,13 +6,17 @@
 import type { AnyType } from "../schema/drafts/type.ts";
 import { RowsPlace } from "../schema/types/array.ts";
 import { RecordPlace } from "../schema/types/record.ts";
+import type { System } from "./model.ts";
 
 const digests = new WeakMap<AnyType, string>();
 const warnings = new WeakMap<AnyType, readonly string[]>();
 const assumptions = new WeakMap<AnyType, (run: RunChoice) => readonly string[]>();
 
-/** The properties that a run has checked without finding them violated, and the budgets of its faults. */
+/** What a run has checked. Its `properties` are those that it has not found violated. */
 export interface RunChoice {
+  /** The whole system, which may be a wrapper's. */
+  readonly system: System<unknown> | undefined;
+  readonly isComplete: boolean;
   readonly properties: readonly string[];
   readonly budgets: { readonly [fault: string]: number };
 }
@@ -49,9 +53,15 @@ export const foreignAssumptionsIn = (type: AnyType, run: RunChoice): string[] =>
   ...new Set(notesIn(assumptions, type).flatMap((of) => of(run))),
 ];
 
-function notesIn<Note>(notes: WeakMap<AnyType, Note>, type: AnyType): Note[] {
+export function notesIn<Note>(notes: WeakMap<AnyType, Note>, type: AnyType): Note[] {
   const own = notes.get(type);
   if (own !== undefined) return [own];
   if (type instanceof RowsPlace) return notesIn(notes, type.row);
   return type instanceof RecordPlace ? type.fields.flatMap(([, field]) => notesIn(notes, field)) : [];
 }
+
+/** Begins the line of an assumption, in a report and among the remarks of a model. */
+export const ASSUMED = "assumed: ";
+
+export const assumptionsAmong = (remarks: readonly string[]): string[] =>
+  remarks.flatMap((remark) => (remark.startsWith(ASSUMED) ? remark.slice(ASSUMED.length) : []));

@@ -1,9 +1,9 @@
 /** Words what a verdict on black-box nodes rests on: the runs that it leaves out, and its assumptions. */
 
-import type { RunChoice } from "../model/foreign-code.ts";
 import type { Account } from "../model/model.ts";
 import { REACCEPTS } from "../refine/assumed.ts";
 import { majorityOf, membersOf } from "../refine/members.ts";
+import { distinct, isSame } from "../schema/plain/same.ts";
 import type { Nodes } from "./calls/calls.ts";
 import type { Local } from "./calls/values.ts";
 import { ANY_FIELD } from "./fields-read.ts";
@@ -15,6 +15,7 @@ import type { World } from "./steps/cluster.ts";
 import { deviationsRemark } from "./steps/deviations.ts";
 import { NEVER_PREPARED, scriptRemark } from "./steps/preparation.ts";
 import { blindSpots } from "./verify/blind-spots.ts";
+import { fieldsNeverShown, type Properties } from "./verify/own-properties.ts";
 import { unobservedFields } from "./verify/unobserved-fields.ts";
 import { showsOnlyNoOps, whyRequestsAreUnseen } from "./verify/unseen-requests.ts";
 
@@ -27,19 +28,17 @@ const SAME_TWICE =
 const REQUESTS_IN_ORDER =
   "a node takes each request once, except by the fault resend, and before the next one is made: none is overtaken or lost, not even by a crash before its first effect";
 const ALL_GOES_ON =
-  "for properties of progress and of the end, every message arrives, even across a crash, except by the fault lose; crashed nodes restart, jobs finish, and timers fire and requests come while their bounds last";
+  "for properties of progress and of the end, every message arrives, even across a crash, except by the fault lose; crashed nodes restart, jobs finish, and timers fire and requests come while their bounds last, of which one that changes nothing uses none";
 const SHOWN_BEFORE_CRASH =
   "for these properties, a call counts as finished and observed once its last effect has happened, and storing the same value again is no effect";
 const REPEATED_FOR_EVER =
   "for these properties, the network repeats every message for ever, so a node that fails to send one again goes unnoticed: the network `bags` would show that";
 const REPEATED_UNTIL_QUIET =
   "during the script, the network repeats every message until no copy changes anything";
-const ANSWERS_ARE_ASKED =
-  "every answer has the id of a request that a client has made: others are ignored, and only no-trap objects to them";
-const CRASHES_UNTOLD =
-  "the crashes that this search leaves out do not matter: a wrapper must call `system(bounds, budgets)` with both arguments to get them all";
-const PROPERTIES_UNTOLD =
-  "these properties need none of the crashes, timers and messages that the search leaves out for the others, nor a test of the harness, which only the option `properties` of `nodeModel` would give them";
+const STARTS_AT_ONCE =
+  "the model's own properties need no state in which a node is down or has yet to start: a start, with all that it sends and answers, may be part of the crash or of the first state";
+const VOTERS_OF_FORMER_LEADERS =
+  "a node that has led a term takes up no wrong voters once it has stopped leading, as after a restart: they count as those of that term's leader";
 const NODES_AS_SHOWN =
   "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node may crash and restart in one step, or be down in between, without fields; but each also has a field `_host`, so none is empty or equals another";
 const STEPS_AS_TAKEN =
@@ -63,7 +62,7 @@ const LATEST_SEND_FAILS =
 const OF_NETWORK = {
   bags: ["the network repeats no message, except by the fault duplicate"],
   channels: [
-    "messages keep their order, and none is repeated or lost, even in a crash, except by the faults duplicate and lose; a copy comes right behind its original",
+    "messages keep their order, and none is repeated or lost, even in a crash, except by the faults duplicate and lose, which take the first message of a channel; a copy comes right behind its original",
   ],
   messages: [],
 };
@@ -107,26 +106,10 @@ export function assumptionsOf({ host, count, settings }: Nodes, world: World, de
     ...quorumAssumptions(world, count),
     ...(world.reaccepts ? [REACCEPTS] : []),
     ...(read.has(ANY_FIELD) || read.has("nodes") ? [NODES_AS_SHOWN] : []),
+    ...(world.isEveryRequestSeen ? [STARTS_AT_ONCE] : []),
     ...(world.isEveryRequestSeen && world.requests.length > 0 ? [FIRST_RESULTS] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryStepCounted ? [COUNTS_UNREAD] : []),
-  ];
-}
-
-/**
- * What it also assumes because a run leaves out properties, or has faults or properties of which `nodeModel` was not told.
- * @param known the properties for which the steps were chosen
- */
-export function assumptionsOfRun(
-  world: World,
-  known: readonly string[],
-  { properties, budgets }: RunChoice,
-): string[] {
-  const added = properties.filter((name) => !known.includes(name)).join(", ");
-  return [
-    ...(world.requests.length > 0 && !properties.includes("no-trap") ? [ANSWERS_ARE_ASKED] : []),
-    ...(budgets.crash && !world.canCrash ? [CRASHES_UNTOLD] : []),
-    ...(added === "" ? [] : [`${PROPERTIES_UNTOLD}: ${added}`]),
   ];
 }
 
@@ -154,6 +137,11 @@ function otherSizesOf(reached: readonly Local[], count: number): number[] {
   return [...new Set(sizes)].filter((size) => size > 0 && size !== count).sort((a, b) => a - b);
 }
 
+function haveOtherMembers(reached: readonly Local[]): boolean {
+  const all = reached.flatMap((local) => membersOf(local) ?? []);
+  return all.some((members) => !isSame(members, all[0]));
+}
+
 const inputsRemark = (most: number): string =>
   `only runs with at most ${most} of all timers, requests and failed sends together`;
 
@@ -175,12 +163,13 @@ interface Given {
   /** The optional bounds that are 0. */
   readonly off: readonly string[];
   readonly read: Demands["read"];
+  readonly own: Properties | undefined;
   /** Whether the model has requests, at any bounds. */
   readonly hasClients: boolean;
 }
 
 export function accountOf(nodes: RunningNodes, world: World, given: Given): Account {
-  const { assumptions, replaced, kept, off, read, hasClients } = given;
+  const { assumptions, replaced, kept, off, read, own, hasClients } = given;
   const { calls } = nodes;
   const { asymmetry } = calls;
   const { unread, host, count } = calls.nodes;
@@ -188,7 +177,10 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
   const names = [...(unread?.names ?? [])].sort().join(", ");
   const unseen = unread && world.requests.length > 0 ? whyRequestsAreUnseen(calls, reached) : undefined;
   const lost = [...calls.lost].sort().join(", ");
-  const unobserved = unobservedFields(calls, reached, kept).join(", ");
+  const unobserved = distinct([
+    ...unobservedFields(calls, reached, kept),
+    ...(own ? fieldsNeverShown(own, reached, count) : []),
+  ]).join(", ");
   const ofSymmetry = kept.includes("recovers") ? [SYMMETRIC, RECOVERS_IN_ANY_ORDER] : [SYMMETRIC];
   const assumed = [
     ...assumptions.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
@@ -196,6 +188,7 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
     ...(unobserved === "" ? [] : [`${LACKS_NOTHING}: ${unobserved}`]),
     ...(unread && !hasClients && showsOnlyNoOps(reached) ? [ONLY_NO_OPS] : []),
     ...otherSizesOf(reached, count).flatMap((voters) => quorumAssumptions(world, voters)),
+    ...(haveOtherMembers(reached) ? [VOTERS_OF_FORMER_LEADERS] : []),
     ...blindSpots(calls, reached, world, {
       hasOwnProperties: read.size > 0,
       isNetworkRead: read.has("network") || read.has(ANY_FIELD),

@@ -31,5 +31,5 @@ function fieldsOf(code: AnyFunction, position: number): string[] {
 function fieldIn(node: AnyNode): string {
   if ((node.type !== "MemberExpression" && node.type !== "Property") || node.computed) return ANY_FIELD;
   const key = node.type === "Property" ? node.key : node.property;
-  return key.type === "Identifier" ? key.name : ANY_FIELD;
+  return key.type === "Identifier" && !(key.name in Object.prototype) ? key.name : ANY_FIELD;
 }

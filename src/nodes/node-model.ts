@@ -1,11 +1,11 @@
 /** Builds a model whose nodes are black boxes: foreign code that a host runs. */
 
-import { blackBoxes } from "../model/black-box.ts";
+import { blackBoxes, blackBoxesOfFields } from "../model/black-box.ts";
 import { isOff } from "../model/chosen-bounds.ts";
 import { foreignFiles, noteForeignAssumptions, noteForeignCode } from "../model/foreign-code.ts";
 import { BoundsError, type Model, type System, system, type Vocabulary, vocabulary } from "../model/model.ts";
 import { packedSteps } from "../model/packed-steps.ts";
-import { isOfProgress, type Property } from "../model/property.ts";
+import { isOfProgress } from "../model/property.ts";
 import { majorityOf } from "../refine/members.ts";
 import type { Observation } from "../refine/observation.ts";
 import { drawObserved, observerProperties, observerType, unlessObjected } from "../refine/observer-parts.ts";
@@ -14,11 +14,11 @@ import { asJson } from "../schema/plain/json.ts";
 import { possibleOf } from "../schema/types/counters.ts";
 import { InboxType } from "../schema/types/inbox.ts";
 import type { InternedType } from "../schema/types/interned.ts";
-import { accountOf, assumptionsOf, assumptionsOfRun } from "./account.ts";
+import { accountOf, assumptionsOf } from "./account.ts";
 import { atBounds } from "./at-bounds.ts";
 import { checkedRun } from "./calls/checked-run.ts";
 import { UnreadFields } from "./calls/unread-fields.ts";
-import { type Delivery, deliveryType, type Local, LocalType, MAX_VALUES } from "./calls/values.ts";
+import { type Delivery, deliveryType, LocalType, MAX_VALUES } from "./calls/values.ts";
 import { fieldsReadBy } from "./fields-read.ts";
 import type { Host } from "./hosts/host.ts";
 import { boundsOf, checkOptions, namedBy, queuesOf, restrictionsOf, scriptOf } from "./node-bounds.ts";
@@ -32,8 +32,9 @@ import { requireRoomFor, type Script } from "./steps/preparation.ts";
 import { areLinearizable, requestsType } from "./steps/requests.ts";
 import { ScheduleType } from "./steps/schedule.ts";
 import type { Draft } from "./steps/state.ts";
+import { type Properties, satisfiedBy } from "./verify/own-properties.ts";
+import { assumptionsOfRuns } from "./wrappers.ts";
 
-type Properties = { readonly [name: string]: Property<Draft> };
 type Bounds = { readonly [name: string]: number };
 
 /**
@@ -157,37 +158,28 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     isPure: true,
     warnings: lacksDump ? [NO_DUMP] : [],
     account: () =>
-      accountOf(nodes, world, { assumptions, replaced, kept, off, read, hasClients: "request" in bounds }),
+      accountOf(nodes, world, {
+        assumptions,
+        replaced,
+        kept,
+        off,
+        read,
+        own,
+        hasClients: "request" in bounds,
+      }),
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
-  noteForeignAssumptions(fields.nodes, (run) => assumptionsOfRun(world, Object.keys(properties), run));
+  noteForeignAssumptions(fields.nodes, assumptionsOfRuns(world, made));
   for (const file of prepared?.files ?? []) foreignFiles.add(file);
   packedSteps.set(made, (instance) => nodes.packedSteps(instance));
   blackBoxes.set(made, nodes);
+  blackBoxesOfFields.set(fields.nodes, nodes);
   return made;
 }
 
 const NO_DUMP =
   "a node has no dump, so it is known by its inputs so far: that is exact, but makes many more states";
 const COMPARING_ENTRIES = ["agreement", "log-match", "committed-on-quorum", "refines-ado"];
-
-/** The tests of these properties that a step between some local states passes. It is made up, so a test may well throw. */
-function satisfiedBy(properties: Properties, before: readonly Local[], after: readonly Local[]): string[] {
-  const [was, now] = [before, after].map((seen) => ({
-    nodes: { get: (node: number) => seen[node], values: () => seen },
-    requests: [],
-  }));
-  const passes = (test: unknown, property: Property<Draft>): boolean => {
-    try {
-      return typeof test === "function" && test(was, property.kind === "always" ? 0 : now) === true;
-    } catch {
-      return false;
-    }
-  };
-  return Object.entries(properties).flatMap(([name, property]) =>
-    Object.values(property ?? {}).flatMap((test) => (passes(test, property) ? name : [])),
-  );
-}
 
 const isAboutProgress = (properties: Properties): boolean =>
   Object.values(properties).some((one) => one && isOfProgress(one));

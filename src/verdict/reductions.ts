@@ -3,12 +3,12 @@
 import { stateMapOf } from "../explore/dead/state-map.ts";
 import type { Exploration } from "../explore/explore.ts";
 import { type IdGroup, leavesIn, namesOf } from "../explore/reduce/symmetry.ts";
-import { foreignAssumptionsIn } from "../model/foreign-code.ts";
-import { type Instance, propertiesNamed } from "../model/instance.ts";
+import { assumptionsAmong, foreignAssumptionsIn } from "../model/foreign-code.ts";
+import { type Instance, propertiesNamed, systemOf } from "../model/instance.ts";
 import { isProgram } from "../model/packed-steps.ts";
 import { internedIn } from "../schema/parts.ts";
 import { SetPlace } from "../schema/types/set.ts";
-import { ASSUMED, type PropertyResult, REDUCTIONS, type Reduction, type Run } from "./run.ts";
+import { type PropertyResult, REDUCTIONS, type Reduction, type Run } from "./run.ts";
 
 type Reduced = Pick<Exploration, "groups" | "dead" | "order">;
 
@@ -80,8 +80,13 @@ export function assumptionsOf(
     ...(isProgram(instance) ? [] : declared),
     ...(order && instance.account ? [NOT_VACUOUS] : []),
     ...new Set(limited),
-    ...foreignAssumptionsIn(instance.root, { properties, budgets: instance.budgets }),
-    ...remarks.flatMap((remark) => (remark.startsWith(ASSUMED) ? remark.slice(ASSUMED.length) : [])),
+    ...foreignAssumptionsIn(instance.root, {
+      properties,
+      isComplete: ending === "complete",
+      budgets: instance.budgets,
+      system: systemOf.get(instance.transitions),
+    }),
+    ...assumptionsAmong(remarks),
   ];
 }
 

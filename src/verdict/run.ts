@@ -15,9 +15,6 @@ export type Reduction = (typeof REDUCTIONS)[number];
 /** How options and configurations ask for reductions. `all` stands for those that suit the run. */
 export type ReductionText = "none" | "all" | Reduction | `${"symmetry" | "roles"},${"dead" | "order"}`;
 
-/** Begins the line of an assumption, in a report and among the remarks of a model. */
-export const ASSUMED = "assumed: ";
-
 /** The property holds within the bounds, is violated, or was still undecided when the run stopped. */
 export type Verdict = "holds" | "violated" | "inconclusive";
 

@@ -227,7 +227,8 @@ describe("a verdict tells of the runs that are left out for", () => {
 
   test("a property that is added from outside", async () => {
     const wrapped = withConjuncts(base, () => ({ added: () => true }));
-    expect(String(await check(wrapped, { properties: ["added"] }))).toContain("would give them: added");
+    expect(String(await check(wrapped, { properties: ["added"] }))).toContain("that a wrapper adds");
+    expect(String(await check(base))).not.toContain("that a wrapper adds");
   });
 
   test("a client without a choice", async () => {

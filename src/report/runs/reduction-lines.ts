@@ -1,6 +1,7 @@
 /** Says which reductions a run has applied or might profit from, and what it has assumed. */
 
-import { ASSUMED, type Run } from "../../verdict/run.ts";
+import { ASSUMED } from "../../model/foreign-code.ts";
+import type { Run } from "../../verdict/run.ts";
 import { plural } from "../text/figures.ts";
 
 export function reductionLines(run: Run): string[] {

@@ -1,6 +1,7 @@
 /** Formats a run with the expected verdict as one line, for a suite of several runs. */
 
-import { ASSUMED, type Run } from "../../verdict/run.ts";
+import { ASSUMED } from "../../model/foreign-code.ts";
+import type { Run } from "../../verdict/run.ts";
 import { duration, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import { configuration, STATUS_COLOURS, statusOf, type TextOptions } from "./run-text.ts";

@@ -2,7 +2,7 @@
 
 import type { FinishedSearch } from "../../explore/explore.ts";
 import { Interrupted, type Interruptible } from "../../explore/paths/interruptible.ts";
-import type { BlackBox } from "../../model/black-box.ts";
+import { type BlackBox, blackBoxOf } from "../../model/black-box.ts";
 import type { RunContext } from "./run-context.ts";
 
 const TESTS_BETWEEN_LINES = 1000;
@@ -10,21 +10,27 @@ const TESTS_BETWEEN_LINES = 1000;
 /** @throws Error if the harness turns out to be wrong */
 export async function searchNodes(
   context: RunContext,
-  nodes: BlackBox,
+  clusters: readonly BlackBox[],
   search: (isRepeated: boolean) => Promise<FinishedSearch>,
 ): Promise<FinishedSearch> {
-  nodes.dropIgnored();
+  // A wrapper's own steps may need a message that the nodes ignore.
+  blackBoxOf(context.plan.instance)?.dropIgnored();
   for (let isRepeated = false; ; isRepeated = true) {
     const found = await search(isRepeated);
     // A dropped message is a lost one, so a violation stands. A search to some depth claims to have seen all shorter runs.
     if (!["complete", "depth"].includes(found.exploration.ending)) return found;
     try {
-      if (await context.finish(showing(nodes.verify(), context), context.ending)) return found;
+      if (await context.finish(showing(verifying(clusters), context), context.ending)) return found;
     } catch (error) {
       if (!(error instanceof Interrupted)) throw error;
       return { ...found, exploration: { ...found.exploration, ending: error.limit } };
     }
   }
+}
+
+function* verifying(clusters: readonly BlackBox[]): Interruptible<boolean> {
+  for (const nodes of clusters) if (!(yield* nodes.verify())) return false;
+  return true;
 }
 
 /** Counts the turns of a verification on the progress line. */

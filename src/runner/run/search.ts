@@ -1,7 +1,7 @@
 /** The search stage of a run: finds an engine that takes it. */
 
 import type { ExploreOptions, FinishedSearch } from "../../explore/explore.ts";
-import { blackBoxOf } from "../../model/black-box.ts";
+import { blackBoxesIn } from "../../model/black-box.ts";
 import { PROOF_STATES } from "../plan/defaults.ts";
 import type { Reducers } from "../plan/reductions.ts";
 import { searchBriefly } from "./engines/brief.ts";
@@ -17,8 +17,8 @@ const ENGINES: readonly Engine[] = [searchInHand, searchOnMachines, searchBriefl
 
 export function search(context: RunContext, reducers: Reducers): Promise<FinishedSearch> {
   const options = { ...limitsOf(context), ...reducers };
-  const nodes = blackBoxOf(context.plan.instance);
-  if (nodes !== undefined)
+  const nodes = blackBoxesIn(context.plan.instance);
+  if (nodes.length > 0)
     return searchNodes(context, nodes, (isRepeated) => searchOnce(context, { ...options, isRepeated }));
   return searchOnce(context, options);
 }

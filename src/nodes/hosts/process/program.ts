@@ -56,7 +56,7 @@ function built({ command, build, assumptions = [], ...options }: ProgramOptions)
   const digest = digestOf(folder, sources(), portable);
   // Watching what the build writes would start it again and again.
   const files = sources().filter((file) => !outputs.includes(file));
-  const assumed = [DUMP_IS_WHOLE, build === undefined ? IS_CURRENT : BUILD_STAYS, ...assumptions];
+  const assumed = [DUMP_IS_WHOLE, IS_CURRENT, ...(build === undefined ? [] : [BUILD_STAYS]), ...assumptions];
   return { command, folder, digest, files, assumptions: [...new Set(assumed)] };
 }
 
