@@ -1,11 +1,13 @@
 /** Structural equality for drafts and plain data. */
 
+import { types } from "node:util";
 import { elementsOf, UNORDERED } from "./drafts/collection.ts";
 import { Misread } from "./drafts/errors.ts";
 import { isKeyOf } from "./plain/same.ts";
 
+/** A test runner may have its own `Set` and `Map`, which `instanceof` would miss. */
 const isUnordered = (value: object): boolean =>
-  UNORDERED in value || (Symbol.toStringTag in value && (value instanceof Set || value instanceof Map));
+  UNORDERED in value || (Symbol.toStringTag in value && (types.isSet(value) || types.isMap(value)));
 
 /**
  * Whether two values are deeply equal. Each may be a part of a state or plain data. Records are compared by their
