@@ -26,8 +26,6 @@ export interface Counting {
 
 /** Loops with constant ends run step by step, up to this length. */
 const MAX_UNROLLED = 256;
-/** The most iterations that run step by step although they may not happen. */
-export const MAX_UNCERTAIN = 24;
 
 /** @param scope has the variables of the loop's `init`.  @returns `undefined` if the loop is to run step by step */
 export function counting({ init, test, update, body }: ForStatement, scope: Scope): Counting | undefined {
@@ -63,8 +61,7 @@ export function counting({ init, test, update, body }: ForStatement, scope: Scop
   const limit = limitIn(scope);
   if (!(floor(limit) instanceof Term)) return undefined;
   const [start, end] = [integer(scope.find(id.name).value), endAt(limit)];
-  const most = conditions.length > 0 && !execution.isFinite ? MAX_UNCERTAIN : MAX_UNROLLED;
-  if (Math.abs((end.literal as number) - (start.literal as number)) <= most) return undefined;
+  if (Math.abs((end.literal as number) - (start.literal as number)) <= MAX_UNROLLED) return undefined;
   noteUnwatched([scope.surroundings.placeOf(first)]);
 
   const at = (position: Value): Scope => {

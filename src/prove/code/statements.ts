@@ -25,7 +25,7 @@ import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { interval } from "../values/segment.ts";
 import { firstOf, truth, type Value } from "../values/value.ts";
-import { counting, MAX_UNCERTAIN } from "./counting.ts";
+import { counting } from "./counting.ts";
 import { declare, evaluate, inWords } from "./expressions.ts";
 import { itemsOf } from "./lists.ts";
 import { isNoFall, type LoopStatement, type Measure, measureOf } from "./measure.ts";
@@ -271,9 +271,9 @@ function leaveUnless(test: Expression, scope: Scope, breaks: Term[]): void {
 }
 
 /** The most iterations that run one by one: in all, and of those that may or may not happen. */
-const MAX_ITERATIONS = { all: 10_000, uncertain: MAX_UNCERTAIN, uncertainIfFinite: 256 };
+const MAX_ITERATIONS = { all: 10_000, uncertain: 24, uncertainIfFinite: 256 };
 
-/** Runs a loop one iteration after another, until no state is left on the path or its measure is no longer a constant. */
+/** Runs a loop one iteration after another, until no state is left on the path or its measure must take over. */
 function unroll(node: LoopStatement, first: Scope, jumps: Jumps): void {
   const [{ path }, breaks, returned] = [execution, [] as Term[], jumps.returns.length];
   /** The path at the start of each iteration. */
@@ -283,7 +283,10 @@ function unroll(node: LoopStatement, first: Scope, jumps: Jumps): void {
     const before = execution.path;
     if (node.test && (count > 0 || node.type !== "DoWhileStatement")) {
       const measure = measureOf(node, scope);
-      isMeasured = measure !== undefined && measure(scope).literal === undefined;
+      const isLong = !execution.isFinite && uncertain === MAX_ITERATIONS.uncertain;
+      const left = measure?.(scope);
+      isMeasured =
+        left !== undefined && (left.literal === undefined || (isLong && (left.literal as number) > 0));
       if (isMeasured) {
         runMeasured(node, measure!, scope.copy(), jumps);
         break;
