@@ -224,7 +224,10 @@ export class SymbolicSystem {
     const formula = this.formula(() => {
       if (action === undefined) return TRUE;
       const values: [string, Value][] = [];
-      for (const [parameter, domain] of entriesIn(field(action, "parameters"))) {
+      const [domains, { body, update }] = [entriesIn(field(action, "parameters")), codeOfAction(action)];
+      // A search reads these once, so what a getter has made outlives the step.
+      seal();
+      for (const [parameter, domain] of domains) {
         if (execution.path === FALSE) return FALSE;
         const {
           result: choice,
@@ -241,7 +244,6 @@ export class SymbolicSystem {
         // A function cannot be copied, so nobody may change what it closes over.
         seal();
       }
-      const { body, update } = codeOfAction(action);
       // A search uses one object for all choices.
       const given = chosenValues(values, (other) => this.#isParameterOf(body, other)).frozen();
       after.isWritable = true;
