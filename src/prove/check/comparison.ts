@@ -79,7 +79,8 @@ export class Comparison {
     this.#compareResults(step, trouble, result);
     // Only now have its branches been compared.
     scene.note(step, trouble);
-    if (trouble.kind === "none")
+    // A chosen function holds the state on which the step has just run.
+    if (trouble.kind === "none" && !step.doubts.has("chosen function"))
       this.#operands.compare(step.probes, ({ steps }) =>
         steps.run(scene.state, steps.transition(action), values),
       );

@@ -8,6 +8,7 @@ import { wrapped } from "../../model/declared.ts";
 import type { Instance, Transition } from "../../model/instance.ts";
 import type { Answer, Property } from "../../model/property.ts";
 import type { ChangeCode } from "../../schema/domain.ts";
+import { Place, Scalar } from "../../schema/drafts/type.ts";
 import { equal } from "../../schema/equal.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { childrenOf, nodesIn } from "../../schema/plain/function-source.ts";
@@ -25,11 +26,21 @@ export interface Operand {
 export type Watcher = (operand: Operand, value: unknown, isWhole: boolean) => void;
 
 /** The names under which a copy calls its watcher. */
-const [OPERAND, FUNCTION] = ["$$operand", "$$function"];
+const [OPERAND, FUNCTION, OWNER] = ["$$operand", "$$function", "$$owner"];
+
+/** Built-in methods that only call a function which they get. Other code may compare it, and must not get a copy. */
+const CALLING = /^(every|some|find\w*|filter|map|flatMap|forEach|reduce\w*|sort|toSorted|count|from)$/;
+
+interface Hook extends Operand {
+  /** The method that is called on the value. */
+  readonly method?: string;
+}
 
 export class WatchedCode {
   readonly #watcher: Watcher;
   readonly #copies = new Map<RealFunction, RealFunction>();
+  /** What the copies close over. Any other function or object was made during a call, by a copy. */
+  readonly #outer = new Set<unknown>();
 
   constructor(watcher: Watcher) {
     this.#watcher = watcher;
@@ -78,22 +89,27 @@ export class WatchedCode {
 
   #compiled(real: Reflection): RealFunction {
     const [outer, isCallerOfModel] = [outerValuesOf(real), isOfModel(real)];
-    const helpers = new Set([...outer.values()].filter((value) => typeof value === "function"));
-    const { source, operands } = watchedSource(real, (name) => typeof outer.get(name) === "function");
+    for (const value of outer.values()) this.#outer.add(value);
+    const { source, hooks } = watchedSource(real, outer);
     const onOperand = (hook: number, value: unknown): unknown => {
-      this.#watcher(operands[hook]!, value, false);
+      this.#watcher(hooks[hook]!, value, false);
       return value;
     };
     const onFunction = (hook: number, code: RealFunction): unknown => {
-      if (code !== equal) return helpers.has(code) ? this.#copyOf(code, isCallerOfModel) : code;
+      if (typeof code !== "function" || !this.#outer.has(code)) return code;
+      if (code !== equal) return this.#copyOf(code, isCallerOfModel);
       return (a: unknown, b: unknown): boolean => {
-        for (const [side, value] of [a, b].entries())
-          this.#watcher({ ...operands[hook]!, side }, value, true);
+        for (const [side, value] of [a, b].entries()) this.#watcher({ ...hooks[hook]!, side }, value, true);
         return equal(a, b);
       };
     };
-    const make = new Function(OPERAND, FUNCTION, ...outer.keys(), `"use strict"; return ${source};`);
-    const made = make(onOperand, onFunction, ...outer.values());
+    const onOwner = (hook: number, owner: object): object => {
+      const name = hooks[hook]!.method!;
+      const code = mayHaveHelpers(owner) && this.#outer.has(owner) && Reflect.get(owner, name);
+      return typeof code === "function" ? { [name]: this.#copyOf(code, true).bind(owner) } : owner;
+    };
+    const make = new Function(OPERAND, FUNCTION, OWNER, ...outer.keys(), `"use strict"; return ${source};`);
+    const made = make(onOperand, onFunction, onOwner, ...outer.values());
     return typeof made === "function" ? made : (Object.values(made)[0] as RealFunction);
   }
 }
@@ -118,30 +134,51 @@ function operandsOf(node: AnyNode): readonly (AnyNode | null)[] {
   return "arguments" in node ? node.arguments : [];
 }
 
-/** The text in which each operand goes through a hook, as does each helper that is called or passed on. A hook gets its index in `operands`. */
+const isCallee = (node: AnyNode, parent: AnyNode | undefined): boolean =>
+  parent?.type === "CallExpression" && parent.callee === node;
+
+/** The name in `….name(…)`. */
+function methodOf(node: AnyNode | undefined): string | undefined {
+  if (node?.type !== "CallExpression" || node.callee.type !== "MemberExpression") return undefined;
+  const { computed, property } = node.callee;
+  return !computed && property.type === "Identifier" ? property.name : undefined;
+}
+
+/** Such as a module, or an instance of the model's own class. */
+const mayHaveHelpers = (value: unknown): boolean =>
+  typeof value === "object" &&
+  value !== null &&
+  !(Array.isArray(value) || value instanceof Scalar || value instanceof Place);
+
+/** The text in which each operand goes through a hook, as does each helper that is called. A hook gets its index in `hooks`. */
 function watchedSource(
   { syntax, source, placeOf }: Reflection,
-  isHelper: (name: string) => boolean,
-): { readonly source: string; readonly operands: readonly Operand[] } {
-  const operands: Operand[] = [];
+  outer: ReadonlyMap<string, unknown>,
+): { readonly source: string; readonly hooks: readonly Hook[] } {
+  const hooks: Hook[] = [];
   const insertions: [position: number, text: string][] = [];
-  const hookFor = (node: AnyNode, parent: AnyNode): string | undefined => {
-    const isFunction = parent.type === "CallExpression" && node.type === "Identifier" && isHelper(node.name);
+  const hookFor = (node: AnyNode, parent: AnyNode, around: AnyNode | undefined): string | undefined => {
     const side = node.type === "SpreadElement" ? -1 : operandsOf(parent).indexOf(node);
-    if (!isFunction && side < 0) return undefined;
-    operands.push({ place: placeOf(parent), side });
-    return `${isFunction ? FUNCTION : OPERAND}(${operands.length - 1}`;
+    const added = (name: string, more = {}): string =>
+      `${name}(${hooks.push({ place: placeOf(parent), side, ...more }) - 1}`;
+    if (node.type === "Identifier") {
+      const [value, method] = [outer.get(node.name), isCallee(parent, around) && methodOf(around)];
+      const isCallback = typeof value === "function" && CALLING.test(methodOf(parent) ?? "");
+      if (isCallee(node, parent) || isCallback) return added(FUNCTION);
+      if (method && Object(parent).object === node && mayHaveHelpers(value)) return added(OWNER, { method });
+    }
+    return side < 0 ? undefined : added(OPERAND);
   };
-  const visit = (parent: AnyNode): void => {
+  const visit = (parent: AnyNode, around?: AnyNode): void => {
     for (const node of childrenOf(parent)) {
-      const hook = hookFor(node, parent);
+      const hook = hookFor(node, parent, around);
       if (hook !== undefined) insertions.push([node.start, ` ${hook}, (`]);
-      visit(node);
+      visit(node, parent);
       if (hook !== undefined) insertions.push([node.end, "))"]);
     }
   };
   visit(syntax as AnyNode);
   insertions.sort(([a], [b]) => a - b);
   const pieces = insertions.map(([at, text], i) => source.slice(insertions[i - 1]?.[0] ?? 0, at) + text);
-  return { source: pieces.join("") + source.slice(insertions.at(-1)?.[0] ?? 0), operands };
+  return { source: pieces.join("") + source.slice(insertions.at(-1)?.[0] ?? 0), hooks };
 }

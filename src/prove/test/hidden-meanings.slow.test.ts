@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { instantiate } from "../../model/instance.ts";
 import { checked } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
@@ -38,4 +38,31 @@ test("an outer name is refused in a function that eval has made", async () => {
 test("an update of history may not ask whether its state is the one that a parameter holds", async () => {
   const history = "{ fields: { isSame: flag() }, after: { act(s, { whole }) { s.isSame = whole === s; } } }";
   await expect(check(`withHistory(${acting("")}, () => (${history}))`)).rejects.toThrow("two states");
+});
+
+test("what the getter of a body has made lies outside the state", async () => {
+  const parts = `properties: { off: always((s) => !s.isOn) },
+    actions: { act: counted }`;
+  const before =
+    "const counted = { parameters: {}, get body() { let calls = 0; return (s) => { s.isOn = ++calls > 1e5; }; } };";
+  await expect(check(sourceOf({ state: "owner: id, isOn: flag()", parts }), before)).rejects.toThrow(
+    "outside the state",
+  );
+});
+
+test("a helper keeps its identity while its operands are watched", async () => {
+  const before = "const next = (n) => n + 1; const isNext = (f) => f === next;";
+  const { summary } = await check(
+    acting("if (![next].includes(next) || !isNext(next)) s.isOn = next(s.owner) > 1;"),
+    before,
+  );
+  expect(summary.steps).toBeGreaterThan(0);
+});
+
+test("the operands in a method of an outer object are watched", async () => {
+  const before = "const rules = { limit: 1e6, isFar(n) { return Math.trunc(n / 2) === this.limit; } };";
+  const { trunc } = Math;
+  Math.trunc = (number) => (number === 0.5 ? 1 : trunc(number));
+  onTestFinished(() => void Object.assign(Math, { trunc }));
+  await expect(check(acting("s.isOn = rules.isFar(s.owner);"), before)).rejects.toThrow("this uses 1");
 });
