@@ -124,7 +124,14 @@ export function narrowed(given: Segment): Segment {
   if (left.length > 0 && left.length === segment.binders.length && segment.guard !== FALSE) return segment;
   const { when, binders, guard, item, order } = replacedIn(segment, replace);
   if (left.length === 0 || guard === FALSE) return single(item, and(when, guard));
-  const kept = binders.filter(({ variable }) => left.includes(variable));
+  // Once an outer binder is solved for, a span may mention its own binder or a later one, and is then no interval.
+  const kept = binders
+    .filter(({ variable }) => left.includes(variable))
+    .map((binder, i, all) => {
+      const inner = all.slice(i).map(({ variable }) => variable);
+      const isTangled = binder.span?.low.mentions(inner) || binder.span?.high.mentions(inner);
+      return isTangled ? { ...binder, span: undefined } : binder;
+    });
   return hoisted({ when, binders: kept, guard, item, order: order.filter((term) => term.mentions(left)) });
 }
 
@@ -152,7 +159,6 @@ function aligned(segment: Segment): Segment {
   if (!offset || segment.order[0] !== binder.variable) return segment;
   const own = binder.variable;
   const moved = replacedIn(segment, substitution([own], [shifted(own, -offset)]));
-  // A span mentions its own binder if an outer one was solved for, so its ends must be moved too.
   const { span } = moved.binders[0]!;
   const [low, high] = [span!.low, span!.high].map((end) => shifted(end, offset as number));
   return {
