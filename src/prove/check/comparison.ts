@@ -9,15 +9,7 @@ import { exceedsCapacity, isOverflow } from "../system/overflows.ts";
 import type { Parameter, Step } from "../system/symbolic-system.ts";
 import { describes, plainOf } from "../values/concrete.ts";
 import { type Cells, cellsOf, load, mismatchOf } from "./cells.ts";
-import {
-  hasLargePicks,
-  isOfType,
-  labelWith,
-  type Picks,
-  PlainSteps,
-  positionOf,
-  type Result,
-} from "./plain-steps.ts";
+import { hasLargePicks, labelWith, type Picks, PlainSteps, positionOf, type Result } from "./plain-steps.ts";
 import { SameClaims } from "./same-claims.ts";
 import { SameOperands } from "./same-operands.ts";
 import { SampleAudit } from "./sample-audit.ts";
@@ -138,11 +130,10 @@ export class Comparison {
           ? undefined
           : differ(`choosing ${name} has no error, and the formulas have one`);
       if ("error" in real) return scene.unforeseen(startOf(step), `choosing ${name}`, real.error);
-      // The constants still stand for the last value that was tried.
       this.#operands.compare(
         parameter.probes,
         ({ steps }) => steps.offered(scene.state, steps.transition(action).parameters[i]![1], picks[i]),
-        { mayDoMore: !isOfType(domain) },
+        (evaluate) => this.#withEachChoice(parameter, evaluate),
       );
       const values = offers.map(({ value }) => value);
       if (!describes(values, real.value))
@@ -155,6 +146,16 @@ export class Comparison {
       chosen.push(real.value[position]);
     }
     return chosen;
+  }
+
+  /** Runs `code` as the constants stand, and for each value that the real test of `where` gets. */
+  #withEachChoice({ source, constants }: Parameter, code: () => void): void {
+    const { world } = this.scene;
+    code();
+    for (const data of typeof source === "function" ? source(world) : []) {
+      world.choose(constants, data);
+      code();
+    }
   }
 
   /** Of a type, only `pick` is tried. */

@@ -153,9 +153,7 @@ export class SameClaims {
           trouble.kind === "throws" ? trouble.hazard.place : startOf(formula),
           `${claim} ${holds ? "fails" : "holds"}, and the formulas say the opposite`,
         );
-      // The real `alwaysEach` goes on after a part that fails.
-      if (trouble.kind === "none")
-        this.#operands.compare(formula.probes, ({ claims }) => test(claims), { mayDoMore: !holds });
+      if (trouble.kind === "none") this.#operands.compare(formula.probes, ({ claims }) => test(claims));
       return holds;
     });
   }

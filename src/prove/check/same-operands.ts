@@ -38,8 +38,9 @@ interface Sides {
   readonly place: CodeLocation;
   readonly symbolic: Set<string>;
   readonly real: Set<string>;
-  /** Whether the formulas must have each real value. They need not if one of their own is unknown. */
-  isStrict: boolean;
+  /** Whether the formulas must have all real values. Otherwise they need only have no other in the place of one. */
+  readonly isStrict: boolean;
+  hasUnknown: boolean;
 }
 
 export class SameOperands {
@@ -53,8 +54,7 @@ export class SameOperands {
 
   constructor({ scope }: Translation, scene: Scene) {
     const instance = new WatchedCode((operand, value, isWhole) => {
-      if (isWhole) this.#sidesOf(operand).isStrict = false;
-      if (isWhole || Object(value) !== value) this.#sidesOf(operand).real.add(textOf(value));
+      if (isWhole || Object(value) !== value) this.#sidesOf(operand, isWhole).real.add(textOf(value));
     }).of(scene.instance);
     this.#scene = scene;
     this.#watched = { steps: new PlainSteps(instance), claims: plainClaims(instance, scope) };
@@ -62,43 +62,55 @@ export class SameOperands {
 
   /**
    * Compares the operands of some code that has just run without an error: on a rare branch, and otherwise ever less often.
-   * @param run runs that code.  @param mayDoMore whether `run` may make further calls, for which the probes do not stand
+   * @param run runs that code.  @param repeat calls its argument for each call that `run` makes of that code
    * @throws Difference
    */
-  compare(probes: readonly Probe[], run: (watched: Watched) => unknown, { mayDoMore = false } = {}): void {
+  compare(
+    probes: readonly Probe[],
+    run: (watched: Watched) => unknown,
+    repeat = (evaluate: () => void): void => evaluate(),
+  ): void {
     const runs = (this.#runs.get(probes) ?? 0) + 1;
     this.#runs.set(probes, runs);
     if (!this.#scene.isRare && !Number.isInteger(Math.log2(runs))) return;
     this.#operands.clear();
-    const isWhole = withinSteps(MAX_STEPS.all, () => {
-      this.#evaluate(probes, ALL);
+    const evaluateAll = (): boolean => {
+      repeat(() => this.#evaluate(probes, ALL));
       return true;
-    });
+    };
+    const isComplete = withinSteps(MAX_STEPS.all, evaluateAll) ?? false;
     // A branch may need a large size, where a loop would use up the steps for all code after it.
-    if (!isWhole && this.#scene.isRare)
+    if (!isComplete && this.#scene.isRare)
       withinSteps(MAX_STEPS.sample, () => this.#evaluate(probes, sampleFor(runs)));
     attempt(() => run(this.#watched));
-    if (this.#mismatch(isWhole === true && !mayDoMore) === undefined) return;
+    if (this.#mismatch(isComplete) === undefined) return;
     // The real value may be among those that took too many steps.
-    this.#evaluate(probes, ALL);
-    const mismatch = this.#mismatch(!mayDoMore);
+    evaluateAll();
+    const mismatch = this.#mismatch(true);
     if (mismatch !== undefined) this.#scene.differ(mismatch.place, mismatch.what);
   }
 
-  #sidesOf({ place, side }: Operand): Sides {
-    const blank = (): Sides => ({ place, symbolic: new Set(), real: new Set(), isStrict: place.isOfModel() });
-    return entry(this.#operands, `${place.range()} ${side}`, blank);
+  #sidesOf({ place, side }: Operand, isWhole: boolean): Sides {
+    const blank = (): Sides => ({
+      place,
+      symbolic: new Set(),
+      real: new Set(),
+      isStrict: !isWhole && place.isOfModel(),
+      hasUnknown: false,
+    });
+    return entry(this.#operands, `${place.range()} ${side} ${isWhole}`, blank);
   }
 
   /** @param isComplete whether all values of the formulas are at hand */
   #mismatch(isComplete: boolean): { readonly place: CodeLocation; readonly what: string } | undefined {
-    for (const { place, symbolic, real, isStrict } of this.#operands.values()) {
+    for (const { place, symbolic, real, isStrict, hasUnknown } of this.#operands.values()) {
+      if (hasUnknown || this.#unwatched.has(place.range())) continue;
       // The formulas may have more values, since not every real function has a copy.
       const theirs = [...real].find((text) => !symbolic.has(text));
       if (theirs === undefined) continue;
       const ours = [...symbolic].find((text) => !real.has(text));
       if (ours !== undefined) return { place, what: `this uses ${theirs}, and in the formulas ${ours}` };
-      if (isStrict && isComplete && !this.#unwatched.has(place.range()))
+      if (isStrict && isComplete)
         return { place, what: `this uses ${theirs}, and the formulas leave that out` };
     }
     return undefined;
@@ -114,9 +126,9 @@ export class SameOperands {
       if (probe.kind !== "operands" || !world.holds(probe.when)) continue;
       const { place } = probe;
       for (const [side, data] of probe.valuesIn(world).entries()) {
-        const sides = this.#sidesOf({ place, side });
+        const sides = this.#sidesOf({ place, side }, probe.isWhole);
         if (isKnown(data)) sides.symbolic.add(textOf(data));
-        else sides.isStrict = false;
+        else sides.hasUnknown = true;
       }
     }
   }

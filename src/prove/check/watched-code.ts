@@ -16,7 +16,7 @@ import { outerWriteIn } from "../code/outer-writes.ts";
 import { type RealFunction, type Reflection, reflect } from "../code/reflection.ts";
 import type { CodeLocation } from "../values/execution.ts";
 
-/** One side of an operator, one argument of a call, or one item of an array. */
+/** One side of an operator, one argument of a call, one item of an array, or what a branch tests. */
 export interface Operand {
   readonly place: CodeLocation;
   readonly side: number;
@@ -59,9 +59,14 @@ export class WatchedCode {
     });
     // The inspector takes long for a function of the engine, and `always` wraps each test in a new one at each size.
     const watchedProperty = (property: Property<unknown>): Property<unknown> => {
-      if (property.kind !== "always" || !wrapped.has(property.test)) return withCopies(property);
-      const test = copy(wrapped.get(property.test)!) as (state: unknown) => Answer;
-      return { ...property, test: (state: unknown) => test(state) };
+      if (property.kind !== "always") return withCopies(property);
+      const own = wrapped.get(property.test);
+      const test = copy(own ?? property.test) as (state: unknown, part?: number) => Answer;
+      const passes = (state: unknown, part: number): boolean =>
+        (own ? test(state) : test.call(property, state, part)) === true;
+      // The formulas stop at the first part that fails, and a search does not.
+      const parts = [...Array(property.parts).keys()];
+      return { ...property, parts: 1, test: (state: unknown) => parts.every((part) => passes(state, part)) };
     };
     return {
       ...instance,
@@ -131,6 +136,8 @@ function outerValuesOf({ syntax, scopes }: Reflection): Map<string, unknown> {
 function operandsOf(node: AnyNode): readonly (AnyNode | null)[] {
   if (node.type === "BinaryExpression") return [node.left, node.right];
   if (node.type === "ArrayExpression") return node.elements;
+  if (node.type === "IfStatement" || node.type === "ConditionalExpression") return [node.test];
+  if (node.type === "SwitchStatement") return [node.discriminant];
   return "arguments" in node ? node.arguments : [];
 }
 

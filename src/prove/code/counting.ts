@@ -1,6 +1,7 @@
 /** Recognizes loops like `for (let i = from; i < to; i++)`, which go through an interval. */
 
-import type { Expression, ForStatement } from "acorn";
+import type { Expression, ForStatement, Statement } from "acorn";
+import { nodesIn } from "../../schema/plain/function-source.ts";
 import { equals, not } from "../logic/formulas.ts";
 import { shifted } from "../logic/sums.ts";
 import { FALSE, Term, ZERO } from "../logic/term.ts";
@@ -81,7 +82,7 @@ export function counting({ init, test, update, body }: ForStatement, scope: Scop
     );
   };
   const list =
-    step > 0 && start === ZERO && first.operator === "<" ? sparseListIn(first.right, scope) : undefined;
+    step > 0 && start === ZERO && first.operator === "<" ? sparseListIn(first.right, body, scope) : undefined;
   if (list === undefined) {
     const items =
       step > 0
@@ -110,15 +111,28 @@ function stepOf(update: Expression | null | undefined, name: string): number | u
 }
 
 /** The array in `i < array.length`, if its items are simpler than its positions, as with a quorum. */
-function sparseListIn(limit: Expression, scope: Scope): List | undefined {
+function sparseListIn(limit: Expression, body: Statement, scope: Scope): List | undefined {
   const isLength =
     limit.type === "MemberExpression" &&
     !limit.computed &&
     limit.property.type === "Identifier" &&
     limit.property.name === "length";
   const list =
-    isLength && limit.object.type === "Identifier" ? scope.find(limit.object.name).value : undefined;
+    isLength && limit.object.type === "Identifier" && !assignsItemOf(limit.object.name, body)
+      ? scope.find(limit.object.name).value
+      : undefined;
   return list instanceof List && list.segments.some((segment) => denseSpan(segment) === undefined)
     ? list
     : undefined;
 }
+
+const assignsItemOf = (array: string, body: Statement): boolean =>
+  nodesIn(body).some((node) => {
+    if (node.type !== "AssignmentExpression" && node.type !== "UpdateExpression") return false;
+    const target = node.type === "AssignmentExpression" ? node.left : node.argument;
+    return (
+      target.type === "MemberExpression" &&
+      target.object.type === "Identifier" &&
+      target.object.name === array
+    );
+  });

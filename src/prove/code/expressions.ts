@@ -8,6 +8,7 @@ import type {
   Identifier,
   MemberExpression,
   NewExpression,
+  Node,
   ObjectExpression,
   Pattern,
 } from "acorn";
@@ -92,7 +93,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
       });
     case "ConditionalExpression":
       return branch(
-        forked(truth(part(node.test))),
+        forked(truth(tested(node, node.test, scope))),
         () => part(node.consequent),
         () => part(node.alternate),
       );
@@ -119,6 +120,14 @@ export function evaluate(node: Expression, scope: Scope): Value {
     default:
       return refuse(`a proof cannot follow this ${inWords(node.type)}`);
   }
+}
+
+/** Evaluates what an `if`, a `?:` or a `switch` tests. */
+export function tested(owner: Node, test: Expression, scope: Scope): Value {
+  const value = evaluate(test, scope);
+  scope.visit(owner);
+  probeOperands([termsAlone(value)]);
+  return value;
 }
 
 function operate(operator: string, left: Value, right: Value): Value {

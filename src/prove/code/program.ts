@@ -108,7 +108,7 @@ export class Program {
     const surroundings: EnclosingFunction = {
       find: (name) => {
         const scope = scopeOf(name);
-        if (scope && reflection.isOfEval())
+        if (reflection.isOfEval())
           refuse(`a proof cannot tell what ${name} means in a function that eval has made`);
         if (reflection.isHidden(name))
           refuse(`a proof cannot tell whether ${name} is the function around this one: rename that`);
@@ -256,7 +256,10 @@ class Closure extends Callable {
         : evaluate(syntax.body, scope);
     } catch (error) {
       if (!(error instanceof Unprovable) || error.hasPlace || place.locate() === undefined) throw error;
-      throw new Unprovable(place, `in this function of Muchado, ${error.message}`);
+      throw new Unprovable(
+        place,
+        `in this function${scope.surroundings.placeOf(syntax).isOfModel() ? "" : " of Muchado"}, ${error.message}`,
+      );
     } finally {
       this.#depth--;
     }

@@ -39,7 +39,7 @@ export function reflect(code: RealFunction): Reflection | undefined {
   const { start, scopes, isInWith } = facts;
   const isOfModel = !isEngineFile(scriptAt(start)?.file ?? "");
   if (!isOfModel) ofEngine.set(code, facts);
-  const origin = syntax.type === "ArrowFunctionExpression" ? 0 : text.indexOf("(");
+  const origin = syntax.type === "ArrowFunctionExpression" ? 0 : text.indexOf("(", syntax.start - offset);
   const name = `${start?.scriptId}:${start?.lineNumber}:${start?.columnNumber}:${hashText(text)}`;
   const places = new Map<Node, CodeLocation>();
   const placeOf = (node: Node): CodeLocation => {
@@ -82,10 +82,12 @@ function parse(
       allowImportExportEverywhere: true,
       checkPrivateFields: false,
     });
-    const syntax = node.type === "ObjectExpression" ? (node.properties[0] as Property).value : node;
-    return syntax.type.includes("Function")
-      ? { syntax: syntax as FunctionNode, source: text, offset }
-      : undefined;
+    const method = node.type === "ObjectExpression" ? (node.properties[0] as Property) : undefined;
+    const syntax = method?.value ?? node;
+    // The function does not close over the names in a computed key.
+    const { start, end } = method?.computed ? method.key : { start: 0, end: 0 };
+    const source = text.slice(0, start) + "1".repeat(end - start) + text.slice(end);
+    return syntax.type.includes("Function") ? { syntax: syntax as FunctionNode, source, offset } : undefined;
   } catch {
     return undefined;
   }

@@ -26,7 +26,7 @@ import { Fields } from "../values/record.ts";
 import { interval } from "../values/segment.ts";
 import { firstOf, truth, type Value } from "../values/value.ts";
 import { counting } from "./counting.ts";
-import { declare, evaluate, inWords } from "./expressions.ts";
+import { declare, evaluate, inWords, tested } from "./expressions.ts";
 import { itemsOf } from "./lists.ts";
 import { isNoFall, type LoopStatement, type Measure, measureOf } from "./measure.ts";
 import { Scope } from "./scope.ts";
@@ -53,11 +53,13 @@ function hoistedIn(node: AnyNode): Pattern[] {
   return "params" in node ? [] : childrenOf(node).flatMap(hoistedIn);
 }
 
-/** Outside strict mode, a function in an inner block would also replace the outer one of its name. */
-function hoistedOnce(body: BlockStatement): Pattern[] {
-  const all = hoistedIn(body);
+/**
+ * Outside strict mode, a function in an inner block or another case would replace the one of its name among these statements.
+ * @returns `all`
+ */
+function requireOnce(statements: readonly Statement[], all: Pattern[]): Pattern[] {
   const names = all.flatMap(namesIn);
-  for (const one of body.body)
+  for (const one of statements)
     if (one.type === "FunctionDeclaration" && names.filter((name) => name === one.id.name).length > 1)
       refuse(`a proof cannot follow two declarations of ${one.id.name} in one function: rename one`);
   return all;
@@ -66,7 +68,8 @@ function hoistedOnce(body: BlockStatement): Pattern[] {
 /** Runs the body of a function.  @returns its result */
 export function runBody(body: BlockStatement, scope: Scope): Value {
   const [{ path }, jumps] = [execution, noJumps()];
-  for (const pattern of entry(hoisted, body, () => hoistedOnce(body))) scope.reserve(pattern);
+  for (const pattern of entry(hoisted, body, () => requireOnce(body.body, hoistedIn(body))))
+    scope.reserve(pattern);
   runAll(body.body, scope, jumps);
   const exits = [...jumps.returns, { when: execution.path, value: undefined }].filter(
     ({ when }) => when !== FALSE,
@@ -166,7 +169,7 @@ function run(node: Statement, scope: Scope, jumps: Jumps): void {
 
 function runIf(node: IfStatement, scope: Scope, jumps: Jumps): void {
   const { path } = execution;
-  const test = forked(truth(evaluate(node.test, scope)), "the condition", scope.surroundings.placeOf(node));
+  const test = forked(truth(tested(node, node.test, scope)));
   const sides = [[test, node.consequent] as const, [not(test), node.alternate] as const].map(
     ([condition, side]) => {
       const start = and(path, condition);
@@ -178,10 +181,15 @@ function runIf(node: IfStatement, scope: Scope, jumps: Jumps): void {
   rejoin(path, sides.every(({ start, end }) => start === end) ? [path] : sides.map(({ end }) => end));
 }
 
-function runSwitch({ discriminant, cases }: SwitchStatement, scope: Scope, jumps: Jumps): void {
-  const [{ path }, value, breaks] = [execution, evaluate(discriminant, scope), [] as Term[]];
+function runSwitch(node: SwitchStatement, scope: Scope, jumps: Jumps): void {
+  const { discriminant, cases } = node;
+  const [{ path }, value, breaks] = [execution, tested(node, discriminant, scope), [] as Term[]];
   // What one case declares, another cannot rely on.
   for (const { consequent } of cases) reserve(consequent, scope);
+  requireOnce(
+    cases.flatMap(({ consequent }) => consequent),
+    hoistedIn(node),
+  );
   let isUnmatched = TRUE;
   const entries = cases.map(({ test }) => {
     if (!test) return undefined;
@@ -297,7 +305,7 @@ function unroll(node: LoopStatement, first: Scope, jumps: Jumps): void {
     starts.push(start);
     run(node.body, scope, { returns: jumps.returns, breaks, continues });
     rejoin(start, jumped === breaks.length + jumps.returns.length ? [start] : [execution.path, ...continues]);
-    if (execution.path !== before) uncertain++;
+    if (execution.path !== before && execution.path !== FALSE) uncertain++;
     scope = scope.copy();
     if (node.type === "ForStatement" && node.update && execution.path !== FALSE) evaluate(node.update, scope);
     scope.visit(node);

@@ -35,6 +35,10 @@ export abstract class Draft extends Thing {
   /** Assigns contents, which have no drafts in them. */
   abstract fill(contents: Value): void;
 
+  override get isInInnerArray(): boolean {
+    return this.position.keys.length > 1;
+  }
+
   override get kind(): object {
     const { store, part } = this.position;
     return entry(

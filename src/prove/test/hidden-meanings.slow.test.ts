@@ -66,3 +66,27 @@ test("the operands in a method of an outer object are watched", async () => {
   onTestFinished(() => void Object.assign(Math, { trunc }));
   await expect(check(acting("s.isOn = rules.isFar(s.owner);"), before)).rejects.toThrow("this uses 1");
 });
+
+test.for([
+  [
+    "a span that depends on a binder which is solved for",
+    `const pairs = id.values().toReversed().flatMap((i) => range(-2 * i, nodes - 2 * i - 1).values().map((j) => ({ i, j })));
+    s.isOn = pairs.filter(({ i, j }) => i + j === 0).some(({ i }, k) => k !== i);`,
+  ],
+  [
+    "a loop that assigns the items of a filtered array",
+    `const others = id.values().filter((at) => at !== s.owner);
+    for (let i = 0; i < others.length; i++) others[i] += 1;
+    s.isOn = others[0] === 1;`,
+  ],
+  [
+    "a helper with a fraction, and a caller that has no copy",
+    "s.isOn = reaches(s.owner, nodes / 2) === all[0](s.owner, 0);",
+  ],
+  ["a loop of at most 24 iterations", "for (let i = 0; i < 24 && i < s.owner; i++) s.isOn = !s.isOn;"],
+  ["a method with a computed name", "s.isOn = rules.isEven(s.owner);"],
+])("%s is read exactly", async ([, statements]) => {
+  const before = `const reaches = (a, b) => a >= b; const all = [(a, b) => reaches(a, b)];
+    const rules = { [String("isEven")](n) { return n % 2 === 0; } };`;
+  expect((await check(acting(statements!), before)).summary.steps).toBeGreaterThan(0);
+});

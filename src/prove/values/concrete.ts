@@ -8,7 +8,7 @@ import { type CodeLocation, execution, type Probe } from "./execution.ts";
 import { List } from "./list.ts";
 import { Fields } from "./record.ts";
 import { asFamily, variablesOf } from "./segment.ts";
-import { casesOf, Opaque, Thing, type Value } from "./value.ts";
+import { casesOf, Thing, type Value } from "./value.ts";
 
 /** Stands for what the formulas do not know exactly, such as a function or the text of a message. */
 export const UNKNOWN = Symbol("unknown");
@@ -31,13 +31,11 @@ export function plainOf(world: World, value: Value): unknown {
 }
 
 /** Tells the check of the translation of some operands. They have no drafts in them, and nobody changes them. */
-export function probeOperands(values: readonly Value[]): void {
+export function probeOperands(values: readonly Value[], { isWhole = false } = {}): void {
   const { path: when, place } = execution;
   const valuesIn = (world: World): unknown[] => values.map((value) => plainOf(world, value));
-  const isAnyKnown = values.flatMap(casesOf).some(({ value }) => !(value instanceof Opaque));
-  if (execution.isFinite) return;
-  if (isAnyKnown) execution.probes.push({ kind: "operands", place, when, valuesIn });
-  else noteUnwatched([place]);
+  if (values.length > 0 && !execution.isFinite)
+    execution.probes.push({ kind: "operands", place, when, isWhole, valuesIn });
 }
 
 export function noteUnwatched(places: readonly CodeLocation[]): void {

@@ -38,7 +38,8 @@ export function identical(a: Value, b: Value): Term {
     if ([one, other].every((side) => isObject(side) && side.isWholeState) && kindOf(one) !== kindOf(other))
       refuse("a proof cannot tell whether two states are the same object: compare them with equal(a, b)");
     if (mayMeanContents(one, other)) execution.doubts.add("identity");
-    else if (isObject(one) && isObject(other) && one.isRow) execution.doubts.add("same row");
+    if (isObject(one) && isObject(other) && one.isRow && one.kind === other.kind)
+      execution.doubts.add("same row");
     if (!(one instanceof Compound && other instanceof Compound) || one === other)
       return sameSimple(one, other);
     if (one instanceof List !== other instanceof List) return FALSE;
@@ -50,8 +51,11 @@ export function identical(a: Value, b: Value): Term {
 }
 
 /** Of the parts of a state, only the records of one array are surely compared for which they are, as in `peer !== me`. */
-const mayMeanContents = (a: Single, b: Single): boolean =>
-  isObject(a) && isObject(b) && (a.isDraft || b.isDraft) && !(a.isRow && a.kind === b.kind);
+function mayMeanContents(a: Single, b: Single): boolean {
+  if (!isObject(a) || !isObject(b)) return false;
+  if (a.isDraft || b.isDraft) return !(a.isRow && !a.isInInnerArray && a.kind === b.kind);
+  return [a, b].some((one) => one instanceof Opaque) && [a, b].some((one) => one instanceof Compound);
+}
 
 /** Compares contents. It `isLenient` if a field that is `undefined` counts as absent. */
 interface Comparing {
@@ -66,7 +70,7 @@ const AS_OBJECTS: Comparing = { isLenient: false, isOfObjects: true };
 /** `equal(a, b)` */
 export function equal(a: Value, b: Value): Term {
   const [ours, theirs] = [contentsOf(a), contentsOf(b)];
-  probeOperands([ours, theirs]);
+  probeOperands([ours, theirs], { isWhole: true });
   return same(ours, theirs, STRICTLY);
 }
 

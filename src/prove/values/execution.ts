@@ -92,11 +92,13 @@ export interface Branch {
   when(): Term;
 }
 
-/** Both sides of an operator, the arguments of a call, or the items of an array. */
+/** Both sides of an operator, the arguments of a call, the items of an array, or what a branch tests. */
 export interface Operands {
   readonly kind: "operands";
   readonly place: CodeLocation;
   readonly when: Term;
+  /** Whether they are the contents that `equal` compares. */
+  readonly isWhole: boolean;
   /** As plain data. */
   valuesIn(world: World): unknown[];
 }

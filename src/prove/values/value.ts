@@ -24,6 +24,11 @@ export abstract class Thing {
     return false;
   }
 
+  /** Whether it is a part of the state within an array that stands in another. */
+  get isInInnerArray(): boolean {
+    return false;
+  }
+
   /** Whether it is a record in an array of the state. */
   get isRow(): boolean {
     return false;
