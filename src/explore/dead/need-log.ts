@@ -1,6 +1,7 @@
 /** Records in which sampled states a step needs each part, and what else that step has read. */
 
 import { entry } from "../../schema/plain/entry.ts";
+import { hasField } from "../../schema/types/record-values.ts";
 import type { Fields, ResetPart } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 
@@ -56,7 +57,7 @@ export class NeedLog {
   askForMessages(leaf: number, given: Fields): void {
     const keys = entry(this.#keys, leaf, () => this.#map.keysOf(leaf));
     const fields = (): Fields =>
-      Object.fromEntries(keys.flatMap((name) => (name in given ? [[name, given[name]]] : [])));
+      Object.fromEntries(keys.flatMap((name) => (hasField(given, name) ? [[name, given[name]]] : [])));
     this.ask(
       this.#needOf(`${leaf} ${keys.map((name) => String(given[name]))}`, () => ({
         kind: "messages",

@@ -7,7 +7,7 @@ import { Scalar } from "../../schema/drafts/type.ts";
 import type { Leaf } from "../../schema/leaves.ts";
 import { internedIn, typesIn } from "../../schema/parts.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import { RecordValueType } from "../../schema/types/record-values.ts";
+import { hasField, RecordValueType } from "../../schema/types/record-values.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 import { OptionType } from "../../schema/types/values.ts";
 import { unwrapped } from "../../schema/types/wide.ts";
@@ -173,7 +173,7 @@ export class StateMap {
 
 /** Whether a message can have both these fields and those. */
 export function overlap(these: Fields, those: Fields): boolean {
-  for (const name in these) if (name in those && these[name] !== those[name]) return false;
+  for (const name in these) if (hasField(those, name) && these[name] !== those[name]) return false;
   return true;
 }
 

@@ -175,7 +175,7 @@ export class RecordPlace<V extends object, D> extends Place<V, D> {
     const fields = this.fields.map(([name, type]) =>
       type instanceof Scalar
         ? `${draft}.o$${name} = ${targetSource(address, `${name}.word`)};`
-        : `${draft}.a$${name} = ${targetSource(address, name)}; ${type.retargetSource(unit, `${draft}.$${name}`, address && `${address}.${name}`)}`,
+        : `${draft}.a$${name} = ${targetSource(address, name)}; ${type.retargetSource(unit, `${draft}.d$${name}`, address && `${address}.${name}`)}`,
     );
     if (this.isVolatile) fields.push(`${draft}.$eraser = ${address ? `${draft}.own$eraser` : "gone"};`);
     return fields.join(" ");
@@ -306,7 +306,7 @@ function hiddenSource(unit: Unit, field: string, type: AnyType): [name: string, 
       [`b$${field}`, `address.${field}.shift`],
     ];
   return [
-    [`$${field}`, `${type.accessor(unit)}(join(path, "${field}"), address.${field})`],
+    [`d$${field}`, `${type.accessor(unit)}(join(path, "${field}"), address.${field})`],
     [`a$${field}`, `address.${field}`],
     [`s$${field}`, "undefined"],
   ];
@@ -322,7 +322,7 @@ function copySource(
   [field, type]: readonly [string, AnyType],
   value: string,
 ): { readonly read: string; readonly write: string } {
-  const [given, draft, address] = [unit.fresh("given"), `${owner}.$${field}`, `${owner}.a$${field}`];
+  const [given, draft, address] = [unit.fresh("given"), `${owner}.d$${field}`, `${owner}.a$${field}`];
   if (type instanceof Scalar)
     return { read: `const ${given} = ${value};`, write: `${owner}.${field} = ${given};` };
   const place = unit.bind(type, "type");
@@ -359,9 +359,9 @@ function replaceSource(unit: Unit, field: string, type: Place<unknown, unknown>)
   const { read, write } = copySource(unit, "this", [field, type], "value");
   const spares = `new ${unit.bind(SpareDrafts, "SpareDrafts")}(replaced, ${type.accessor(unit)}, join(this.$path, "${field}"), address)`;
   return `${read}
-    const { gone } = replaced, old = this.$${field}, address = this.a$${field};
+    const { gone } = replaced, old = this.d$${field}, address = this.a$${field};
     if (address === gone) replaced.interrupt("keepsReplaced");
-    const next = this.$${field} = (this.s$${field} ??= ${spares}).exchange(old);
+    const next = this.d$${field} = (this.s$${field} ??= ${spares}).exchange(old);
     ${type.retargetSource(unit, "old")} ${type.retargetSource(unit, "next", "address")}
     ${write}`;
 }
@@ -369,8 +369,8 @@ function replaceSource(unit: Unit, field: string, type: Place<unknown, unknown>)
 function accessorSource(unit: Unit, field: string, type: AnyType): string {
   if (!(type instanceof Scalar)) {
     const get = type.opensIn(unit)
-      ? `const array = this.$${field}; ${giveSource("array")} return array.cells;`
-      : `return this.$${field};`;
+      ? `const array = this.d$${field}; ${giveSource("array")} return array.cells;`
+      : `return this.d$${field};`;
     return `get ${field}() { ${get} }, set ${field}(value) { ${replaceSource(unit, field, type)} }`;
   }
   const mask = 2 ** type.bits - 1;
