@@ -6,17 +6,20 @@
 import type { AnyType } from "../schema/drafts/type.ts";
 import { RowsPlace } from "../schema/types/array.ts";
 import { RecordPlace } from "../schema/types/record.ts";
-import type { System } from "./model.ts";
+import type { Account, System } from "./model.ts";
 
 const digests = new WeakMap<AnyType, string>();
 const warnings = new WeakMap<AnyType, readonly string[]>();
 const assumptions = new WeakMap<AnyType, (run: RunChoice) => readonly string[]>();
+const accounts = new WeakMap<AnyType, AccountWithin>();
+
+/** What a complete search says of some code within a wrapper's system; nothing if that is the code's own system. */
+type AccountWithin = (system: System<unknown>) => Account | undefined;
 
 /** What a run has checked. Its `properties` are those that it has not found violated. */
 export interface RunChoice {
-  /** The whole system, which may be a wrapper's. */
-  readonly system: System<unknown> | undefined;
-  readonly isComplete: boolean;
+  /** Whether it has used symmetry. */
+  readonly isPermuted: boolean;
   readonly properties: readonly string[];
   readonly budgets: { readonly [fault: string]: number };
 }
@@ -42,6 +45,13 @@ export function noteForeignAssumptions(part: AnyType, of: (run: RunChoice) => re
   assumptions.set(part, of);
 }
 
+export function noteForeignAccount(part: AnyType, of: AccountWithin): void {
+  accounts.set(part, of);
+}
+
+export const foreignAccountsIn = (system: System<unknown>): Account[] =>
+  notesIn(accounts, system.state).flatMap((of) => of(system) ?? []);
+
 /** The digests attached to the parts of a state, in order. */
 export const foreignCodeIn = (type: AnyType): string[] => notesIn(digests, type);
 
@@ -62,6 +72,3 @@ export function notesIn<Note>(notes: WeakMap<AnyType, Note>, type: AnyType): Not
 
 /** Begins the line of an assumption, in a report and among the remarks of a model. */
 export const ASSUMED = "assumed: ";
-
-export const assumptionsAmong = (remarks: readonly string[]): string[] =>
-  remarks.flatMap((remark) => (remark.startsWith(ASSUMED) ? remark.slice(ASSUMED.length) : []));

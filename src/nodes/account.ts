@@ -1,9 +1,11 @@
 /** Words what a verdict on black-box nodes rests on: the runs that it leaves out, and its assumptions. */
 
+import { ASSUMED } from "../model/foreign-code.ts";
 import type { Account } from "../model/model.ts";
+import { isOfProgress } from "../model/property.ts";
 import { REACCEPTS } from "../refine/assumed.ts";
 import { majorityOf, membersOf } from "../refine/members.ts";
-import { distinct, isSame } from "../schema/plain/same.ts";
+import { isSame } from "../schema/plain/same.ts";
 import type { Nodes } from "./calls/calls.ts";
 import type { Local } from "./calls/values.ts";
 import { ANY_FIELD } from "./fields-read.ts";
@@ -15,7 +17,7 @@ import type { World } from "./steps/cluster.ts";
 import { deviationsRemark } from "./steps/deviations.ts";
 import { NEVER_PREPARED, scriptRemark } from "./steps/preparation.ts";
 import { blindSpots } from "./verify/blind-spots.ts";
-import { fieldsNeverShown, type Properties } from "./verify/own-properties.ts";
+import type { Properties } from "./verify/own-properties.ts";
 import { unobservedFields } from "./verify/unobserved-fields.ts";
 import { showsOnlyNoOps, whyRequestsAreUnseen } from "./verify/unseen-requests.ts";
 
@@ -40,7 +42,7 @@ const STARTS_AT_ONCE =
 const VOTERS_OF_FORMER_LEADERS =
   "a node that has led a term takes up no wrong voters once it has stopped leading, as after a restart: they count as those of that term's leader";
 const NODES_AS_SHOWN =
-  "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node may crash and restart in one step, or be down in between, without fields; but each also has a field `_host`, so none is empty or equals another";
+  "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node that is down has no fields; but each also has a field `_host`, so none is empty or equals another";
 const STEPS_AS_TAKEN =
   "the model's own properties of steps accept an input that changes nothing, and a crash within a call if they accept the call and then the crash";
 const FIRST_RESULTS =
@@ -67,21 +69,32 @@ const OF_NETWORK = {
   messages: [],
 };
 
-/** What a run asks of its nodes. */
-interface Demands {
+/** What is known of a run before its search. */
+export interface Given {
+  /** The assumptions of the host. */
+  readonly ofHost: readonly string[];
   readonly canSendsFail: boolean;
   readonly recovery: Plan | undefined;
-  /** The fields that the model's own properties read, and whether some are about steps, or about progress. */
-  readonly read: ReadonlySet<string>;
-  readonly seesSteps: boolean;
-  readonly seesProgress: boolean;
   /** Whether the model has further bounds, and no `settings` to pass them on. */
   readonly hasUntoldBounds: boolean;
+  /** Whether the model has requests, at any bounds. */
+  readonly hasClients: boolean;
+  /** The model's own properties, and the fields that they read. */
+  readonly own: Properties;
+  readonly read: ReadonlySet<string>;
+  /** The built-in properties whose names the model has taken, and the others. */
+  readonly replaced: readonly string[];
+  readonly kept: readonly string[];
+  /** The optional bounds that are 0. */
+  readonly off: readonly string[];
 }
 
-/** What the search assumes whatever its host, as far as that is known before it. */
-export function assumptionsOf({ host, count, settings }: Nodes, world: World, demands: Demands): string[] {
-  const { canSendsFail, recovery, read, seesSteps, seesProgress, hasUntoldBounds } = demands;
+/** What the search assumes whatever its host, and whatever the nodes do. */
+function assumptionsOf({ host, count, settings }: Nodes, world: World, given: Given): string[] {
+  const { canSendsFail, recovery, read, own, hasUntoldBounds } = given;
+  const seesSteps = Object.values(own).some(({ kind }) => kind === "step" || kind === "refines");
+  const seesProgress = Object.values(own).some(isOfProgress);
+  const seesRequests = [...read].some((name) => name !== "nodes");
   return [
     ...(host.isDeterministic ? [] : [SAME_TWICE]),
     OBSERVED_BETWEEN_CALLS,
@@ -106,8 +119,8 @@ export function assumptionsOf({ host, count, settings }: Nodes, world: World, de
     ...quorumAssumptions(world, count),
     ...(world.reaccepts ? [REACCEPTS] : []),
     ...(read.has(ANY_FIELD) || read.has("nodes") ? [NODES_AS_SHOWN] : []),
-    ...(world.isEveryRequestSeen ? [STARTS_AT_ONCE] : []),
-    ...(world.isEveryRequestSeen && world.requests.length > 0 ? [FIRST_RESULTS] : []),
+    ...(read.size > 0 ? [STARTS_AT_ONCE] : []),
+    ...(seesRequests && world.requests.length > 0 ? [FIRST_RESULTS] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryStepCounted ? [COUNTS_UNREAD] : []),
   ];
@@ -122,10 +135,15 @@ function settingsAssumptions(names: readonly string[], hasUntoldBounds: boolean)
 }
 
 /** @throws TypeError unless the quorum is a number */
-function quorumAssumptions({ quorum }: World, nodes: number): string[] {
+export function requireQuorum({ quorum }: World, nodes: number): number {
   const size = quorum(nodes);
   if (!Number.isFinite(size))
     throw new TypeError(`quorum(${nodes}) is ${size}, and must say how many of these nodes are a quorum`);
+  return size;
+}
+
+function quorumAssumptions(world: World, nodes: number): string[] {
+  const size = requireQuorum(world, nodes);
   return size < majorityOf(nodes)
     ? [`it is enough that ${size} of ${nodes} nodes hold a committed entry`]
     : [];
@@ -154,22 +172,8 @@ function requestsRemarks({ requests }: World): string[] {
     : [];
 }
 
-/** What is known before the search: the assumptions of the host, and the built-in properties whose names the model has taken. */
-interface Given {
-  readonly assumptions: readonly string[];
-  readonly replaced: readonly string[];
-  /** The other built-in properties. */
-  readonly kept: readonly string[];
-  /** The optional bounds that are 0. */
-  readonly off: readonly string[];
-  readonly read: Demands["read"];
-  readonly own: Properties | undefined;
-  /** Whether the model has requests, at any bounds. */
-  readonly hasClients: boolean;
-}
-
 export function accountOf(nodes: RunningNodes, world: World, given: Given): Account {
-  const { assumptions, replaced, kept, off, read, own, hasClients } = given;
+  const { ofHost, replaced, kept, off, read, hasClients } = given;
   const { calls } = nodes;
   const { asymmetry } = calls;
   const { unread, host, count } = calls.nodes;
@@ -177,13 +181,11 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
   const names = [...(unread?.names ?? [])].sort().join(", ");
   const unseen = unread && world.requests.length > 0 ? whyRequestsAreUnseen(calls, reached) : undefined;
   const lost = [...calls.lost].sort().join(", ");
-  const unobserved = distinct([
-    ...unobservedFields(calls, reached, kept),
-    ...(own ? fieldsNeverShown(own, reached, count) : []),
-  ]).join(", ");
+  const unobserved = unobservedFields(calls, reached, kept).join(", ");
   const ofSymmetry = kept.includes("recovers") ? [SYMMETRIC, RECOVERS_IN_ANY_ORDER] : [SYMMETRIC];
   const assumed = [
-    ...assumptions.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
+    ...ofHost.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
+    ...assumptionsOf(calls.nodes, world, given),
     ...(lost === "" ? [] : [`what JSON leaves out of effects and observations does not matter: ${lost}`]),
     ...(unobserved === "" ? [] : [`${LACKS_NOTHING}: ${unobserved}`]),
     ...(unread && !hasClients && showsOnlyNoOps(reached) ? [ONLY_NO_OPS] : []),
@@ -215,7 +217,7 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
       ...(asymmetry === undefined ? [] : [`searched without \`symmetric\`, which seems false: ${asymmetry}`]),
       ...(off.length === 0 ? [] : [`off, unless --bound raises them: ${off.join(", ")}`]),
       ...(host.omissions?.length ? [`omitted from the dump: ${host.omissions.join(", ")}`] : []),
-      ...assumed.map((assumption) => `assumed: ${assumption}`),
+      ...assumed.map((assumption) => ASSUMED + assumption),
     ],
   };
 }

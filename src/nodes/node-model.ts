@@ -2,7 +2,12 @@
 
 import { blackBoxes, blackBoxesOfFields } from "../model/black-box.ts";
 import { isOff } from "../model/chosen-bounds.ts";
-import { foreignFiles, noteForeignAssumptions, noteForeignCode } from "../model/foreign-code.ts";
+import {
+  foreignFiles,
+  noteForeignAccount,
+  noteForeignAssumptions,
+  noteForeignCode,
+} from "../model/foreign-code.ts";
 import { BoundsError, type Model, type System, system, type Vocabulary, vocabulary } from "../model/model.ts";
 import { packedSteps } from "../model/packed-steps.ts";
 import { isOfProgress } from "../model/property.ts";
@@ -14,12 +19,12 @@ import { asJson } from "../schema/plain/json.ts";
 import { possibleOf } from "../schema/types/counters.ts";
 import { InboxType } from "../schema/types/inbox.ts";
 import type { InternedType } from "../schema/types/interned.ts";
-import { accountOf, assumptionsOf } from "./account.ts";
+import { accountOf, type Given, requireQuorum } from "./account.ts";
 import { atBounds } from "./at-bounds.ts";
 import { checkedRun } from "./calls/checked-run.ts";
 import { UnreadFields } from "./calls/unread-fields.ts";
 import { type Delivery, deliveryType, LocalType, MAX_VALUES } from "./calls/values.ts";
-import { fieldsReadBy } from "./fields-read.ts";
+import { ANY_FIELD, fieldsReadBy } from "./fields-read.ts";
 import type { Host } from "./hosts/host.ts";
 import { boundsOf, checkOptions, namedBy, queuesOf, restrictionsOf, scriptOf } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
@@ -33,7 +38,7 @@ import { areLinearizable, requestsType } from "./steps/requests.ts";
 import { ScheduleType } from "./steps/schedule.ts";
 import type { Draft } from "./steps/state.ts";
 import { type Properties, satisfiedBy } from "./verify/own-properties.ts";
-import { assumptionsOfRuns } from "./wrappers.ts";
+import { assumptionsOfRun, OriginalSystem } from "./wrappers.ts";
 
 type Bounds = { readonly [name: string]: number };
 
@@ -133,21 +138,22 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     .filter(([name]) => name === "crash" || name in budgets)
     .map(([name, fault]) => [name, { ...fault, budget: budgets[name] ?? 0 }]);
   const lacksDump = "digest" in started && started.digest === undefined;
-  const seesSteps = Object.values(own ?? {}).some((one) => one?.kind === "step" || one?.kind === "refines");
-  const assumptions = [
-    ...(prepared?.assumptions ?? []),
-    ...assumptionsOf(setup, world, {
-      canSendsFail,
-      recovery: "recovers" in builtIn ? plan : undefined,
-      read,
-      seesSteps,
-      seesProgress: isAboutProgress(properties),
-      hasUntoldBounds: options.settings === undefined && Object.keys(options.bounds ?? {}).length > 0,
-    }),
-  ];
   const off = Object.entries(boundsOf(options)).flatMap(([name, bound]) =>
     name in bounds && isOff(bound, bounds[name]!) ? name : [],
   );
+  const given: Given = {
+    ofHost: prepared?.assumptions ?? [],
+    canSendsFail,
+    recovery: "recovers" in builtIn ? plan : undefined,
+    hasUntoldBounds: options.settings === undefined && Object.keys(options.bounds ?? {}).length > 0,
+    hasClients: "request" in bounds,
+    own: own ?? {},
+    read,
+    replaced,
+    kept,
+    off,
+  };
+  requireQuorum(world, setup.count);
   const made = system(fields, () => ({
     init: actions.init,
     actions: actions.actions,
@@ -157,24 +163,28 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     // Bodies depend on the state alone if the harness does. `verify` tests that.
     isPure: true,
     warnings: lacksDump ? [NO_DUMP] : [],
-    account: () =>
-      accountOf(nodes, world, {
-        assumptions,
-        replaced,
-        kept,
-        off,
-        read,
-        own,
-        hasClients: "request" in bounds,
-      }),
+    account: () => accountOf(nodes, world, given),
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
-  noteForeignAssumptions(fields.nodes, assumptionsOfRuns(world, made));
   for (const file of prepared?.files ?? []) foreignFiles.add(file);
-  packedSteps.set(made, (instance) => nodes.packedSteps(instance));
-  blackBoxes.set(made, nodes);
-  blackBoxesOfFields.set(fields.nodes, nodes);
+  register(made, nodes, world, given);
   return made;
+}
+
+/** Tells runs of the nodes in a system. What is attached to their field survives a wrapper. */
+function register(made: System<Draft>, nodes: RunningNodes, world: World, given: Given): void {
+  const [original, field] = [new OriginalSystem(made), nodes.fields.nodes];
+  // A wrapper's steps may read any part of the state.
+  const accountWith = (added: Properties) =>
+    accountOf(nodes, world, { ...given, own: { ...given.own, ...added }, read: new Set([ANY_FIELD]) });
+  noteForeignAssumptions(field, (run) => assumptionsOfRun(world, run));
+  noteForeignAccount(field, (wrapper) => original.accountWithin(wrapper, accountWith));
+  blackBoxesOfFields.set(field, nodes);
+  blackBoxes.set(made, nodes);
+  packedSteps.set(made, (instance) => {
+    original.requireSameSteps();
+    return nodes.packedSteps(instance);
+  });
 }
 
 const NO_DUMP =

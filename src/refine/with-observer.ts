@@ -32,6 +32,9 @@ export interface ObserveOptions<D> {
   readonly reaccepts?: boolean;
 }
 
+const NOT_PERMUTED =
+  "the ids that are permuted are neither the observed nodes nor part of an observation: the field ado does not rename them";
+
 const MAX_TREES = 2 ** 20;
 /** The most results of the observer that are remembered. */
 const MAX_KEPT = 2 ** 18;
@@ -63,7 +66,10 @@ export function withObserver<D, Choices>(
     return read;
   };
   const ado = observerType(MAX_TREES);
-  noteForeignAssumptions(ado, () => assumedOfModel(reaccepts));
+  noteForeignAssumptions(ado, ({ isPermuted }) => [
+    ...assumedOfModel(reaccepts),
+    ...(isPermuted ? [NOT_PERMUTED] : []),
+  ]);
   const known = new Map<string, Observed>();
 
   function update(state: D & HasObserver): void {

@@ -3,7 +3,9 @@
 import type { Exploration, FinishedSearch } from "../explore/explore.ts";
 import { finish, type Interruptible } from "../explore/paths/interruptible.ts";
 import { growingFields } from "../explore/search/growing.ts";
-import { type Instance, propertiesNamed } from "../model/instance.ts";
+import { foreignAccountsIn } from "../model/foreign-code.ts";
+import { type Instance, propertiesNamed, systemOf } from "../model/instance.ts";
+import type { Account } from "../model/model.ts";
 import { witnessesOf } from "../model/property.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
 import { buildTraces } from "./build-traces.ts";
@@ -97,10 +99,19 @@ function inDeclaredOrder(
 
 /** The model's own summary of a run; available only if the run took every step and counted all its notes. */
 function accountOf(
-  { account }: Instance,
+  { account, transitions }: Instance,
   { ending, told, order }: Exploration,
-): ReturnType<NonNullable<Instance["account"]>> | undefined {
-  return ending === "complete" && order === undefined && told[""] === 0 ? account?.(told) : undefined;
+): Account | undefined {
+  if (ending !== "complete" || order !== undefined) return undefined;
+  const system = systemOf.get(transitions);
+  const [own, foreign] = [
+    told[""] === 0 ? account?.(told) : undefined,
+    system ? foreignAccountsIn(system) : [],
+  ];
+  const all = (part: "vacuous" | "remarks"): string[] => [
+    ...new Set([own, ...foreign].flatMap((one) => one?.[part] ?? [])),
+  ];
+  return foreign.length === 0 ? own : { ...own, vacuous: all("vacuous"), remarks: all("remarks") };
 }
 
 function noFirstState({ states }: Exploration): string[] {

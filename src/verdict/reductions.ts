@@ -3,8 +3,8 @@
 import { stateMapOf } from "../explore/dead/state-map.ts";
 import type { Exploration } from "../explore/explore.ts";
 import { type IdGroup, leavesIn, namesOf } from "../explore/reduce/symmetry.ts";
-import { assumptionsAmong, foreignAssumptionsIn } from "../model/foreign-code.ts";
-import { type Instance, propertiesNamed, systemOf } from "../model/instance.ts";
+import { ASSUMED, foreignAssumptionsIn } from "../model/foreign-code.ts";
+import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { isProgram } from "../model/packed-steps.ts";
 import { internedIn } from "../schema/parts.ts";
 import { SetPlace } from "../schema/types/set.ts";
@@ -82,11 +82,10 @@ export function assumptionsOf(
     ...new Set(limited),
     ...foreignAssumptionsIn(instance.root, {
       properties,
-      isComplete: ending === "complete",
+      isPermuted: groups.length > 0,
       budgets: instance.budgets,
-      system: systemOf.get(instance.transitions),
     }),
-    ...assumptionsAmong(remarks),
+    ...remarks.flatMap((remark) => (remark.startsWith(ASSUMED) ? remark.slice(ASSUMED.length) : [])),
   ];
 }
 

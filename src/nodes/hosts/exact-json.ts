@@ -15,7 +15,7 @@ export function parseExactly(text: string): Json {
   return JSON.parse(MAY_ROUND.test(text) ? text.replace(TEXT_OR_NUMBER, wrap) : text);
 }
 
-const MAY_CHANGE = /"\d+"\s*:|\d\.0+\b|\d[eE]\+|\.\d+(?<=[\d.]{19})/;
+const MAY_CHANGE = /"\$integer"|"\d+"\s*:|\d\.0+\b|\d[eE]\+|\.\d+(?<=[\d.]{19})/;
 const TEXT_AND_COLON = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?/g;
 
 const keysIn = (text: string): string =>
@@ -33,6 +33,7 @@ export function lostInParsing(text: string): string[] {
   const isReordered = keysIn(text) !== keysIn(JSON.stringify(JSON.parse(text)));
   const tokens = text.match(TEXT_OR_NUMBER)!;
   return [
+    ...(text.includes('"$integer"') ? ["the key $integer, whose digits become a number"] : []),
     ...(isReordered ? ["the order of keys that are numbers"] : []),
     ...(tokens.some(isWholeFloat) ? ["that a whole number is a float"] : []),
     ...(tokens.some(isLongFraction) ? ["the last digits of long fractions"] : []),

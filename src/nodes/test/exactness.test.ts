@@ -31,6 +31,7 @@ test("integers of 64 bits keep their digits, and all else is read as usual", () 
 test.for<[string, string[]]>([
   ['{"2": 5, "1": 7}', ["the order of keys that are numbers"]],
   ['[{"a": 5, "1": 7}]', ["the order of keys that are numbers"]],
+  ['{"$integer":"5"}', ["the key $integer, whose digits become a number"]],
   ["[1.0]", ["that a whole number is a float"]],
   ["[1700000000.500000001]", ["the last digits of long fractions"]],
   ["[0.10000000000000001]", []],

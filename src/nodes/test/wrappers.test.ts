@@ -1,13 +1,10 @@
 import { expect, test } from "vitest";
 import { check } from "../../embed/check.ts";
 import type { Model } from "../../model/model.ts";
-import { type NodeOptions, nodeModel } from "../nodes.ts";
+import { nodeModel } from "../nodes.ts";
 import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
 
-const counting = (
-  node: Partial<PlainNode<{ ticks: number }>> = {},
-  options: Partial<NodeOptions> = {},
-): Model =>
+const counting = (node: Partial<PlainNode<{ ticks: number }>> = {}): Model =>
   nodeModel({
     name: "counting",
     about: "",
@@ -20,7 +17,6 @@ const counting = (
       observe: ({ ticks }) => ({ term: Math.floor(ticks / 3) }),
       ...node,
     }),
-    ...options,
   });
 
 const wrapped = (base: Model): Model => ({
@@ -33,7 +29,9 @@ const wrapped = (base: Model): Model => ({
 
 test("a wrapper keeps the assumptions of its nodes", async () => {
   const [own, outer] = [await check(counting()), await check(wrapped(counting()))];
-  expect(outer.assumptions).toEqual([expect.stringContaining("a wrapper"), ...own.assumptions!]);
+  expect(outer.assumptions).toEqual(
+    expect.arrayContaining([expect.stringContaining("a wrapper"), ...own.assumptions!]),
+  );
 });
 
 test("a wrapper keeps the test of dumps", async () => {
@@ -45,11 +43,12 @@ test("a wrapper allows no reduction that its nodes refuse", async () => {
   await expect(check(wrapped(counting()), { reduce: "order" })).rejects.toThrow("black-box");
 });
 
-test("a field that a property reads, and that no node shows, is named", async () => {
-  const properties: NodeOptions["properties"] = ({ always }) => ({
-    early: always((s) => !Object(s.nodes.get(0)).isLate),
-  });
-  expect((await check(counting({}, { properties }))).assumptions!.join("\n")).toMatch(
-    /observations lack.*isLate/,
-  );
+test("a wrapper may not change a step in place", async () => {
+  const base = counting();
+  const system: Model["system"] = (bounds, budgets) => {
+    const made = base.system(bounds, budgets);
+    Object.assign(made.actions, { tick: { parameters: {}, body: () => false } });
+    return made;
+  };
+  expect((await check({ ...base, system })).failure?.message).toContain("in place");
 });

@@ -2,6 +2,7 @@
 
 import { membersOf } from "../../refine/members.ts";
 import { committedCount, lengthOf } from "../../refine/observation.ts";
+import { NO_OP } from "../../refine/observed.ts";
 import { isSameData } from "../../schema/plain/same.ts";
 import type { Call, Calls } from "../calls/calls.ts";
 import type { Local } from "../calls/values.ts";
@@ -14,6 +15,7 @@ const SNAPSHOT_IS_WHOLE =
   "a snapshot holds all the values that it replaces, although a node lists fewer as `applied` than it has compacted entries";
 const COMMITS_NO_VALUE =
   "no entry with a value is ever committed, as the observations say: `committed` must count entries, and is not an index from 0";
+const NO_OP_IS_NO_VALUE = `an entry with the value "${NO_OP}" equals one without a value`;
 const LEAVES_SAFELY =
   "a change of members is safe if its leader steps down in the same call: Adore's rules are not tested there";
 const CHANGE_IS_SAFE =
@@ -63,6 +65,7 @@ export function blindSpots(
     ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),
     ...(reached.some(listsFewerThanCompacted) ? [SNAPSHOT_IS_WHOLE] : []),
     ...(commitsOnlyNoOps(reached) ? [COMMITS_NO_VALUE] : []),
+    ...([NO_OP, null].every((value) => reached.some((one) => holds(one, value))) ? [NO_OP_IS_NO_VALUE] : []),
     ...(changes.some(stepsDown) ? [LEAVES_SAFELY] : []),
     ...(changes.some(escapesRules) ? [CHANGE_IS_SAFE] : []),
     ...(changesWhenOvertaken(changes, reached) ? [DEPOSED_IS_SAFE] : []),
@@ -81,6 +84,9 @@ function progressOf(local: Local): number {
 
 const awaitsFailure = ({ _host: { open = [] } }: Local): boolean =>
   open.some(({ kind }) => kind === "sendFailed");
+
+const holds = ({ log = [] }: Local, sought: unknown): boolean =>
+  log.some(({ value = null }) => value === sought);
 
 const hidesApplied = (local: Local): boolean => !Array.isArray(local.applied) && progressOf(local) > 0;
 

@@ -1,8 +1,6 @@
 /** Asks a model's own properties about local states, outside any run. */
 
 import type { Property } from "../../model/property.ts";
-import { muted } from "../../schema/drafts/alarm.ts";
-import { isAskedByLibraries } from "../../schema/drafts/unknown-names.ts";
 import type { Local } from "../calls/values.ts";
 import type { Draft } from "../steps/state.ts";
 
@@ -15,7 +13,7 @@ export function satisfiedBy(
   after: readonly Local[],
 ): string[] {
   const [was, now] = [before, after].map((seen) => ({
-    nodes: { get: (node: number) => seen[node], values: () => seen },
+    nodes: Object.assign([...seen], { get: (node: number) => seen[node], values: () => seen }),
     requests: [],
   }));
   const passes = (test: unknown, property: Property<Draft>): boolean => {
@@ -28,19 +26,4 @@ export function satisfiedBy(
   return Object.entries(properties).flatMap(([name, property]) =>
     Object.values(property ?? {}).flatMap((test) => (passes(test, property) ? name : [])),
   );
-}
-
-/** The fields that the properties read of some nodes, and that none has ever shown, as `isDone` for `done`. */
-export function fieldsNeverShown(properties: Properties, reached: readonly Local[], count: number): string[] {
-  const [shown, missing] = [new Set(reached.flatMap((local) => Object.keys(local))), new Set<string>()];
-  const get = (local: Local, name: string | symbol): unknown => {
-    if (typeof name === "string" && !shown.has(name) && !(name in local) && !isAskedByLibraries(name))
-      missing.add(name);
-    return Reflect.get(local, name);
-  };
-  for (const local of reached) {
-    const nodes = Array<Local>(count).fill(new Proxy(local, { get }));
-    muted(() => satisfiedBy(properties, nodes, nodes));
-  }
-  return [...missing].sort();
 }

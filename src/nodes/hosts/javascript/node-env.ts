@@ -107,8 +107,10 @@ export class NodeEnv {
           return method(...given);
         } catch (error) {
           // The library may catch this as an error of its transport. Only a full stack is its own fault.
-          if (thrownText(error).includes("call stack")) throw error;
-          return this.#around.refuse(`env.${name} fails with ${thrownText(error)}`, error);
+          if (!thrownText(error).includes("call stack"))
+            this.#around.refuse(`env.${name} fails with ${thrownText(error)}`, error);
+          this.#around.wire.lost.add(`a call of env.${name} during which the stack was full`);
+          throw error;
         }
       },
     });

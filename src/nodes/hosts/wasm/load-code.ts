@@ -21,10 +21,14 @@ export interface LoadedCode {
   readonly assumptions?: readonly string[];
 }
 
+/** Unless a module exports `__data_end`, the places of its data tell where its stack is. */
+const IS_AS_LINKED =
+  "the module exports __data_end, or no tool has rewritten its data since it was linked, as one that initialises it in advance does";
+
 /** @throws HostError if the file cannot be read, the sources do not compile, or there is no compiler */
 export function loadCode(code: Code): LoadedCode {
   if (code instanceof Uint8Array)
-    return { module: code, digest: codeDigest(code), files: [], assumptions: [IS_CURRENT] };
+    return { module: code, digest: codeDigest(code), files: [], assumptions: [IS_CURRENT, IS_AS_LINKED] };
   if (typeof code === "string" || "href" in code) return readModule(sourceAt(code));
   try {
     const files = sourceFiles(code);
