@@ -80,6 +80,8 @@ export class Sampling {
 
 /** A test that throws is left to the prover. */
 function objectionTo({ state, size, parent }: Reached, property: StepProperty<unknown>): string | undefined {
+  // No step has led here. A refinement can still be asked, since it accepts one that changes nothing.
+  if (parent === undefined && property.kind === "step") return undefined;
   try {
     return violationAt(size.instance, property, { before: parent?.state ?? state, after: state });
   } catch {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { prove } from "../../index.ts";
+import { sourceOf } from "../../prove/test/fixtures/false-models.ts";
 import { modelFrom } from "../../prove/test/fixtures/random-program.ts";
 import { OPTIONS } from "../../prove/test/fixtures/solver.ts";
 import { evenSteps, LATE_DEFECT, LENGTHS, NOTES, RING } from "./fixtures/models.ts";
@@ -34,6 +35,13 @@ describe("inference", () => {
     );
     expect(hinted.verdict).toBe("proved");
     expect(String(hinted)).toContain("isEven(s, s.steps)");
+  });
+
+  test("does not take a first state for a step to itself", async () => {
+    const parts = `actions: { tick: action({}, (s) => s.a < nodes && void (s.b = ++s.a)) },
+      properties: { grows: step((was, now) => now.b > was.b) }`;
+    const source = sourceOf({ state: "a: range(0, nodes), b: range(0, nodes)", parts });
+    expect((await inferred(source)).verdict).toBe("proved");
   });
 
   test("says how long a list can be, which no small size shows", async () => {
