@@ -4,7 +4,7 @@ export const REACCEPTS =
   "as `reaccepts` says, a quorum accepts a leader's adopted entries anew in its term before it commits them, and later leaders prefer them by that term";
 
 const SEES_STATES =
-  "the observations show every leadership and commit: none comes and goes within one step, and a node that commits and compacts in one step commits what the others do, unless it lists its values as `applied`";
+  "the observations show every leadership and commit: none comes and goes within one step, and a node that commits and compacts in one step commits what the others do";
 
 const KEEPS_RULES =
   "if members change, a leader keeps Adore's rules where it steps down or commits in the same step, acts on a change later than it appends it, appends another entry first, or has been deposed: only a loss of data would show a breach there";

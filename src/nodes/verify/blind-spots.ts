@@ -11,6 +11,8 @@ import { unansweredMethods } from "./unanswered-methods.ts";
 
 const APPLIES_ITS_LOG =
   "a node applies just the committed entries of its log, and its snapshot holds what the others commit, even if it commits and compacts in one call: only a list as `applied` would show that";
+const COMPACTS_THE_SAME =
+  "a node that compacts entries or installs a snapshot, even in the call that commits them, has had the entries that the others commit, terms included";
 const SNAPSHOT_IS_WHOLE =
   "a snapshot holds all the values that it replaces, although a node lists fewer as `applied` than it has compacted entries";
 const COMMITS_NO_VALUE =
@@ -63,6 +65,7 @@ export function blindSpots(
   return [
     ...(unanswered === "" ? [] : [`${NEEDS_NO_ANSWER}: ${unanswered}`]),
     ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),
+    ...(!reached.some(hidesApplied) && reached.some(({ compacted }) => compacted) ? [COMPACTS_THE_SAME] : []),
     ...(reached.some(listsFewerThanCompacted) ? [SNAPSHOT_IS_WHOLE] : []),
     ...(commitsOnlyNoOps(reached) ? [COMMITS_NO_VALUE] : []),
     ...([NO_OP, null].every((value) => reached.some((one) => holds(one, value))) ? [NO_OP_IS_NO_VALUE] : []),

@@ -43,19 +43,26 @@ export function unobservedFields(
   const lacksApplied = all.some(({ committed, applied }) => committed !== undefined && applied === undefined);
   const listsNothing =
     all.some(hasUnappliedValue) && !all.some(({ applied }) => Array.isArray(applied) && applied.length > 0);
+  const ofCommits = ["agreement", "committed-on-quorum", "refines-ado"];
   const gaps = [
-    { field: "term", property: "term-grows", isOpen: losesTerm || mayBeMissing("term") },
-    { field: "leads", property: "one-leader", isOpen: mayBeMissing("leads") },
-    { field: "log", property: "agreement", isOpen: lacksLog },
-    { field: "log", property: "committed-on-quorum", isOpen: !lacksLog && mayBeMissing("log") },
-    { field: "committed", property: "agreement", isOpen: lacksCommits },
-    { field: "the applied values", property: "agreement", isOpen: listsNothing },
-    { field: "members.voters", property: "committed-on-quorum", isOpen: lacksMembers },
-    { field: "applied", property: "recovers", isOpen: lacksApplied },
+    { field: "term", neededBy: ["term-grows", "refines-ado"], isOpen: losesTerm || mayBeMissing("term") },
+    { field: "leads", neededBy: ["one-leader", "refines-ado"], isOpen: mayBeMissing("leads") },
+    { field: "log", neededBy: [...ofCommits, "log-match"], isOpen: lacksLog },
+    {
+      field: "log",
+      neededBy: ["committed-on-quorum", "log-match", "refines-ado"],
+      isOpen: mayBeMissing("log"),
+    },
+    { field: "log", neededBy: ["agreement"], isOpen: mayBeMissing("log") && !isNever("committed") },
+    { field: "committed", neededBy: ofCommits, isOpen: lacksCommits },
+    { field: "the applied values", neededBy: ["agreement"], isOpen: listsNothing },
+    { field: "members.voters", neededBy: ["committed-on-quorum", "refines-ado"], isOpen: lacksMembers },
+    { field: "applied", neededBy: ["recovers"], isOpen: lacksApplied },
   ];
-  return gaps.flatMap(({ field, property, isOpen }) =>
-    isOpen && properties.includes(property) ? field : [],
+  const open = gaps.filter(
+    ({ neededBy, isOpen }) => isOpen && neededBy.some((name) => properties.includes(name)),
   );
+  return [...new Set(open.map(({ field }) => field))];
 }
 
 const LIKE_MEMBERS = /member|voter|learner|peers|^conf(ig|_?state|$)/i;
