@@ -83,7 +83,7 @@ export class WatchedCode {
       if (real === undefined || outerWriteIn(real.syntax) !== undefined) return code;
       if (isCalledByModel && !isOfModel(real)) return code;
       try {
-        return this.#compiled(real);
+        return this.#compiled(real, code);
       } catch (error) {
         // Such as import.meta, which only a module can have.
         if (error instanceof SyntaxError) return code;
@@ -92,8 +92,9 @@ export class WatchedCode {
     });
   }
 
-  #compiled(real: Reflection): RealFunction {
+  #compiled(real: Reflection, original: RealFunction): RealFunction {
     const [outer, isCallerOfModel] = [outerValuesOf(real), isOfModel(real)];
+    if (real.syntax.id) outer.set(real.syntax.id.name, original);
     for (const value of outer.values()) this.#outer.add(value);
     const { source, hooks } = watchedSource(real, outer);
     const onOperand = (hook: number, value: unknown): unknown => {
@@ -170,7 +171,10 @@ function watchedSource(
       `${name}(${hooks.push({ place: placeOf(parent), side, ...more }) - 1}`;
     if (node.type === "Identifier") {
       const [value, method] = [outer.get(node.name), isCallee(parent, around) && methodOf(around)];
-      const isCallback = typeof value === "function" && CALLING.test(methodOf(parent) ?? "");
+      const isCallback =
+        typeof value === "function" &&
+        side === Number(methodOf(parent) === "from") &&
+        CALLING.test(methodOf(parent) ?? "");
       if (isCallee(node, parent) || isCallback) return added(FUNCTION);
       if (method && Object(parent).object === node && mayHaveHelpers(value)) return added(OWNER, { method });
     }
@@ -185,6 +189,8 @@ function watchedSource(
     }
   };
   visit(syntax as AnyNode);
+  // Within the copy, the function's name must still mean the original.
+  if (syntax.id) insertions.push([syntax.id.end, "$$copy"]);
   insertions.sort(([a], [b]) => a - b);
   const pieces = insertions.map(([at, text], i) => source.slice(insertions[i - 1]?.[0] ?? 0, at) + text);
   return { source: pieces.join("") + source.slice(insertions.at(-1)?.[0] ?? 0), hooks };

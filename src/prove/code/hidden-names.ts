@@ -61,30 +61,50 @@ function findNames(script: string): Names {
       ? [{ name: node.id.name, text: script.slice(node.start, node.end) }]
       : [],
   );
-  const blocks = nodes.flatMap((node) => (node.type === "BlockStatement" ? [node.body] : []));
-  const inCases = nodes.flatMap((node) => (node.type === "SwitchCase" ? node.consequent : []));
+  const blocks = nodes.flatMap((node) =>
+    node.type === "BlockStatement" || node.type === "StaticBlock" ? [node.body] : [],
+  );
+  const uncertain = new Set(nodes.flatMap(uncertainIn));
   const known = new Map<string, boolean>();
   return {
     isOfConstructor: /^\((async )?function anonymous\(/.test(script),
     expressions,
     isSkippable: (name) =>
-      entry(
-        known,
-        name,
-        () =>
-          inCases.some((one) => declares(one, name)) || blocks.some((block) => isSkippableIn(block, name)),
-      ),
+      entry(known, name, () => uncertain.has(name) || blocks.some((block) => isSkippableIn(block, name))),
   };
 }
 
-const declares = (node: AnyNode, name: string): boolean =>
-  node.type === "VariableDeclaration" && node.declarations.some(({ id }) => namesIn(id).includes(name));
+const isFunction = (node: AnyNode): boolean => "params" in node;
+
+const declaredBy = (node: AnyNode): string[] =>
+  node.type === "VariableDeclaration" ? node.declarations.flatMap(({ id }) => namesIn(id)) : [];
+
+/** The names that a node declares other than in a block, where a function may see them although they get no value. */
+function uncertainIn(node: AnyNode): string[] {
+  const hasFunction = (...parts: AnyNode[]): boolean => parts.flatMap(nodesIn).some(isFunction);
+  switch (node.type) {
+    case "SwitchCase":
+      return node.consequent.flatMap(declaredBy);
+    case "ClassDeclaration":
+    case "ClassExpression":
+      return namesIn(node.id);
+    case "ForOfStatement":
+    case "ForInStatement":
+      return hasFunction(node.left, node.right) ? declaredBy(node.left) : [];
+    case "ForStatement":
+      return node.init && hasFunction(node.init) ? declaredBy(node.init) : [];
+    case "CatchClause":
+      return namesIn(node.param);
+    default:
+      return "params" in node && hasFunction(...node.params) ? node.params.flatMap(namesIn) : [];
+  }
+}
 
 function isSkippableIn(block: readonly AnyNode[], name: string): boolean {
-  const at = block.findIndex((one) => declares(one, name));
+  const at = block.findIndex((one) => declaredBy(one).includes(name));
   // Nearly any statement may jump, if only by an exception.
   if (at < 0) return false;
   const earlier = block.filter(({ type }, i) => i <= at || type === "FunctionDeclaration");
-  const functions = earlier.flatMap(nodesIn).filter((node) => "params" in node);
+  const functions = earlier.flatMap(nodesIn).filter(isFunction);
   return functions.flatMap(nodesIn).some((node) => node.type === "Identifier" && node.name === name);
 }

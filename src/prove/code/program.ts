@@ -4,9 +4,9 @@ import { types } from "node:util";
 import type { AnyNode, Function as FunctionNode, TryStatement } from "acorn";
 import { type AnyType, Place, Scalar } from "../../schema/drafts/type.ts";
 import { nodesIn } from "../../schema/plain/function-source.ts";
-import { literal, type Term } from "../logic/term.ts";
+import { literal, type Term, TRUE } from "../logic/term.ts";
 import { Callable, callWith, type Source } from "../values/callable.ts";
-import { CHANGES_OUTSIDE, execution, refuse, Unprovable } from "../values/execution.ts";
+import { CHANGES_OUTSIDE, execution, probe, refuse, Unprovable } from "../values/execution.ts";
 import { ANCIENT, Cell, Journal } from "../values/journal.ts";
 import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
@@ -71,6 +71,7 @@ export class Program {
 
   #objectValue(real: object): Value {
     if (hasProxy(real)) return new Opaque("a proxy", typeof real);
+    if (types.isBoxedPrimitive(real)) return new Opaque("a boxed value");
     if (typeof real === "function") return new Closure(() => this.#open(real as RealFunction));
     const fields = Object.getOwnPropertyDescriptors(real);
     const names = Reflect.ownKeys(fields).filter((name) => !(Array.isArray(real) && name === "length"));
@@ -108,6 +109,8 @@ export class Program {
     const surroundings: EnclosingFunction = {
       find: (name) => {
         const scope = scopeOf(name);
+        if (name === reflection.syntax.id?.name)
+          refuse(`a proof cannot follow ${name}, which is another value outside this function`);
         if (reflection.isOfEval())
           refuse(`a proof cannot tell what ${name} means in a function that eval has made`);
         if (reflection.isHidden(name))
@@ -124,13 +127,7 @@ export class Program {
     const name = reflection.syntax.id?.name ?? "";
     // In a declaration the name means the outer variable, in an expression the function itself, and both have the same text.
     const isAmbiguous = (scopeOf(name) ?? { [name]: real })[name] !== real;
-    return {
-      syntax: reflection.syntax,
-      scope: new Scope(surroundings),
-      ...(isAmbiguous && {
-        own: new Opaque(`${name}, which is another value outside this function`, "function"),
-      }),
-    };
+    return { syntax: reflection.syntax, scope: new Scope(surroundings), isAmbiguous };
   }
 }
 
@@ -181,7 +178,7 @@ function isPlainExport({ block, handler, finalizer }: TryStatement): boolean {
 
 /** Such as the `length` of a typed array. A bound function has no source either, but another name. */
 const isBuiltIn = (getter: RealFunction, name: string): boolean =>
-  getter.name === `get ${name}` && reflect(getter) === undefined;
+  !types.isProxy(getter) && getter.name === `get ${name}` && reflect(getter) === undefined;
 
 function getterOf(real: object | null, name: string): RealFunction | undefined {
   if (real === null) return undefined;
@@ -192,8 +189,8 @@ function getterOf(real: object | null, name: string): RealFunction | undefined {
 interface Definition {
   readonly syntax: FunctionNode;
   readonly scope: Scope;
-  /** What its name means within it, if not the function itself. */
-  readonly own?: Value;
+  /** Whether its name is another value outside it, so that the name may mean either. */
+  readonly isAmbiguous?: boolean;
 }
 
 const MAX_NESTED_CALLS = 12;
@@ -232,15 +229,18 @@ class Closure extends Callable {
   }
 
   call(self: Value, given: List): Value {
-    const [{ place }, { syntax, scope: outer, own = this }] = [execution, this.#defined];
+    const [{ place }, { syntax, scope: outer, isAmbiguous }] = [execution, this.#defined];
     const scope = new Scope(outer);
     if (syntax.async || syntax.generator) refuse("a proof cannot follow an async function or a generator");
     if (this.#depth >= MAX_NESTED_CALLS)
       refuse("a proof cannot follow recursion of unknown depth: write a loop over an array");
     if (execution.entered.length < MAX_NOTED_CALLS)
       execution.entered.push(scope.surroundings.placeOf(syntax));
-    if (syntax.type === "FunctionExpression" && syntax.id)
-      scope.declare(syntax.id.name, own, new Cell(own, ANCIENT));
+    // Another caller may have taken the branch of the helper that calls it.
+    if (execution.path !== TRUE)
+      probe("this function is called", () => TRUE, scope.surroundings.placeOf(syntax), "value");
+    if (syntax.type === "FunctionExpression" && syntax.id && !isAmbiguous)
+      scope.declare(syntax.id.name, this, new Cell(this, ANCIENT));
     for (const parameter of syntax.params) scope.reserve(parameter);
     if (syntax.type !== "ArrowFunctionExpression") scope.declare("this", self);
     this.#depth++;

@@ -170,7 +170,7 @@ test.for([64, 200])("the check finds a defect after a loop in a branch that need
         s.isLost = new Set(found.toSorted((a, b) => a - b).map((j) => j + 1)).size < 0;
       }) }`,
   });
-  const defect = ["values/segment.js", "= moved.binders[0];", "= binder;"] as const;
+  const defect = ["values/segment.js", "isTangled ?", "false ?"] as const;
   expect(provedWith(defect, source).failure?.message).toMatch(/this uses \d+, and in the formulas \d+/);
 });
 

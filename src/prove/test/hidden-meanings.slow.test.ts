@@ -50,10 +50,24 @@ test("what the getter of a body has made lies outside the state", async () => {
   );
 });
 
+test("a callback is a branch of its own, although another has taken the branch that calls it", async () => {
+  const before = "const when = (isDue, code) => isDue && code();";
+  const { missed } = await check(
+    acting("when(s.isOn, () => s.isOn); when(s.owner * s.owner === 2, () => s.isOn);"),
+    before,
+  );
+  expect(missed.map(({ outcome }) => outcome)).toContain("this function is called");
+});
+
+test("the name of a function is refused within it, once that name has got another value", async () => {
+  const before = "function rule() { return rule === null; } const old = rule; rule = null;";
+  await expect(check(acting("s.isOn = old();"), before)).rejects.toThrow("another value outside");
+});
+
 test("a helper keeps its identity while its operands are watched", async () => {
-  const before = "const next = (n) => n + 1; const isNext = (f) => f === next;";
+  const before = "const next = (n) => n + 1; function isNext(f) { return f === next || f === isNext; }";
   const { summary } = await check(
-    acting("if (![next].includes(next) || !isNext(next)) s.isOn = next(s.owner) > 1;"),
+    acting("if (![next].includes(next) || !isNext(next) || !isNext(isNext)) s.isOn = next(s.owner) > 1;"),
     before,
   );
   expect(summary.steps).toBeGreaterThan(0);

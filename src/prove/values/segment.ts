@@ -159,7 +159,7 @@ function aligned(segment: Segment): Segment {
   if (!offset || segment.order[0] !== binder.variable) return segment;
   const own = binder.variable;
   const moved = replacedIn(segment, substitution([own], [shifted(own, -offset)]));
-  const { span } = moved.binders[0]!;
+  const { span } = binder;
   const [low, high] = [span!.low, span!.high].map((end) => shifted(end, offset as number));
   return {
     ...moved,
