@@ -42,11 +42,13 @@ const STARTS_AT_ONCE =
 const VOTERS_OF_FORMER_LEADERS =
   "a node that has led a term takes up no wrong voters once it has stopped leading, as after a restart: they count as those of that term's leader";
 const NODES_AS_SHOWN =
-  "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, and a node that is down has no fields; but each also has a field `_host`, so none is empty or equals another";
+  "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, which is null for a no-op, a built-in field that is null is absent, and a node that is down has no fields; but each also has a field `_host`, so none is empty or equals another";
+const READ_AS_WRITTEN =
+  "the model's own properties, which are not audited, misspell no field, and compare the contents of arrays and objects with `equal`: `===`, `includes` and a `Set` may take equal ones for different";
 const STEPS_AS_TAKEN =
   "the model's own properties of steps accept an input that changes nothing, and a crash within a call if they accept the call and then the crash";
 const FIRST_RESULTS =
-  "the model's own properties need only the first two different results of a request, with sorted keys: an answer that comes twice is listed once, and a request has no fields but `request`, `after` and `results`";
+  "the model's own properties need only the first two different results of a request, with sorted keys: an answer that comes twice is listed once, one of `undefined` is `null`, and a request has no fields but `request`, `after` and `results`";
 const NETWORK_UNREAD =
   "the model's own properties do not look into the network, which lacks ignored messages";
 const COUNTS_UNREAD =
@@ -119,7 +121,7 @@ function assumptionsOf({ host, count, settings }: Nodes, world: World, given: Gi
     ...quorumAssumptions(world, count),
     ...(world.reaccepts ? [REACCEPTS] : []),
     ...(read.has(ANY_FIELD) || read.has("nodes") ? [NODES_AS_SHOWN] : []),
-    ...(read.size > 0 ? [STARTS_AT_ONCE] : []),
+    ...(read.size > 0 ? [STARTS_AT_ONCE, READ_AS_WRITTEN] : []),
     ...(seesRequests && world.requests.length > 0 ? [FIRST_RESULTS] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
     ...(read.has(ANY_FIELD) && !world.isEveryStepCounted ? [COUNTS_UNREAD] : []),

@@ -258,3 +258,15 @@ test("the verdict names the log of a leader that takes requests and shows none",
   const { remarks } = await run(hostOf({ observe: () => ({ term: 1, leads: true }) }));
   expect(remarks?.at(-1)).toMatch(/observations lack.*: log$/);
 });
+
+test("equal requests stay two objects, and the verdict says how to compare them", async () => {
+  const properties: NodeOptions["properties"] = ({ always }) => ({
+    apart: always((s) => new Set(s.requests).size === s.requests.length),
+  });
+  const { verdict, assumptions } = await run(hostOf({}), {
+    request: 2,
+    requests: () => ["next"],
+    properties,
+  });
+  expect([verdict, assumptions!.join()]).toEqual(["holds", expect.stringContaining("with `equal`")]);
+});
