@@ -21,7 +21,7 @@ const NO_OP_IS_NO_VALUE = `an entry with the value "${NO_OP}" equals one without
 const LEAVES_SAFELY =
   "a change of members is safe if its leader steps down in the same call: Adore's rules are not tested there";
 const CHANGE_IS_SAFE =
-  "a leader keeps Adore's R2 and R3 where it acts on a change of members later than it appends it, or in a call that also commits or first appends another entry: only a loss of data would show a breach there";
+  "a leader keeps Adore's R2 and R3 where it acts on a change of members later than it appends it, or in a call that also commits or first appends another entry, or that a crash interrupts: only a loss of data would show a breach there";
 const DEPOSED_IS_SAFE =
   "a deposed leader keeps Adore's R2 and R3 once a later one has committed as many entries as it holds: only a loss of data would show a breach there";
 const ANSWERS_EARLY =
@@ -70,7 +70,7 @@ export function blindSpots(
     ...(commitsOnlyNoOps(reached) ? [COMMITS_NO_VALUE] : []),
     ...([NO_OP, null].every((value) => reached.some((one) => holds(one, value))) ? [NO_OP_IS_NO_VALUE] : []),
     ...(changes.some(stepsDown) ? [LEAVES_SAFELY] : []),
-    ...(changes.some(escapesRules) ? [CHANGE_IS_SAFE] : []),
+    ...(changes.some((one) => escapesRules(one) || (canCrash && one.after.leads)) ? [CHANGE_IS_SAFE] : []),
     ...(changesWhenOvertaken(changes, reached) ? [DEPOSED_IS_SAFE] : []),
     ...(canCrash && all.some((call) => tellsEarly(stepOf(call), world)) ? [ANSWERS_EARLY] : []),
     ...(!canCrash && hasStore ? [READS_BACK] : []),

@@ -2,6 +2,7 @@
 
 import { entry } from "../../schema/plain/entry.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
+import { blankDatum, Sequence } from "../logic/data.ts";
 import type { Loop } from "../logic/loop.ts";
 import { dependsOnState } from "../logic/smt-lib.ts";
 import { ifExact } from "../logic/sums.ts";
@@ -132,6 +133,15 @@ export function requireQuick(world: Interpretation, probes: readonly Probe[]): v
       world.with(probe.loop.variables, data, () => requireQuick(world, probe.probes));
   }
 }
+
+/** Whether a loop hands a list on to its next iteration. */
+export const mayGrowLists = (probes: readonly Probe[]): boolean =>
+  probes.some(
+    (one) =>
+      one.kind === "loop" &&
+      (one.loop.handed.some(({ before }) => blankDatum(before.sort) instanceof Sequence) ||
+        mayGrowLists(one.probes)),
+  );
 
 /** The extents that the bounds alone decide. */
 export function extentsOfBounds(probes: readonly Probe[]): Extent[] {

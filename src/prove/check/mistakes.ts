@@ -30,7 +30,7 @@ export function assumedOf({ obligations, steps, system }: Translation, instance:
     ...(system.namedTypes.some((type) => Object.hasOwn(type, "print"))
       ? about(has("print"), "the `print` of a type only returns a text where these call it")
       : []),
-    ...listing("these functions, which a proof does not read, change nothing", system.hooks),
+    ...listing("these functions, which a proof does not read, change nothing and do not throw", system.hooks),
     ...(system.hasBareObject ? ["no code turns an object without a prototype into a string"] : []),
     ...about(
       has("identity"),

@@ -6,8 +6,8 @@ import { thrownText } from "../../model/thrown.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import type { Term } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";
-import { type CodeLocation, type Hazard, type Remains, Unprovable } from "../values/execution.ts";
-import { type Coverage, requireQuick } from "./coverage.ts";
+import { type CodeLocation, type Hazard, type Probe, type Remains, Unprovable } from "../values/execution.ts";
+import { type Coverage, mayGrowLists, requireQuick } from "./coverage.ts";
 import { hasLargeNumbers } from "./random-values.ts";
 import { worldAt } from "./same-system.ts";
 import { Difference, type Occasion, type Translation } from "./translation.ts";
@@ -40,6 +40,7 @@ type Code = Pick<Remains, "hazards" | "probes">;
 
 /** A hazard of a loop may quantify over all numbers, so it cannot always be evaluated. */
 const MAX_STEPS_OF_HAZARD = 5000;
+const MAX_DOUBLINGS = 16;
 
 export class Scene {
   readonly instance: Instance;
@@ -85,10 +86,15 @@ export class Scene {
     return this.differ(place, `${what}, and the formulas have no error`);
   }
 
+  /** Whether some code may double a list too often at this size. */
+  mayFillMemory(probes: readonly Probe[]): boolean {
+    return Object.values(this.instance.bounds).some((value) => value > MAX_DOUBLINGS) && mayGrowLists(probes);
+  }
+
   /** It must be asked before the real code runs.  @throws Difference if the solver is told something else of a hazard */
   troubleIn({ hazards, probes }: Code): Trouble {
     const { world } = this;
-    if (this.#mayLoopLong) requireQuick(world, probes);
+    if (this.#mayLoopLong || this.mayFillMemory(probes)) requireQuick(world, probes);
     const met = hazards.filter(({ happens }) => world.holds(happens));
     const seems = (term: Term): boolean | undefined =>
       withinSteps(MAX_STEPS_OF_HAZARD, () => world.holds(term));

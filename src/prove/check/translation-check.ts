@@ -140,7 +140,9 @@ export class TranslationCheck {
       const least = (): Assignments => this.breaches[0]!.instance.bounds;
       for (let low = this.#instance.bounds[name]!; least()[name]! - low > 1; ) {
         const middle = Math.floor((low + least()[name]!) / 2);
-        this.sampleAt({ ...least(), [name]: middle });
+        const bounds = { ...least(), [name]: middle };
+        if (this.breaches[0]!.action === undefined) this.trialAt(bounds)?.compareStarts();
+        this.sampleAt(bounds);
         if (least()[name]! > middle) low = middle;
       }
     }

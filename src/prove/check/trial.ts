@@ -47,6 +47,7 @@ const MAX_STEPS = 600_000;
 const MAX_ACTIONS = 4;
 /** How many choices are tried to find one that is enabled. */
 const TRIES = 8;
+const STARTS = 32;
 const LONGEST_WALK = 60;
 /** How often each field and parameter of a witness is changed. */
 const VARIATIONS = 24;
@@ -90,9 +91,9 @@ export class Trial {
 
   /** Compares one more state, with some steps. */
   round(): void {
-    const [{ random }, { initial }] = [this.#bench, this.instance.root];
+    const { random } = this.#bench;
     if (this.#rounds++ % 16 === 0) {
-      this.compare({ state: initial, step: { action: undefined, picks: this.#picks(initial, undefined) } });
+      this.#start(this.#picks(this.instance.root.initial, undefined));
       this.compare({ state: this.#latest });
     }
     const walked = this.#walked.pop();
@@ -109,6 +110,15 @@ export class Trial {
     this.#rounds++;
     const state = withinSteps(MAX_STEPS, () => this.#asState(this.#values.extreme(this.instance.root)));
     if (state !== undefined && this.compare({ state })) this.#someSteps(state);
+  }
+
+  /** Compares some choices of `init`. Unlike a round, it does not prefer those that succeed. */
+  compareStarts(): void {
+    for (let i = 0; i < STARTS; i++) this.#start(this.#anyPicks(this.instance.init));
+  }
+
+  #start(picks: Picks): void {
+    this.compare({ state: this.instance.root.initial, step: { action: undefined, picks } });
   }
 
   #someSteps(state: object): void {
@@ -262,6 +272,7 @@ export class Trial {
       transition === this.instance.init ? undefined : transition.name,
     );
     if (mayBeEndless(step) || hasLargeNumbers([state, this.instance.bounds])) return undefined;
+    if (this.comparison.scene.mayFillMemory(step.probes)) return undefined;
     for (let left = transition.parameters.length === 0 ? 1 : TRIES; left > 0; left--) {
       spend(this.#weight);
       const picks = this.#anyPicks(transition);

@@ -62,11 +62,13 @@ export class WatchedCode {
       if (property.kind !== "always") return withCopies(property);
       const own = wrapped.get(property.test);
       const test = copy(own ?? property.test) as (state: unknown, part?: number) => Answer;
-      const passes = (state: unknown, part: number): boolean =>
-        (own ? test(state) : test.call(property, state, part)) === true;
       // The formulas stop at the first part that fails, and a search does not.
-      const parts = [...Array(property.parts).keys()];
-      return { ...property, parts: 1, test: (state: unknown) => parts.every((part) => passes(state, part)) };
+      const passes = (state: unknown): boolean => {
+        for (let part = 0; part < property.parts; part++)
+          if ((own ? test(state) : test.call(property, state, part)) !== true) return false;
+        return true;
+      };
+      return { ...property, parts: 1, test: passes };
     };
     return {
       ...instance,

@@ -7,6 +7,7 @@ import { withinSteps } from "../logic/work.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
 import { call } from "../values/callable.ts";
 import { CHANGES_OUTSIDE, execute, Unprovable } from "../values/execution.ts";
+import { fixedText } from "../values/value.ts";
 
 const MAX_STEPS = 300_000;
 
@@ -19,7 +20,10 @@ export function unreadProperties(model: Model, { fixed, uncovered }: ProofScope)
 
 function isRead(system: SymbolicSystem, name: string, test: string): boolean {
   const run = (): void => {
-    const code = field(system.find(name, "properties", "extraProperties"), test);
+    const property = system.find(name, "properties", "extraProperties");
+    // At another size it must not be of a kind with other functions.
+    fixedText(field(property, "kind"));
+    const code = field(property, test);
     if (code !== undefined) call(code, system.draftOfModel(system.arbitrary.copy()));
   };
   try {

@@ -26,7 +26,7 @@ import { hazard, noteExtent, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { INFINITY, isAtMost, minimum, numberValue } from "../values/numbers.ts";
 import { Fields } from "../values/record.ts";
-import { distribute, fixed, integer, type Value } from "../values/value.ts";
+import { casesOf, distribute, fixed, integer, Thing, type Value } from "../values/value.ts";
 import {
   allValues,
   choiceScalar,
@@ -61,15 +61,23 @@ function indexOf(value: Value): Index {
   return index;
 }
 
+/** The real type would call the `valueOf` of an object, which a proof does not read.  @returns the same */
+function asCapacity(value: Value): Value {
+  const isObject = casesOf(value).some(
+    (one) => one.value instanceof Thing && ["object", "function"].includes(one.value.type),
+  );
+  return isObject ? refuse("a proof needs a number as this capacity") : value;
+}
+
 const array = (index: Value, element: Value): Type =>
   new Type({ kind: "array", index: indexOf(index), element: asType(element) });
 const list = (item: Scalar, most: Value): Type =>
-  new Type({ kind: "list", scalar: sequenceScalar(item, most) });
+  new Type({ kind: "list", scalar: sequenceScalar(item, asCapacity(most)) });
 const option = (some: Value): Type => valueType(choiceScalar([nullScalar, asType(some).scalar]));
 
 function sequence(item: Value, most: Value): Type {
   if (most instanceof Term) noteExtent(most);
-  return valueType(sequenceScalar(asType(item).scalar, most));
+  return valueType(sequenceScalar(asType(item).scalar, asCapacity(most)));
 }
 
 function subset(of: Value, least: Value, most: Value): Type {
@@ -96,7 +104,7 @@ function mailbox(
     scalar: recordScalar(fields, { tag, isVolatile: false }),
     fields,
     isBag,
-    capacity,
+    capacity: asCapacity(capacity),
   });
 }
 
@@ -142,7 +150,13 @@ const TYPES: Entries = {
     "type options?",
     (item, options) => {
       const { scalar, fieldScalars: fields } = asType(item);
-      return new Type({ kind: "set", scalar, fields, isBag: false, capacity: optionIn(options, "capacity") });
+      return new Type({
+        kind: "set",
+        scalar,
+        fields,
+        isBag: false,
+        capacity: asCapacity(optionIn(options, "capacity")),
+      });
     },
   ],
   list: ["type number ...ignored", (item, most) => list(asType(item).scalar, most)],

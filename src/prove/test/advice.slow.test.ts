@@ -108,7 +108,7 @@ test("an init that fails only at a larger size is named with that size", async (
   const parts = `init: action({ at: id }, (s, { at }) => void (s.count = at)), actions: { idle: action({}, () => {}) },
     properties: { low: always((s) => s.count < 3) }`;
   const { failure } = await prove(modelFrom(sourceOf({ state: "count: range(0, 2)", parts })), OPTIONS);
-  expect(failure?.message).toMatch(/at nodes=5, init\(at: n4\) threw OutOfRange/);
+  expect(failure?.message).toMatch(/at nodes=4, init\(at: n4\) threw OutOfRange/);
 });
 
 test("the search for a bad first state ends where init has billions of choices", async () => {

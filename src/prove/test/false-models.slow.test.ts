@@ -38,7 +38,7 @@ test.for([
   const parts = `${own}, properties: { last: always(() => order.at(-1) === nodes - 1) }`;
   const source = sourceOf({ before: "const order = id.values();", state: "owner: id", parts });
   expect((await prove(modelFrom(source), OPTIONS)).assumptions).toContain(
-    `these functions, which a proof does not read, change nothing: ${hook}`,
+    `these functions, which a proof does not read, change nothing and do not throw: ${hook}`,
   );
 });
 

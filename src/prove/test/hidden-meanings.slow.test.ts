@@ -64,6 +64,10 @@ test("the name of a function is refused within it, once that name has got anothe
   await expect(check(acting("s.isOn = old();"), before)).rejects.toThrow("another value outside");
 });
 
+test("a capacity that is an object is refused", async () => {
+  await expect(check(acting("sequence(flag(), { valueOf: () => 2 });"))).rejects.toThrow("as this capacity");
+});
+
 test("a helper keeps its identity while its operands are watched", async () => {
   const before = "const next = (n) => n + 1; function isNext(f) { return f === next || f === isNext; }";
   const { summary } = await check(
@@ -98,6 +102,10 @@ test.for([
     "s.isOn = reaches(s.owner, nodes / 2) === all[0](s.owner, 0);",
   ],
   ["a loop of at most 24 iterations", "for (let i = 0; i < 24 && i < s.owner; i++) s.isOn = !s.isOn;"],
+  [
+    "a list that doubles with each node",
+    "const all = [0]; for (const at of id.values()) for (const one of [...all]) all.push(one + at); s.isOn = nodes === 40;",
+  ],
   ["a method with a computed name", "s.isOn = rules.isEven(s.owner);"],
 ])("%s is read exactly", async ([, statements]) => {
   const before = `const reaches = (a, b) => a >= b; const all = [(a, b) => reaches(a, b)];
