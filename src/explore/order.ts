@@ -4,7 +4,7 @@
  * more.
  */
 
-import { blackBoxesIn } from "../model/black-box.ts";
+import { hasBlackBoxes } from "../model/black-box.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../model/instance.ts";
 import { type Always, isWitness, type Property } from "../model/property.ts";
 import { explore } from "./explore.ts";
@@ -50,7 +50,7 @@ export function findIndependence(
 ): Independence {
   const checked = propertiesNamed(instance, properties);
   const refusal = `${instance.model.name}: --reduce order is not possible`;
-  if (blackBoxesIn(instance).length > 0)
+  if (hasBlackBoxes(instance))
     throw new NoOrder(`${refusal}: every step of black-box nodes passes through one observer`);
   for (const [name, { kind }] of checked) {
     const sort = NEED_ALL_STEPS.get(kind);

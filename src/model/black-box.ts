@@ -75,6 +75,8 @@ export const blackBoxesOfFields = new WeakMap<AnyType, BlackBox>();
 /** The nodes of an instance, even if a wrapper has changed their system. */
 export const blackBoxesIn = ({ root }: Instance): BlackBox[] => notesIn(blackBoxesOfFields, root);
 
+export const hasBlackBoxes = (instance: Instance): boolean => blackBoxesIn(instance).length > 0;
+
 /** Whether random runs can be scenarios, which keep to no restriction and seldom reach the end of a run. */
 export const hasScenarios = (instance: Instance): boolean =>
   blackBoxOf(instance)?.isRestricted === false &&

@@ -5,7 +5,6 @@ import type { Account } from "../model/model.ts";
 import { isOfProgress } from "../model/property.ts";
 import { REACCEPTS } from "../refine/assumed.ts";
 import { majorityOf, membersOf } from "../refine/members.ts";
-import { isSame } from "../schema/plain/same.ts";
 import type { Nodes } from "./calls/calls.ts";
 import type { Local } from "./calls/values.ts";
 import { ANY_FIELD } from "./fields-read.ts";
@@ -39,12 +38,14 @@ const REPEATED_UNTIL_QUIET =
   "during the script, the network repeats every message until no copy changes anything";
 const STARTS_AT_ONCE =
   "the model's own properties need no state in which a node is down or has yet to start: a start, with all that it sends and answers, may be part of the crash or of the first state";
-const VOTERS_OF_FORMER_LEADERS =
-  "a node that has led a term takes up no wrong voters once it has stopped leading, as after a restart: they count as those of that term's leader";
+const CHANGES_NEED_MORE =
+  "while the voters change, a commit needs as many of them as an election: Adore's R1 is not tested for smaller quorums";
 const NODES_AS_SHOWN =
   "the model's own properties expect observations as traces show them: keys are sorted, members are sorted and listed once, a log entry has only term and value, which is null for a no-op, a built-in field that is null is absent, and a node that is down has no fields; but each also has a field `_host`, so none is empty or equals another";
 const READ_AS_WRITTEN =
   "the model's own properties, which are not audited, misspell no field, and compare the contents of arrays and objects with `equal`: `===`, `includes` and a `Set` may take equal ones for different";
+const OBJECT_IS_PURE =
+  "the `object` changes nothing in place, has different keys for states that act differently, and compares the contents of arrays and objects, not their identity";
 const STEPS_AS_TAKEN =
   "the model's own properties of steps accept an input that changes nothing, and a crash within a call if they accept the call and then the crash";
 const FIRST_RESULTS =
@@ -157,11 +158,6 @@ function otherSizesOf(reached: readonly Local[], count: number): number[] {
   return [...new Set(sizes)].filter((size) => size > 0 && size !== count).sort((a, b) => a - b);
 }
 
-function haveOtherMembers(reached: readonly Local[]): boolean {
-  const all = reached.flatMap((local) => membersOf(local) ?? []);
-  return all.some((members) => !isSame(members, all[0]));
-}
-
 const inputsRemark = (most: number): string =>
   `only runs with at most ${most} of all timers, requests and failed sends together`;
 
@@ -185,14 +181,17 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
   const lost = [...calls.lost].sort().join(", ");
   const unobserved = unobservedFields(calls, reached, kept).join(", ");
   const ofSymmetry = kept.includes("recovers") ? [SYMMETRIC, RECOVERS_IN_ANY_ORDER] : [SYMMETRIC];
+  const otherSizes = otherSizesOf(reached, count);
+  const hasSmallQuorum = (voters: number): boolean => world.quorum(voters) < majorityOf(voters);
   const assumed = [
     ...ofHost.filter((one) => calls.hasDump || one !== DUMP_IS_WHOLE),
     ...assumptionsOf(calls.nodes, world, given),
     ...(lost === "" ? [] : [`what JSON leaves out of effects and observations does not matter: ${lost}`]),
     ...(unobserved === "" ? [] : [`${LACKS_NOTHING}: ${unobserved}`]),
     ...(unread && !hasClients && showsOnlyNoOps(reached) ? [ONLY_NO_OPS] : []),
-    ...otherSizesOf(reached, count).flatMap((voters) => quorumAssumptions(world, voters)),
-    ...(haveOtherMembers(reached) ? [VOTERS_OF_FORMER_LEADERS] : []),
+    ...otherSizes.flatMap((voters) => quorumAssumptions(world, voters)),
+    ...(otherSizes.length > 0 && [count, ...otherSizes].some(hasSmallQuorum) ? [CHANGES_NEED_MORE] : []),
+    ...(kept.includes("linearizable") ? [OBJECT_IS_PURE] : []),
     ...blindSpots(calls, reached, world, {
       hasOwnProperties: read.size > 0,
       isNetworkRead: read.has("network") || read.has(ANY_FIELD),

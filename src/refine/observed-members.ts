@@ -63,7 +63,7 @@ export function withForgotten(
 ): Observed {
   const open = [...forgotten, ...more]
     .filter(({ count }) => count > observed.committed.length)
-    .map(({ members, count }) => ({ members: withoutLearners(members), count }));
+    .map((one) => ({ ...one, members: withoutLearners(one.members) }));
   return open.length === 0 ? observed : { ...observed, forgotten: distinct(open) };
 }
 
@@ -89,12 +89,14 @@ const refusing = (observed: Observed, why: string | undefined): Observed =>
 
 /** The voters of a new leader must include one that holds the latest commit. */
 function objectionToElection(
-  { committed, committedBy }: Observed,
-  { node, term, quorum }: Member,
+  { committed, committedBy, forgotten = [] }: Observed,
+  { node, term, log, quorum }: Member,
   acted: readonly Members[],
 ): string | undefined {
   if (committedBy === undefined || term <= committed.at(-1)!.term) return undefined;
-  if (acted.some((one) => committedBy.some((other) => quorumsOverlap(one, other, neededWith(quorum)))))
+  const unseen = forgotten.filter(({ hasCommitted, count }) => hasCommitted && count <= log.length);
+  const committers = [...committedBy, ...unseen.map(({ members }) => members)];
+  if (acted.some((one) => committers.some((other) => quorumsOverlap(one, other, neededWith(quorum)))))
     return undefined;
   return `${showOwner(node)} wins term ${term} among the voters ${showMembers(acted[0]!)}, but index ${committed.length} was committed among ${showMembers(committedBy[0]!)}, and their quorums need not share a node (Adore's R1)`;
 }

@@ -30,6 +30,8 @@ export interface Forgotten {
   readonly members: Members;
   /** The most entries that it can have committed. */
   readonly count: number;
+  /** Whether it has committed that many, in a call that a crash has interrupted. */
+  readonly hasCommitted?: true;
 }
 
 export type Objections = { readonly [property: string]: string };

@@ -3,7 +3,7 @@
  * walks. The search proves the rules, and begins again with better ones if that fails.
  */
 
-import { blackBoxesIn } from "../../model/black-box.ts";
+import { hasBlackBoxes } from "../../model/black-box.ts";
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { isProgram } from "../../model/packed-steps.ts";
 import { isOfRuns } from "../../model/property.ts";
@@ -67,8 +67,7 @@ export function obstacleIn(instance: Instance, properties: readonly string[]): s
   const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isOfRuns(property));
   if (ofRuns !== undefined)
     return ` with ${ofRuns[0]}, a liveness property; choose other properties with --property`;
-  if (blackBoxesIn(instance).length > 0)
-    return ": black-box nodes drop their ignored messages in every search";
+  if (hasBlackBoxes(instance)) return ": black-box nodes drop their ignored messages in every search";
   if (isProgram(instance)) return ": a program forgets its dead variables in every search";
   return instance.words > MAX_WORDS ? `: a state has more than ${MAX_WORDS} words` : undefined;
 }

@@ -9,7 +9,7 @@
  * difference.
  */
 
-import { blackBoxesIn } from "../../model/black-box.ts";
+import { hasBlackBoxes } from "../../model/black-box.ts";
 import { type Instance, pack, propertiesNamed } from "../../model/instance.ts";
 import { isProgram } from "../../model/packed-steps.ts";
 import { initialStates } from "../../model/plain.ts";
@@ -64,7 +64,7 @@ export function requireRenamable(instance: Instance, properties: readonly string
     throw new NoSymmetry(
       `${refusal} with ${ofRuns[0]}, a liveness property, which tells ids apart; ${OTHER_PROPERTIES}`,
     );
-  if (blackBoxesIn(instance).length > 0)
+  if (hasBlackBoxes(instance))
     throw new NoSymmetry(
       `${refusal}: Muchado cannot rename the ids inside black-box nodes; the option \`symmetric\` of the harness does part of that`,
     );

@@ -144,8 +144,9 @@ export class Attempt {
     const { log, compacted = 0, committed = 0 } = leader;
     const { before, ids } = asked;
     if (log === undefined) {
-      // An answer may be a refusal. A count of 0 may be none: Go always shows one.
-      const isStalled = countedBy(before) > 0 && countedBy(leader) <= countedBy(before);
+      // An answer may be a refusal. Go shows `committed: 0` for a node that counts nothing.
+      const counts = countedBy(before) > 0 || typeof before.applied === "number";
+      const isStalled = counts && countedBy(leader) <= countedBy(before);
       return !isStalled && ids.some((id) => this.cluster.answered.has(id)) ? committed : undefined;
     }
     const after = lengthOf(before);

@@ -104,7 +104,8 @@ export class Actions {
     });
     const resends = this.#messages((cluster, at) => cluster.resends(at));
     return {
-      crash: this.#action("crash", { point }),
+      // No crash changes a node that stores all it has.
+      crash: { ...this.#action("crash", { point }), mayBeAbsent: true },
       ...(this.#world.network !== "messages" && {
         duplicate: this.#action("duplicate", { message: this.#arrivals }),
         lose: this.#action("lose", { message: this.#arrivals }),

@@ -30,8 +30,11 @@ export function sightOf(locals: LocalType, parts: readonly PartialCall[]): Sight
       wrong["term-grows"] = `the term of ${showOwner(node)} falls from ${before.term} to ${term}`;
     if (effects === call.effects.length) nodes.push([node, seen]);
     // What an interrupted leader has committed may rest on a store that never came.
-    else if (leads && mayHaveLasted(locals, parts[i]!, parts[i + 1]))
-      nodes.push([node, { term, leads, log, compacted } as Observation]);
+    else if (leads && mayHaveLasted(locals, parts[i]!, parts[i + 1])) {
+      // A change of members would seem too early without the commit that allows it.
+      const members = committedCount(after) === committedCount(before) ? membersOf(seen) : undefined;
+      nodes.push([node, { term, leads, log, compacted, ...(members && { members }) } as Observation]);
+    }
   }
   const interrupted = parts.flatMap((part) => interruptedCommit(locals, part));
   return { nodes, wrong, ...(interrupted.length > 0 && { interrupted }) };
@@ -43,7 +46,9 @@ function interruptedCommit(locals: LocalType, { call, effects }: PartialCall): F
   const [before, after] = [locals.decode(call.local), locals.decode(call.next)];
   const count = committedCount(after);
   if (!(before.leads || after.leads) || count <= committedCount(before)) return [];
-  return [before, after].flatMap((one) => membersOf(one) ?? []).map((members) => ({ members, count }));
+  return [before, after]
+    .flatMap((one) => membersOf(one) ?? [])
+    .map((members) => ({ members, count, hasCommitted: true }));
 }
 
 /** Whether the entries of an interrupted call may be on their way to others, or in the log after the restart. */

@@ -37,6 +37,7 @@ describe("a small Raft as a black box", () => {
       expect.stringMatching(/^assumed: the network/),
       expect.stringMatching(/^assumed: each store/),
       expect.stringMatching(/^assumed: a node takes each request/),
+      expect.stringMatching(/^assumed: the `object` changes nothing/),
       expect.stringMatching(/^assumed: a node applies/),
       expect.stringMatching(/^assumed: the nodes differ only/),
     ]);

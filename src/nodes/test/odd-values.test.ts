@@ -46,26 +46,58 @@ test.for([
   expect(remarks!.some((one) => one.includes("keeps Adore's R2 and R3"))).toBe(isNamed);
 });
 
-test.for([1, 2])("so is that of a leader with 2 entries, if a later one has committed %i", async (count) => {
+test("a change of members counts although a crash interrupts its call", async () => {
   const host = plainHost({
-    start: ({ node }) => ({
-      term: node + 1,
-      leads: node === 0,
-      log: [{ term: 1 }],
-      committed: 1,
-      members: { voters: [0] },
-    }),
-    step(self) {
-      if (self.log.length > 1) return;
-      self.log.push({ term: self.term });
-      if (self.leads) self.members.voters.push(1);
-      else Object.assign(self, { leads: true, committed: count });
+    start: ({ node, stored }) => ({ node, added: 0, isPending: false, ...stored }),
+    step(self, _, effects) {
+      if (self.node !== 0 || self.isPending) return;
+      const stores = [{ added: self.added + 1 }, { isPending: true }] as const;
+      Object.assign(self, ...stores);
+      for (const values of stores) effects.push({ kind: "store", values });
     },
+    observe: ({ node, added }) => ({
+      leads: node === 0,
+      log: Array.from({ length: added + 1 }, () => ({ term: 1 })),
+      committed: 1,
+      members: { voters: [0, 1, 2].slice(0, added + 1) },
+    }),
+  });
+  const model = modelOf(host, { nodes: 3, without: [], faults: { crash: 1 } });
+  expect(JSON.stringify((await check(model)).counterexample)).toContain("Adore's R2");
+});
+
+test("a node that stores all it has holds, although no crash changes it", async () => {
+  const host = plainHost({
+    start: ({ node, stored }) => ({ leads: node === 0, ticks: 0, ...stored }),
+    step: (self, _, effects) => void effects.push({ kind: "store", values: { ticks: ++self.ticks } }),
     observe: (self) => self,
   });
-  const { remarks } = await check(modelOf(host), { properties: ["one-leader"] });
-  expect(remarks!.some((one) => one.includes("a deposed leader keeps"))).toBe(count === 2);
+  expect((await check(modelOf(host, { nodes: 1, faults: { crash: 1 } }))).vacuous).toEqual([]);
 });
+
+test.for([1, 2])(
+  "the change of a leader with 2 entries may be named, if a later one has committed %i",
+  async (count) => {
+    const host = plainHost({
+      start: ({ node }) => ({
+        term: node + 1,
+        leads: node === 0,
+        log: [{ term: 1 }],
+        committed: 1,
+        members: { voters: [0] },
+      }),
+      step(self) {
+        if (self.log.length > 1) return;
+        self.log.push({ term: self.term });
+        if (self.leads) self.members.voters.push(1);
+        else Object.assign(self, { leads: true, committed: count });
+      },
+      observe: (self) => self,
+    });
+    const { remarks } = await check(modelOf(host), { properties: ["one-leader"] });
+    expect(remarks!.some((one) => one.includes("a deposed leader keeps"))).toBe(count === 2);
+  },
+);
 
 test.for([
   { settings: undefined, said: /since the option `settings` is missing$/ },

@@ -18,10 +18,12 @@ const SNAPSHOT_IS_WHOLE =
 const COMMITS_NO_VALUE =
   "no entry with a value is ever committed, as the observations say: `committed` must count entries, and is not an index from 0";
 const NO_OP_IS_NO_VALUE = `an entry with the value "${NO_OP}" equals one without a value`;
+const VOTERS_OF_FORMER_LEADERS =
+  "a node that has led a term takes up no wrong voters once it has stopped leading, as after a restart: they count as those of that term's leader";
 const LEAVES_SAFELY =
   "a change of members is safe if its leader steps down in the same call: Adore's rules are not tested there";
 const CHANGE_IS_SAFE =
-  "a leader keeps Adore's R2 and R3 where it acts on a change of members later than it appends it, or in a call that also commits or first appends another entry, or that a crash interrupts: only a loss of data would show a breach there";
+  "a leader keeps Adore's R2 and R3 where it acts on a change of members later than it appends it, or in a call that starts it, also commits or first appends another entry, or that a crash interrupts: only a loss of data would show a breach there";
 const DEPOSED_IS_SAFE =
   "a deposed leader keeps Adore's R2 and R3 once a later one has committed as many entries as it holds: only a loss of data would show a breach there";
 const ANSWERS_EARLY =
@@ -59,10 +61,12 @@ export function blindSpots(
     after: locals.decode(next),
     effects,
   });
-  const changes = (reached.some(membersOf) ? all : []).map(stepOf).filter(changesMembers);
+  const doMembersDiffer = haveOtherMembers(reached);
+  const changes = (doMembersDiffer ? all : []).map(stepOf).filter(changesMembers);
   const standIns = standInsOf(calls, reached, allEffects, readers).join(", ");
   const unanswered = readers.hasObject ? unansweredMethods(calls, world.requests).join(", ") : "";
   return [
+    ...(doMembersDiffer ? [VOTERS_OF_FORMER_LEADERS] : []),
     ...(unanswered === "" ? [] : [`${NEEDS_NO_ANSWER}: ${unanswered}`]),
     ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),
     ...(!reached.some(hidesApplied) && reached.some(({ compacted }) => compacted) ? [COMPACTS_THE_SAME] : []),
@@ -113,8 +117,15 @@ interface Step extends Pick<Call, "effects"> {
   readonly after: Local;
 }
 
+function haveOtherMembers(reached: readonly Local[]): boolean {
+  const all = reached.flatMap((local) => membersOf(local) ?? []);
+  return all.some((members) => !isSameData(members, all[0]));
+}
+
+/** A node that starts as a leader with uncommitted entries may have appended a change among them. */
 const changesMembers = ({ before, after }: Step): boolean =>
-  membersOf(before) !== undefined && !isSameData(membersOf(before), membersOf(after));
+  (membersOf(before) !== undefined || (after.leads === true && lengthOf(after) > committedCount(after))) &&
+  !isSameData(membersOf(before), membersOf(after));
 
 /** It cannot be told from a leader that a later one deposes, and that gets other members from it. */
 const stepsDown = ({ before, after }: Step): boolean => before.leads === true && !after.leads;
@@ -122,7 +133,9 @@ const stepsDown = ({ before, after }: Step): boolean => before.leads === true &&
 /** The observer knows where a change stands in the log only if it is the one new entry, and cannot tell whether a commit came before it. */
 const escapesRules = ({ before, after }: Step): boolean =>
   after.leads === true &&
-  (lengthOf(after) !== lengthOf(before) + 1 || committedCount(after) > committedCount(before));
+  (!membersOf(before) ||
+    lengthOf(after) !== lengthOf(before) + 1 ||
+    committedCount(after) > committedCount(before));
 
 /** The observer takes a change for committed once any node has committed that many entries, even of another branch. */
 function changesWhenOvertaken(changes: readonly Step[], reached: readonly Local[]): boolean {

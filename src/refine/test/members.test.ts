@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { majorityOf } from "../members.ts";
 import { asObservation } from "../observation.ts";
-import { NOTHING_OBSERVED, type Observed } from "../observed.ts";
+import { type Forgotten, NOTHING_OBSERVED, type Observed } from "../observed.ts";
 import { withQuorumChecked } from "../observed-commits.ts";
 import { observe } from "../observer.ts";
 
@@ -70,6 +70,18 @@ test("the voters of an interrupted call count for no more than it has committed"
     observe(before, { nodes: [[1, { term: 1, log: logOf(3), committed, members: FOUR }]] });
   expect([showing(2).committedBy, showing(3).committedBy]).toEqual([[FOUR, THREE], [FOUR]]);
   expect(showing(2).forgotten).toBeUndefined();
+});
+
+test("an election may rest on an interrupted commit, if the winner holds it", () => {
+  const [JOINT, NEW] = [{ voters: [3], outgoing: [0, 1, 2] }, { voters: [3] }];
+  const objection = (commit: Forgotten): string | undefined => {
+    const before = observe(led([1, 1, THREE], [2, 1, JOINT]), { nodes: [], interrupted: [commit] });
+    const winner = { term: 2, leads: true, log: logOf(2), members: NEW };
+    return observe(before, { nodes: [[3, winner]] }).wrong["refines-ado"];
+  };
+  expect(objection({ members: JOINT, count: 2, hasCommitted: true })).toBeUndefined();
+  expect(objection({ members: JOINT, count: 3, hasCommitted: true })).toContain("R1");
+  expect(objection({ members: JOINT, count: 2 })).toContain("R1");
 });
 
 test("a quorum is one of the voters, and of both sets if they are joint", () => {

@@ -2,7 +2,7 @@
 
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { blackBoxesIn } from "../../model/black-box.ts";
+import { hasBlackBoxes } from "../../model/black-box.ts";
 import { foreignCodeIn, foreignExecutables } from "../../model/foreign-code.ts";
 import type { Report } from "../../sweep/turn.ts";
 import { identityOf } from "../checkpoints/identity.ts";
@@ -73,7 +73,7 @@ export class KeptResults {
       appendFileSync(this.#file, `${JSON.stringify([key, result])}\n`);
     };
     const result = this.#results.get(key);
-    return { result: result && blackBoxesIn(plan.instance).length > 0 ? asScouted(result) : result, keep };
+    return { result: result && hasBlackBoxes(plan.instance) ? asScouted(result) : result, keep };
   }
 }
 
@@ -84,7 +84,7 @@ const asScouted = ({ row: _row, ...result }: Result): Result => ({ ...result, is
 async function keyOf(plan: PlannedRun): Promise<string | undefined> {
   const { instance, properties, reductions } = plan;
   // To watch a library load would start its harness for each choice.
-  const inputs = blackBoxesIn(instance).length === 0 ? await inputsOf(plan) : [];
+  const inputs = hasBlackBoxes(instance) ? [] : await inputsOf(plan);
   const code = foreignCodeIn(instance.root).map((one) => [one, foreignExecutables.get(one)]);
   return (
     inputs &&

@@ -2,7 +2,7 @@
 
 import { exploring } from "../../../explore/explore.ts";
 import { exploreBriefly } from "../../../explore/explore-briefly.ts";
-import { blackBoxesIn, blackBoxOf } from "../../../model/black-box.ts";
+import { blackBoxOf, hasBlackBoxes } from "../../../model/black-box.ts";
 import type { Engine } from "./engine.ts";
 
 /** A worker would take about as long to start its own harness. */
@@ -15,7 +15,7 @@ export const searchBriefly: Engine = (context, options) => {
   const canWait = limits.maxSeconds === undefined && checkpoints === undefined;
   const isPlainLibrary = blackBoxOf(plan.instance)?.hasOwnProperties === false;
   // Only a worker can be stopped within a property that never returns.
-  if (blackBoxesIn(plan.instance).length > 0)
+  if (hasBlackBoxes(plan.instance))
     return canWait && isPlainLibrary ? searchLibrary(context, options) : undefined;
   const found = exploreBriefly(plan.instance, options, canWait);
   // A run with checkpoints needs the workers. The brief search has still shown how the bodies use their drafts.
