@@ -7,9 +7,9 @@ import type { Interpretation } from "../evaluate/interpretation.ts";
 import type { Formula } from "../system/symbolic-system.ts";
 import type { Hazard } from "../values/execution.ts";
 import { cellsOf, load } from "./cells.ts";
-import { worldAt } from "./same-system.ts";
 import type { Scene } from "./scene.ts";
 import type { Translation } from "./translation.ts";
+import { worldAt } from "./translation.ts";
 
 const isLimit = ({ kind }: Hazard): boolean => kind === "limit";
 

@@ -6,6 +6,7 @@
 
 import { elementsOf } from "../../schema/drafts/collection.ts";
 import { entry } from "../../schema/plain/entry.ts";
+import type { Interpretation } from "../evaluate/interpretation.ts";
 import { withinSteps } from "../logic/work.ts";
 import { UNKNOWN } from "../values/concrete.ts";
 import type { CodeLocation, Probe } from "../values/execution.ts";
@@ -43,51 +44,82 @@ interface Sides {
   hasUnknown: boolean;
 }
 
+interface Mismatch {
+  readonly place: CodeLocation;
+  readonly what: string;
+}
+
+/** Compares the operands in the states of one size. */
 export class SameOperands {
   readonly #scene: Scene;
+  readonly #operands = new Operands();
   readonly #watched: Watched;
   /** How often each piece of code has run at this size. */
   readonly #runs = new Map<readonly Probe[], number>();
-  readonly #operands = new Map<string, Sides>();
-  /** The ranges of the operations whose operands the formulas do not tell. */
-  readonly #unwatched = new Set<string>();
 
   constructor({ scope }: Translation, scene: Scene) {
-    const instance = new WatchedCode((operand, value, isWhole) => {
-      if (isWhole || Object(value) !== value) this.#sidesOf(operand, isWhole).real.add(textOf(value));
-    }).of(scene.instance);
+    const instance = this.#operands.code.of(scene.instance);
     this.#scene = scene;
     this.#watched = { steps: new PlainSteps(instance), claims: plainClaims(instance, scope) };
   }
 
   /**
    * Compares the operands of some code that has just run without an error: on a rare branch, and otherwise ever less often.
-   * @param run runs that code.  @param repeat calls its argument for each call that `run` makes of that code
+   * @param run runs that code
    * @throws Difference
    */
-  compare(
-    probes: readonly Probe[],
-    run: (watched: Watched) => unknown,
-    repeat = (evaluate: () => void): void => evaluate(),
-  ): void {
-    const runs = (this.#runs.get(probes) ?? 0) + 1;
+  compare(probes: readonly Probe[], run: (watched: Watched) => unknown, repeat?: Run["repeat"]): void {
+    const [{ world, isRare }, runs] = [this.#scene, (this.#runs.get(probes) ?? 0) + 1];
     this.#runs.set(probes, runs);
-    if (!this.#scene.isRare && !Number.isInteger(Math.log2(runs))) return;
+    if (!isRare && !Number.isInteger(Math.log2(runs))) return;
+    // A branch may need a large size, where a loop would use up the steps for all code after it.
+    const sample = isRare ? sampleFor(runs) : undefined;
+    const mismatch = this.#operands.mismatchIn({
+      world,
+      probes,
+      real: () => run(this.#watched),
+      repeat,
+      sample,
+    });
+    if (mismatch !== undefined) this.#scene.differ(mismatch.place, mismatch.what);
+  }
+}
+
+/** One piece of code, as formulas and as it really runs. */
+interface Run {
+  readonly world: Interpretation;
+  readonly probes: readonly Probe[];
+  /** Calls the copies. */
+  real(): unknown;
+  /** Calls its argument for each call that `real` makes of that code. */
+  readonly repeat?: ((evaluate: () => void) => void) | undefined;
+  /** Chooses iterations, if all take too long. */
+  readonly sample?: Thinning | undefined;
+}
+
+/** Collects the operands of a run from both sides. */
+export class Operands {
+  readonly code = new WatchedCode((operand, value, isWhole) => {
+    if (isWhole || Object(value) !== value) this.#sidesOf(operand, isWhole).real.add(textOf(value));
+  });
+  readonly #operands = new Map<string, Sides>();
+  /** The ranges of the operations whose operands the formulas do not tell. */
+  readonly #unwatched = new Set<string>();
+
+  mismatchIn({ world, probes, real, sample, repeat = (evaluate) => evaluate() }: Run): Mismatch | undefined {
     this.#operands.clear();
     const evaluateAll = (): boolean => {
-      repeat(() => this.#evaluate(probes, ALL));
+      repeat(() => this.#evaluate(world, probes, ALL));
       return true;
     };
     const isComplete = withinSteps(MAX_STEPS.all, evaluateAll) ?? false;
-    // A branch may need a large size, where a loop would use up the steps for all code after it.
-    if (!isComplete && this.#scene.isRare)
-      withinSteps(MAX_STEPS.sample, () => this.#evaluate(probes, sampleFor(runs)));
-    attempt(() => run(this.#watched));
-    if (this.#mismatch(isComplete) === undefined) return;
+    if (!isComplete && sample) withinSteps(MAX_STEPS.sample, () => this.#evaluate(world, probes, sample));
+    attempt(real);
+    const mismatch = this.#mismatch(isComplete);
+    if (mismatch === undefined || isComplete) return mismatch;
     // The real value may be among those that took too many steps.
     evaluateAll();
-    const mismatch = this.#mismatch(true);
-    if (mismatch !== undefined) this.#scene.differ(mismatch.place, mismatch.what);
+    return this.#mismatch(true);
   }
 
   #sidesOf({ place, side }: Operand, isWhole: boolean): Sides {
@@ -102,7 +134,7 @@ export class SameOperands {
   }
 
   /** @param isComplete whether all values of the formulas are at hand */
-  #mismatch(isComplete: boolean): { readonly place: CodeLocation; readonly what: string } | undefined {
+  #mismatch(isComplete: boolean): Mismatch | undefined {
     for (const { place, symbolic, real, isStrict, hasUnknown } of this.#operands.values()) {
       if (hasUnknown || this.#unwatched.has(place.range())) continue;
       // The formulas may have more values, since not every real function has a copy.
@@ -116,12 +148,11 @@ export class SameOperands {
     return undefined;
   }
 
-  #evaluate(probes: readonly Probe[], thinned: Thinning): void {
-    const { world } = this.#scene;
+  #evaluate(world: Interpretation, probes: readonly Probe[], thinned: Thinning): void {
     for (const probe of probes) {
       if (probe.kind === "loop" && world.holds(probe.when))
         for (const data of thinned(probe.loop.run(world).iterations))
-          world.with(probe.loop.variables, data, () => this.#evaluate(probe.probes, thinned));
+          world.with(probe.loop.variables, data, () => this.#evaluate(world, probe.probes, thinned));
       if (probe.kind === "unwatched") for (const { range } of probe.places) this.#unwatched.add(range());
       if (probe.kind !== "operands" || !world.holds(probe.when)) continue;
       const { place } = probe;

@@ -6,9 +6,10 @@ import { isThrownByEngine } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { adoOptionsOf } from "../../refine/refines-ado.ts";
 import { reorderedIn } from "../../schema/common-order.ts";
+import { withTypes } from "../../schema/drafts/boundless.ts";
 import type { AnyType } from "../../schema/drafts/type.ts";
 import { field } from "../code/members.ts";
-import { Interpretation } from "../evaluate/interpretation.ts";
+import type { Interpretation } from "../evaluate/interpretation.ts";
 import type { StatePart } from "../state/layout.ts";
 import { PARTS } from "../system/symbolic-system.ts";
 import { AdoSpecification } from "../system/vocabulary.ts";
@@ -16,29 +17,26 @@ import { plainOf } from "../values/concrete.ts";
 import { type CodeLocation, execute, NOWHERE, type Remains, Unprovable } from "../values/execution.ts";
 import { type Coverage, requireQuick } from "./coverage.ts";
 import { attempt } from "./plain-steps.ts";
-import { Difference, startOf, type Translation } from "./translation.ts";
+import type { Operands } from "./same-operands.ts";
+import { Difference, startOf, type Translation, worldAt } from "./translation.ts";
 
-/** An interpretation in which the bounds have these values. */
-export function worldAt({ system }: Pick<Translation, "system">, bounds: Assignments): Interpretation {
-  const world = new Interpretation();
-  for (const [name, term] of system.bounds)
-    if (term.literal === undefined) world.assign(term.details.symbol!, { at: () => bounds[name]! });
-  return world;
+interface Building {
+  readonly bounds: Assignments;
+  readonly coverage: Coverage;
+  readonly operands: Operands;
+  /** Gets the bounds if only the engine refuses them. */
+  readonly unbuilt: string[];
 }
 
 /**
  * The model at some bounds; `undefined` if it refuses them.
- * @param like has the budgets that the search had.  @param unbuilt gets the bounds if only the engine refuses them
+ * @param like has the budgets that the search had
  * @throws Difference, TooMuchWork
  */
 export function sameSystemAt(
   translation: Translation,
   like: Instance,
-  {
-    bounds,
-    coverage,
-    unbuilt,
-  }: { readonly bounds: Assignments; readonly coverage: Coverage; readonly unbuilt: string[] },
+  { bounds, coverage, operands, unbuilt }: Building,
 ): Instance | undefined {
   const { setup, refusals } = translation.system;
   const world = worldAt(translation, bounds);
@@ -65,6 +63,10 @@ export function sameSystemAt(
     differ("system builds the model, and the formulas say that it throws", refusal?.place);
   }
   requireSameParts(translation, built.value, world, differ);
+  const [system, all] = [operands.code.systemOf(like.model), { ...translation.scope.fixed, ...bounds }];
+  const real = () => withTypes("unpacked", () => system(all, like.budgets));
+  const mismatch = operands.mismatchIn({ world, probes: setup.probes, real });
+  if (mismatch !== undefined) differ(mismatch.what, mismatch.place);
   coverage.note(world, setup.probes, false);
   return built.value;
 }

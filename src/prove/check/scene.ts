@@ -3,14 +3,14 @@
 import type { Instance } from "../../model/instance.ts";
 import { isThrownByEngine } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
+import { entry } from "../../schema/plain/entry.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import type { Term } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";
 import { type CodeLocation, type Hazard, type Probe, type Remains, Unprovable } from "../values/execution.ts";
 import { type Coverage, mayGrowLists, requireQuick } from "./coverage.ts";
 import { hasLargeNumbers } from "./random-values.ts";
-import { worldAt } from "./same-system.ts";
-import { Difference, type Occasion, type Translation } from "./translation.ts";
+import { Difference, type Occasion, type Translation, worldAt } from "./translation.ts";
 
 /** A step that goes wrong, from a state that satisfies all claims. No true proof has one. */
 export interface Breach {
@@ -51,6 +51,7 @@ export class Scene {
   /** Whether the state or the step has gone a way that few others have. */
   isRare = false;
   #mayLoopLong = false;
+  readonly #fillsMemory = new Map<readonly Probe[], boolean>();
 
   constructor(translation: Translation, instance: Instance, findings: Findings) {
     this.instance = instance;
@@ -88,7 +89,8 @@ export class Scene {
 
   /** Whether some code may double a list too often at this size. */
   mayFillMemory(probes: readonly Probe[]): boolean {
-    return Object.values(this.instance.bounds).some((value) => value > MAX_DOUBLINGS) && mayGrowLists(probes);
+    const isLarge = (): boolean => Math.max(...Object.values(this.instance.bounds)) > MAX_DOUBLINGS;
+    return entry(this.#fillsMemory, probes, () => isLarge() && mayGrowLists(probes));
   }
 
   /** It must be asked before the real code runs.  @throws Difference if the solver is told something else of a hazard */

@@ -7,8 +7,8 @@ import { distinct } from "../../schema/plain/same.ts";
 import { atMost } from "../logic/formulas.ts";
 import { ifExact } from "../logic/sums.ts";
 import { subterms, type Term } from "../logic/term.ts";
-import { worldAt } from "./same-system.ts";
 import type { Translation } from "./translation.ts";
+import { worldAt } from "./translation.ts";
 
 /** Beyond 16, subsets have another order. */
 const LARGE = { all: [7, 13], one: 17 };

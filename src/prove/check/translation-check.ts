@@ -18,10 +18,11 @@ import { type Extent, placed } from "../values/execution.ts";
 import { Coverage, extentsOfBounds, isMissed, isRareWay, type Origin, type Way } from "./coverage.ts";
 import { Facts } from "./facts.ts";
 import { requireKnownFields } from "./mistakes.ts";
-import { cellsIn, requireOwnOrders, sameSystemAt, worldAt } from "./same-system.ts";
+import { Operands } from "./same-operands.ts";
+import { cellsIn, requireOwnOrders, sameSystemAt } from "./same-system.ts";
 import type { Breach } from "./scene.ts";
 import { sizesFor } from "./sizes.ts";
-import type { Translation } from "./translation.ts";
+import { type Translation, worldAt } from "./translation.ts";
 import { type Bench, Trial } from "./trial.ts";
 
 /** The steps of evaluation for all sizes together. Ten million take a second or two. */
@@ -52,6 +53,8 @@ export class TranslationCheck {
   /** The small sizes at which a type or a budget is invalid, each with the reason. */
   readonly unbuilt: string[] = [];
   readonly #trials = new Map<string, Trial | undefined>();
+  /** Those of `system`. */
+  readonly #operands = new Operands();
   readonly #formulas: readonly Formula[];
   readonly #extents: readonly Extent[];
   readonly #stepsOfSize: number;
@@ -198,7 +201,12 @@ export class TranslationCheck {
     if (!this.#trials.has(key)) {
       const ifSmall = <T>(code: () => T) => withinSteps(MAX_STEPS_TO_BUILD, () => ifExact(code));
       const instance = ifSmall(() =>
-        sameSystemAt(translation, this.#instance, { bounds, coverage, unbuilt: this.unbuilt }),
+        sameSystemAt(translation, this.#instance, {
+          bounds,
+          coverage,
+          operands: this.#operands,
+          unbuilt: this.unbuilt,
+        }),
       );
       // Each instance settles the orders of shared types anew.
       if (instance !== undefined) requireOwnOrders(typesOf(instance), this.#formulas);

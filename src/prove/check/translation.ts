@@ -1,10 +1,11 @@
 /** What the check of a translation takes, and what it throws. */
 
-import { assignmentsText } from "../../model/assignments.ts";
+import { type Assignments, assignmentsText } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
 import { fieldLine, printedFields } from "../../schema/fields.ts";
 import type { ProofScope } from "../../verdict/proof.ts";
 import type { Failure } from "../../verdict/run.ts";
+import { Interpretation } from "../evaluate/interpretation.ts";
 import type { StateClaim } from "../system/claims.ts";
 import type { Obligation, Obligations } from "../system/obligations.ts";
 import type { SymbolicSystem } from "../system/symbolic-system.ts";
@@ -23,6 +24,14 @@ export interface Translation {
   readonly implied: readonly StateClaim[];
   /** The obligations of each action, the evident ones too; under `undefined`, those of the first states. */
   readonly steps: ReadonlyMap<string | undefined, readonly Obligation[]>;
+}
+
+/** An interpretation in which the bounds have these values. */
+export function worldAt({ system }: Pick<Translation, "system">, bounds: Assignments): Interpretation {
+  const world = new Interpretation();
+  for (const [name, term] of system.bounds)
+    if (term.literal === undefined) world.assign(term.details.symbol!, { at: () => bounds[name]! });
+  return world;
 }
 
 /** Where the formulas were compared with the model. */

@@ -3,9 +3,11 @@
  * that the function closes over. JavaScript runs it, so it shares nothing with the translation.
  */
 
+import { types } from "node:util";
 import type { AnyNode } from "acorn";
 import { wrapped } from "../../model/declared.ts";
 import type { Instance, Transition } from "../../model/instance.ts";
+import type { Model } from "../../model/model.ts";
 import type { Answer, Property } from "../../model/property.ts";
 import type { ChangeCode } from "../../schema/domain.ts";
 import { Place, Scalar } from "../../schema/drafts/type.ts";
@@ -31,15 +33,10 @@ const [OPERAND, FUNCTION, OWNER] = ["$$operand", "$$function", "$$owner"];
 /** Built-in methods that only call a function which they get. Other code may compare it, and must not get a copy. */
 const CALLING = /^(every|some|find\w*|filter|map|flatMap|forEach|reduce\w*|sort|toSorted|count|from)$/;
 
-interface Hook extends Operand {
-  /** The method that is called on the value. */
-  readonly method?: string;
-}
-
 export class WatchedCode {
   readonly #watcher: Watcher;
   readonly #copies = new Map<RealFunction, RealFunction>();
-  /** What the copies close over. Any other function or object was made during a call, by a copy. */
+  /** What the copies close over, with the contents of tables. Any other function was made during a call, by a copy. */
   readonly #outer = new Set<unknown>();
 
   constructor(watcher: Watcher) {
@@ -78,6 +75,11 @@ export class WatchedCode {
     };
   }
 
+  /** The model's `system`, as a copy. */
+  systemOf(model: Model): Model["system"] {
+    return this.#copyOf(model.system).bind(model) as Model["system"];
+  }
+
   /** The function itself if it cannot be copied.  The engine is only copied on its way to the model, as in a fault. */
   #copyOf(code: RealFunction, isCalledByModel = false): RealFunction {
     return entry(this.#copies, code, () => {
@@ -97,8 +99,8 @@ export class WatchedCode {
   #compiled(real: Reflection, original: RealFunction): RealFunction {
     const [outer, isCallerOfModel] = [outerValuesOf(real), isOfModel(real)];
     if (real.syntax.id) outer.set(real.syntax.id.name, original);
-    for (const value of outer.values()) this.#outer.add(value);
-    const { source, hooks } = watchedSource(real, outer);
+    for (const value of outer.values()) this.#noteOuter(value, isCallerOfModel);
+    const { source, hooks } = watchedSource(real);
     const onOperand = (hook: number, value: unknown): unknown => {
       this.#watcher(hooks[hook]!, value, false);
       return value;
@@ -111,14 +113,33 @@ export class WatchedCode {
         return equal(a, b);
       };
     };
-    const onOwner = (hook: number, owner: object): object => {
-      const name = hooks[hook]!.method!;
-      const code = mayHaveHelpers(owner) && this.#outer.has(owner) && Reflect.get(owner, name);
-      return typeof code === "function" ? { [name]: this.#copyOf(code, true).bind(owner) } : owner;
-    };
+    const onOwner = (_hook: number, owner: object): object => this.#withCopiedMethods(owner);
     const make = new Function(OPERAND, FUNCTION, OWNER, ...outer.keys(), `"use strict"; return ${source};`);
     const made = make(onOperand, onFunction, onOwner, ...outer.values());
     return typeof made === "function" ? made : (Object.values(made)[0] as RealFunction);
+  }
+
+  #noteOuter(value: unknown, isDeep: boolean): void {
+    const isType = value instanceof Scalar || value instanceof Place;
+    if (Object(value) !== value || isType || this.#outer.has(value)) return;
+    this.#outer.add(value);
+    if (isDeep) for (const part of contentsOf(value as object)) this.#noteOuter(part, true);
+  }
+
+  /** Stands in for the owner of a method, until that is called. */
+  #withCopiedMethods(owner: object): object {
+    const get = (_: object, name: string | symbol): unknown => {
+      const method: RealFunction = Reflect.get(Object(owner), name);
+      if (typeof method !== "function") return method;
+      const copy = this.#outer.has(method) || this.#outer.has(owner) ? this.#copyOf(method, true) : method;
+      const callback = copy === method && CALLING.test(String(name)) ? Number(name === "from") : -1;
+      const passed = (given: unknown, side: number): unknown =>
+        side === callback && typeof given === "function" && this.#outer.has(given)
+          ? this.#copyOf(given as RealFunction, true)
+          : given;
+      return (...given: unknown[]) => Reflect.apply(copy, owner, given.map(passed));
+    };
+    return owner === null || owner === undefined ? owner : new Proxy({}, { get });
   }
 }
 
@@ -144,42 +165,36 @@ function operandsOf(node: AnyNode): readonly (AnyNode | null)[] {
   return "arguments" in node ? node.arguments : [];
 }
 
+/** It calls no getter. */
+function contentsOf(table: object): Iterable<unknown> {
+  if (typeof table === "function" || types.isProxy(table) || types.isModuleNamespaceObject(table)) return [];
+  if (table instanceof Map || table instanceof Set) return table.values();
+  return Object.values(Object.getOwnPropertyDescriptors(table)).map(({ value }) => value);
+}
+
 const isCallee = (node: AnyNode, parent: AnyNode | undefined): boolean =>
   parent?.type === "CallExpression" && parent.callee === node;
 
-/** The name in `….name(…)`. */
-function methodOf(node: AnyNode | undefined): string | undefined {
-  if (node?.type !== "CallExpression" || node.callee.type !== "MemberExpression") return undefined;
-  const { computed, property } = node.callee;
-  return !computed && property.type === "Identifier" ? property.name : undefined;
+/** A hook around it would keep a `?.` from skipping the rest. */
+function maySkip(node: AnyNode): boolean {
+  if (node.type === "MemberExpression") return node.optional || maySkip(node.object);
+  return node.type === "CallExpression" && (node.optional || maySkip(node.callee));
 }
 
-/** Such as a module, or an instance of the model's own class. */
-const mayHaveHelpers = (value: unknown): boolean =>
-  typeof value === "object" &&
-  value !== null &&
-  !(Array.isArray(value) || value instanceof Scalar || value instanceof Place);
-
 /** The text in which each operand goes through a hook, as does each helper that is called. A hook gets its index in `hooks`. */
-function watchedSource(
-  { syntax, source, placeOf }: Reflection,
-  outer: ReadonlyMap<string, unknown>,
-): { readonly source: string; readonly hooks: readonly Hook[] } {
-  const hooks: Hook[] = [];
+function watchedSource({ syntax, source, placeOf }: Reflection): {
+  readonly source: string;
+  readonly hooks: readonly Operand[];
+} {
+  const hooks: Operand[] = [];
   const insertions: [position: number, text: string][] = [];
   const hookFor = (node: AnyNode, parent: AnyNode, around: AnyNode | undefined): string | undefined => {
     const side = node.type === "SpreadElement" ? -1 : operandsOf(parent).indexOf(node);
-    const added = (name: string, more = {}): string =>
-      `${name}(${hooks.push({ place: placeOf(parent), side, ...more }) - 1}`;
-    if (node.type === "Identifier") {
-      const [value, method] = [outer.get(node.name), isCallee(parent, around) && methodOf(around)];
-      const isCallback =
-        typeof value === "function" &&
-        side === Number(methodOf(parent) === "from") &&
-        CALLING.test(methodOf(parent) ?? "");
-      if (isCallee(node, parent) || isCallback) return added(FUNCTION);
-      if (method && Object(parent).object === node && mayHaveHelpers(value)) return added(OWNER, { method });
-    }
+    const added = (name: string): string => `${name}(${hooks.push({ place: placeOf(parent), side }) - 1}`;
+    if (node.type === "Super" || maySkip(node)) return undefined;
+    if (isCallee(node, parent) && node.type !== "MemberExpression") return added(FUNCTION);
+    if (parent.type === "MemberExpression" && parent.object === node && isCallee(parent, around))
+      return added(OWNER);
     return side < 0 ? undefined : added(OPERAND);
   };
   const visit = (parent: AnyNode, around?: AnyNode): void => {

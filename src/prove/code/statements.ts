@@ -55,9 +55,10 @@ function hoistedIn(node: AnyNode): Pattern[] {
 
 /**
  * Outside strict mode, a function in an inner block or another case would replace the one of its name among these statements.
- * @returns `all`
+ * @returns what is hoisted in their owner
  */
-function requireOnce(statements: readonly Statement[], all: Pattern[]): Pattern[] {
+function requireOnce(owner: AnyNode, statements: readonly Statement[]): Pattern[] {
+  const all = hoistedIn(owner);
   const names = all.flatMap(namesIn);
   for (const one of statements)
     if (one.type === "FunctionDeclaration" && names.filter((name) => name === one.id.name).length > 1)
@@ -68,8 +69,7 @@ function requireOnce(statements: readonly Statement[], all: Pattern[]): Pattern[
 /** Runs the body of a function.  @returns its result */
 export function runBody(body: BlockStatement, scope: Scope): Value {
   const [{ path }, jumps] = [execution, noJumps()];
-  for (const pattern of entry(hoisted, body, () => requireOnce(body.body, hoistedIn(body))))
-    scope.reserve(pattern);
+  for (const pattern of entry(hoisted, body, () => requireOnce(body, body.body))) scope.reserve(pattern);
   runAll(body.body, scope, jumps);
   const exits = [...jumps.returns, { when: execution.path, value: undefined }].filter(
     ({ when }) => when !== FALSE,
@@ -186,11 +186,9 @@ function runSwitch(node: SwitchStatement, scope: Scope, jumps: Jumps): void {
   const { discriminant, cases } = node;
   const [{ path }, value, breaks] = [execution, tested(node, discriminant, scope), [] as Term[]];
   // What one case declares, another cannot rely on.
-  for (const { consequent } of cases) reserve(consequent, scope);
-  requireOnce(
-    cases.flatMap(({ consequent }) => consequent),
-    hoistedIn(node),
-  );
+  const statements = cases.flatMap(({ consequent }) => consequent);
+  reserve(statements, scope);
+  entry(hoisted, node, () => requireOnce(node, statements));
   let isUnmatched = TRUE;
   const entries = cases.map(({ test }) => {
     if (!test) return undefined;

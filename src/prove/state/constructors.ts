@@ -26,7 +26,7 @@ import { hazard, noteExtent, refuse } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { INFINITY, isAtMost, minimum, numberValue } from "../values/numbers.ts";
 import { Fields } from "../values/record.ts";
-import { casesOf, distribute, fixed, integer, Thing, type Value } from "../values/value.ts";
+import { distribute, expecting, fixed, integer, typeOf, type Value } from "../values/value.ts";
 import {
   allValues,
   choiceScalar,
@@ -61,13 +61,9 @@ function indexOf(value: Value): Index {
   return index;
 }
 
-/** The real type would call the `valueOf` of an object, which a proof does not read.  @returns the same */
-function asCapacity(value: Value): Value {
-  const isObject = casesOf(value).some(
-    (one) => one.value instanceof Thing && ["object", "function"].includes(one.value.type),
-  );
-  return isObject ? refuse("a proof needs a number as this capacity") : value;
-}
+/** The real type would convert a string, or call the `valueOf` of an object, which a proof does not read. */
+const asCapacity = (value: Value): Value =>
+  expecting(value, "a number as the capacity", (one) => ["number", "undefined"].includes(typeOf(one)));
 
 const array = (index: Value, element: Value): Type =>
   new Type({ kind: "array", index: indexOf(index), element: asType(element) });

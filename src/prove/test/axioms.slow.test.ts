@@ -5,7 +5,7 @@ import { Random } from "../../explore/steps/random.ts";
 import { instantiate, instantiateUnpacked } from "../../model/instance.ts";
 import { cellsOf, load } from "../check/cells.ts";
 import { RandomValues } from "../check/random-values.ts";
-import { worldAt } from "../check/same-system.ts";
+import { worldAt } from "../check/translation.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import { type Datum, FiniteSet, keyOf, Sequence } from "../logic/data.ts";
 import { conjunctsOf } from "../logic/formulas.ts";

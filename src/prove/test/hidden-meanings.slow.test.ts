@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { instantiate } from "../../model/instance.ts";
 import { checked } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
@@ -65,7 +65,7 @@ test("the name of a function is refused within it, once that name has got anothe
 });
 
 test("a capacity that is an object is refused", async () => {
-  await expect(check(acting("sequence(flag(), { valueOf: () => 2 });"))).rejects.toThrow("as this capacity");
+  await expect(check(acting("sequence(flag(), { valueOf: () => 2 });"))).rejects.toThrow("as the capacity");
 });
 
 test("a helper keeps its identity while its operands are watched", async () => {
@@ -111,4 +111,30 @@ test.for([
   const before = `const reaches = (a, b) => a >= b; const all = [(a, b) => reaches(a, b)];
     const rules = { [String("isEven")](n) { return n % 2 === 0; } };`;
   expect((await check(acting(statements!), before)).summary.steps).toBeGreaterThan(0);
+});
+
+describe("a misreading that changes no result shows in the operands", () => {
+  // The formulas take `[1][-7]` for undefined.
+  beforeEach(() => {
+    Object.defineProperty(Array.prototype, -7, { value: 7, configurable: true });
+    return () => Reflect.deleteProperty(Array.prototype, -7);
+  });
+  const HELPERS = `const rules = { hit: () => [1][-7] === 8, own() { return this.hit(); } };
+    const [nested, table] = [{ rules }, [rules.hit]];`;
+
+  test.for([
+    "const { hit } = rules; hit();",
+    "rules.own();",
+    "nested.rules.hit();",
+    "table[0]();",
+    "for (const hit of table) hit();",
+    "[0].some(rules.hit);",
+  ])("of %s", async (statements) => {
+    await expect(check(acting(statements), HELPERS)).rejects.toThrow("this uses 7");
+  });
+
+  test("of system", async () => {
+    const source = acting("").replace("list(id, nodes)", "list(id, rules.hit() ? 1 : 2)");
+    await expect(check(source, HELPERS)).rejects.toThrow("this uses 7");
+  });
 });

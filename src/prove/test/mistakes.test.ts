@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { type Instance, instantiate } from "../../model/instance.ts";
 import { assumedOf } from "../check/mistakes.ts";
-import { worldAt } from "../check/same-system.ts";
+import { worldAt } from "../check/translation.ts";
 import { AllSizes } from "../stages/all-sizes.ts";
 import { unreadProperties } from "../stages/uncovered.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
