@@ -38,6 +38,7 @@ const SHORT_CHAINS = [0, 1, 1, 1, 2, 3];
 const IGNORED_ONCE_IN = 32;
 /** A run may pass over a node that it prefers. */
 const OTHER_NODE_ONCE_IN = 8;
+const ANY_CHOICE_ONCE_IN = 4;
 
 export class Turns {
   readonly #cluster: Cluster;
@@ -52,6 +53,8 @@ export class Turns {
   #leader: number | undefined;
   #former: number | undefined;
   #taken = 0;
+  /** By kind, the position of the latest input among those that were offered. */
+  readonly #lastChoices = new Map<number, number>();
 
   constructor(cluster: Cluster, random: Random, style: Style) {
     this.#cluster = cluster;
@@ -148,13 +151,25 @@ export class Turns {
   #offer(kinds: readonly number[], nodes: readonly number[]): Offer | undefined {
     const [cluster, random] = [this.#cluster, this.#random];
     for (const kind of kinds.filter((kind) => kind < cluster.world.budgets.length))
-      for (const at of nodes)
-        for (const input of random.order(cluster.offers(at, kind))) {
+      for (const at of nodes) {
+        const inputs = cluster.offers(at, kind);
+        for (const choice of this.#orderOfChoices(kind, inputs)) {
+          const input = inputs[choice]!;
           if (cluster.moveFor(at, kind, input) === undefined) continue;
           const { isIgnored } = cluster.moves.of(cluster.locals[at]!, input);
-          if (!isIgnored || random.oneIn(IGNORED_ONCE_IN)) return { at, kind, input };
+          if (isIgnored && !random.oneIn(IGNORED_ONCE_IN)) continue;
+          this.#lastChoices.set(kind, choice);
+          return { at, kind, input };
         }
+      }
     return undefined;
+  }
+
+  /** The last choice mostly comes last: it takes a read to show what has become of a write. */
+  #orderOfChoices(kind: number, inputs: readonly number[]): number[] {
+    const [choices, last] = [this.#random.order([...inputs.keys()]), this.#lastChoices.get(kind)];
+    if (choices.length < 2 || this.#random.oneIn(ANY_CHOICE_ONCE_IN)) return choices;
+    return choices.toSorted((a, b) => Number(a === last) - Number(b === last));
   }
 
   #partition(at: number, reach: Reach): Partition {
