@@ -1,7 +1,6 @@
 /** Recognizes loops like `for (let i = from; i < to; i++)`, which go through an interval. */
 
-import type { Expression, ForStatement, Statement } from "acorn";
-import { nodesIn } from "../../schema/plain/function-source.ts";
+import type { AnyNode, Expression, ForStatement, Statement } from "acorn";
 import { equals, not } from "../logic/formulas.ts";
 import { shifted } from "../logic/sums.ts";
 import { FALSE, Term, ZERO } from "../logic/term.ts";
@@ -13,7 +12,7 @@ import { floor, negated } from "../values/numbers.ts";
 import { denseSpan, interval } from "../values/segment.ts";
 import { integer, type Value } from "../values/value.ts";
 import { evaluate } from "./expressions.ts";
-import { assignedIn, conjunctsIn } from "./measure.ts";
+import { assignedIn, conjunctsIn, targetsIn } from "./measure.ts";
 import { Scope } from "./scope.ts";
 
 /** A loop as the items that it goes through. */
@@ -127,12 +126,11 @@ function sparseListIn(limit: Expression, body: Statement, scope: Scope): List | 
 }
 
 const assignsItemOf = (array: string, body: Statement): boolean =>
-  nodesIn(body).some((node) => {
-    if (node.type !== "AssignmentExpression" && node.type !== "UpdateExpression") return false;
-    const target = node.type === "AssignmentExpression" ? node.left : node.argument;
-    return (
-      target.type === "MemberExpression" &&
-      target.object.type === "Identifier" &&
-      target.object.name === array
+  targetsIn(body)
+    .flatMap((target): (AnyNode | null)[] => (target.type === "ArrayPattern" ? target.elements : [target]))
+    .some(
+      (target) =>
+        target?.type === "MemberExpression" &&
+        target.object.type === "Identifier" &&
+        target.object.name === array,
     );
-  });

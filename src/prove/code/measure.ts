@@ -23,15 +23,18 @@ export const conjunctsIn = (test: Expression): Expression[] =>
     ? [...conjunctsIn(test.left), ...conjunctsIn(test.right)]
     : [test];
 
+/** What some code assigns or updates. */
+export const targetsIn = (code: AnyNode): AnyNode[] =>
+  nodesIn(code).flatMap((node): AnyNode[] => {
+    if (node.type === "AssignmentExpression") return [node.left];
+    return node.type === "UpdateExpression" ? [node.argument] : [];
+  });
+
 /** The variables, and the names of the fields, that some code assigns. */
 export const assignedIn = (code: AnyNode): string[] =>
-  nodesIn(code).flatMap((node) => {
-    if (node.type !== "AssignmentExpression" && node.type !== "UpdateExpression") return [];
-    const target = node.type === "AssignmentExpression" ? node.left : node.argument;
-    return target.type === "ArrayPattern" || target.type === "ObjectPattern"
-      ? namesIn(target)
-      : summandsIn(target);
-  });
+  targetsIn(code).flatMap((target) =>
+    target.type === "ArrayPattern" || target.type === "ObjectPattern" ? namesIn(target) : summandsIn(target),
+  );
 
 function summandsIn(node: AnyNode): string[] {
   if (node.type === "BinaryExpression") return [node.left, node.right].flatMap(summandsIn);
