@@ -45,7 +45,7 @@ const NODES_AS_SHOWN =
 const READ_AS_WRITTEN =
   "the model's own properties, which are not audited, misspell no field, and compare the contents of arrays and objects with `equal`: `===`, `includes` and a `Set` may take equal ones for different";
 const OBJECT_IS_PURE =
-  "the `object` changes nothing in place, has different keys for states that act differently, and compares the contents of arrays and objects, not their identity";
+  "the `object` changes nothing in place, has different keys for states that act differently, compares the contents of arrays and objects and not their identity, and is right in its `partition` and `isReadOnly` if it has them";
 const STEPS_AS_TAKEN =
   "the model's own properties of steps accept an input that changes nothing, and a crash within a call if they accept the call and then the crash";
 const FIRST_RESULTS =
@@ -64,6 +64,7 @@ const JOBS_IN_ORDER =
   "the jobs and writes of one queue finish in the order in which they began, none finishes during a call, and none outlasts a crash";
 const LATEST_SEND_FAILS =
   "a node hears only that its latest send to a peer has failed, among those that can fail, and never that an earlier one has";
+const FAILED_SEND_ARRIVES = "a send that is reported as failed still arrives, except by the fault lose";
 const OF_NETWORK = {
   bags: ["the network repeats no message, except by the fault duplicate"],
   channels: [
@@ -107,6 +108,7 @@ function assumptionsOf({ host, count, settings }: Nodes, world: World, given: Gi
     ...(seesSteps ? [STEPS_AS_TAKEN] : []),
     ...(world.queues.length > 0 ? [JOBS_IN_ORDER] : []),
     ...(canSendsFail ? [LATEST_SEND_FAILS] : []),
+    ...(canSendsFail && world.network === "channels" ? [FAILED_SEND_ARRIVES] : []),
     ...(recovery ? [recoveryAssumption(recovery)] : []),
     ...(world.requests.length > 0 ? [REQUESTS_IN_ORDER] : []),
     ...(seesProgress ? [ALL_GOES_ON] : []),

@@ -64,7 +64,7 @@ export class Automaton<State> {
     const before = this.#states[state]!;
     const operationClass = this.#classOf[operation]!;
     const recorded = this.#results[operationClass];
-    const [after, result] = this.#object.apply(before, method, args, recorded);
+    const [after, result = null] = this.#object.apply(before, method, args, recorded);
     if (state === Automaton.initial || this.#watched++ < WATCHED_STEPS) this.#requireUnchanged(state, method);
     const isLegal = recorded === undefined || isSame(recorded, result);
     const successor = !isLegal ? ILLEGAL : after === before ? state : this.#number(after);

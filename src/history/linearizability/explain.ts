@@ -185,7 +185,8 @@ function attempt<State>(
   let state = object.initial;
   const take = (index: number) => {
     const operation = operations[index]!;
-    return object.apply(state, operation.method, operation.args, resultOf(operation));
+    const [after, result = null] = object.apply(state, operation.method, operation.args, resultOf(operation));
+    return [after, result] as const;
   };
   const steps = order.map((index) => {
     const [after, result] = take(index);

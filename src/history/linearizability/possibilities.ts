@@ -153,7 +153,7 @@ function effects<State>(
 
 function takeEffect<State>(from: Possibility<State>, object: SequentialObject<State>): Possibility<State>[] {
   const ofClients = from.waiting.map(([client, { method, args }], i) => {
-    const [state, result] = object.apply(from.state, method, args);
+    const [state, result = null] = object.apply(from.state, method, args);
     const done = [...from.done, [client, result] as const].sort(([a], [b]) => a - b);
     return { ...from, state, waiting: from.waiting.toSpliced(i, 1), done };
   });

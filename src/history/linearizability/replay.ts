@@ -47,7 +47,7 @@ function wrongResult(
     const operation = history[index]!;
     const part = partName(operation, object);
     const state = states.has(part) ? states.get(part) : object.initial;
-    const [after, result] = object.apply(state, operation.method, operation.args, resultOf(operation));
+    const [after, result = null] = object.apply(state, operation.method, operation.args, resultOf(operation));
     if (operation.kind === "complete" && !isSame(result, operation.result)) {
       return `operation ${index} returned ${canonicalText(operation.result)}, but would return ${canonicalText(result)}`;
     }

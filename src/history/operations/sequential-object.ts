@@ -11,7 +11,7 @@ export interface SequentialObject<State> {
   readonly initial: State;
 
   /** The state after a call and the call's result; `state` itself stays as it was. Only an object whose calls have
-   *  several outcomes needs `recorded`, the result that the history has: see `nondeterministic`.
+   *  several outcomes needs `recorded`, the result that the history has: see `nondeterministic`. No result counts as `null`.
    *  @throws RangeError if the object has no such method, or not with such arguments */
   apply(state: State, method: string, args: readonly Value[], recorded?: Value): readonly [State, Value];
 

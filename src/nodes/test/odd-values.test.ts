@@ -66,6 +66,19 @@ test("a change of members counts although a crash interrupts its call", async ()
   expect(JSON.stringify((await check(model)).counterexample)).toContain("Adore's R2");
 });
 
+test("an object may give no result where a node answers null", async () => {
+  const host = plainHost({
+    start: () => ({}),
+    step(_, input, effects) {
+      if (input.kind === "request") effects.push({ kind: "answer", id: input.id, result: null });
+    },
+    observe: () => ({}),
+  });
+  const object = { initial: 0, apply: () => [0] as never, key: String };
+  const model = modelOf(host, { timers: {}, nodes: 1, request: 1, requests: () => [["put"]], object });
+  expect((await check(model, { properties: ["linearizable"] })).verdict).toBe("holds");
+});
+
 test("a node that stores all it has holds, although no crash changes it", async () => {
   const host = plainHost({
     start: ({ node, stored }) => ({ leads: node === 0, ticks: 0, ...stored }),

@@ -6,7 +6,7 @@ import type { Blame } from "./blame.ts";
 import type { Dumps } from "./graph/dumps.ts";
 import type { ModuleObjects } from "./graph/module-objects.ts";
 import type { ModuleState } from "./graph/module-state.ts";
-import { imports } from "./graph/probe.ts";
+import { imports, withoutInsertions } from "./graph/probe.ts";
 import type { Harness } from "./harness.ts";
 import { NodeEnv, type Start, startsIn } from "./node-env.ts";
 import type { Places } from "./places.ts";
@@ -142,7 +142,7 @@ export class RunningNode {
   /** Notes an exception or a rejection that nobody has handled. */
   fail(thrown: unknown): void {
     const { places, blame } = this.#shared;
-    const what = places.describe(thrown);
+    const what = withoutInsertions(places.describe(thrown));
     this.trouble ??= blame.isOfHarness(thrown)
       ? {
           error: `the harness's own code throws ${what}. To claim something about the node there, use node:assert`,

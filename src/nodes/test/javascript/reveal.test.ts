@@ -1,6 +1,7 @@
 import { runInNewContext } from "node:vm";
 import { parse } from "acorn";
 import { expect, test } from "vitest";
+import { withoutInsertions } from "../../hosts/javascript/graph/probe.ts";
 import { reveal } from "../../hosts/javascript/graph/reveal.ts";
 import { variablesIn } from "../../hosts/javascript/graph/scopes.ts";
 
@@ -48,4 +49,9 @@ test.for([
   expect(revealed).not.toBe(code);
   expect(JSON.stringify(runInNewContext(revealed, { $muchado }))).toBe(JSON.stringify(runInNewContext(code)));
   expect(revealed.split("\n")).toHaveLength(code.split("\n").length);
+});
+
+test("a message can quote code without the insertions", () => {
+  const code = "(function (a, b) { return function () { return a + b++; }; })";
+  expect(withoutInsertions(reveal({ code, mappings: "" }, "file").code)).toBe(code);
 });

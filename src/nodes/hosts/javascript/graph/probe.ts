@@ -39,6 +39,11 @@ export function siteIn(source: string): Site | undefined {
   return id === undefined ? undefined : { id, hasCaptures: plus === "+" };
 }
 
+const INSERTED = /;if\(\$muchado\.isAsking\)return \$muchado\.tell\([^;]*;|\/\*\$\w+:\d+\+?\*\//g;
+
+/** A bare `assert(…)` quotes the code that has run. */
+export const withoutInsertions = (message: string): string => message.replaceAll(INSERTED, "");
+
 /** The calls of `import()` that have not settled. */
 export const imports = new Set<Promise<unknown>>();
 
