@@ -43,7 +43,7 @@ const ASSUMPTION_OF_PANICS =
   "a panic that the code catches, as Tokio does for its tasks, or that ends another thread, is no defect by itself";
 
 const ASSUMPTION_OF_BUILD =
-  "the harness's manifest and lock file pick the versions, patches and features that you ship, and no input of the build has changed that Cargo is not told of: a file that a macro, the linker or a build script reads, an environment variable, or a tool";
+  "the harness's manifest and lock file pick the versions, patches and features that you ship, and no input of the build has changed that Cargo is not told of: a file that a macro, the linker or a build script reads, the target of a symbolic link, an environment variable, or a tool";
 
 function build({ bin, features = [], assumptions = [], ...options }: RustProgramOptions): Built {
   const folder = folderAt(options.folder);

@@ -270,6 +270,19 @@ describe.skipIf(lacksCargo)("with Cargo", () => {
       expect(reportIn(folder)).toBe("Some(2)");
     });
 
+    test("follows an old file where the platform and the base of paths are configured", () => {
+      const [, platform] = /host: (.+)/.exec(execFileSync("rustc", ["-vV"], { encoding: "utf8" }))!;
+      const folder = packageOf({
+        ".cargo/config.toml": `[build]\ntarget = "${platform}"\ndep-info-basedir = "src"\n`,
+        "src/lib.rs": "pub const TERM: u8 = 1;",
+        "src/main.rs": reporting("small::TERM"),
+      });
+      expect(reportIn(folder)).toBe("Some(1)");
+      writeFileSync(join(folder, "src/lib.rs"), "pub const TERM: u8 = 2;");
+      utimesSync(join(folder, "src/lib.rs"), 1, 1);
+      expect(reportIn(folder)).toBe("Some(2)");
+    });
+
     test("follows a library that comes back with its old time after a build that failed", () => {
       const [library, main] = ["pub const TERM: u8 = 1;", reporting("small::TERM")];
       const folder = packageOf({ "src/lib.rs": library, "src/main.rs": main });

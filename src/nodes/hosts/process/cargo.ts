@@ -1,6 +1,6 @@
 /** Runs Cargo for one harness, so that every crate has overflow checks and debug assertions. */
 
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { toolCache } from "../../../toolchain/cache.ts";
@@ -80,6 +80,8 @@ export class Cargo {
       ...Object.fromEntries(checking),
       CARGO_TARGET_DIR: this.target,
       CARGO_BUILD_BUILD_DIR: this.target,
+      // No source lies there, so Cargo lists each by its whole path.
+      CARGO_BUILD_DEP_INFO_BASEDIR: join(this.target, "nothing"),
     };
     // These two take the place of the flags in all files.
     const hasOwnFlags = "RUSTFLAGS" in this.#env || "CARGO_ENCODED_RUSTFLAGS" in this.#env;
@@ -95,8 +97,12 @@ export class Cargo {
 
   /** Removes what was built of a package. */
   clean(id: string): void {
+    // Cargo builds for a configured platform, but cleans only for one that is named.
+    const platforms = readdirSync(this.target).filter((name) =>
+      existsSync(join(this.target, name, "debug", "deps")),
+    );
     try {
-      this.run("clean", "--quiet", "--package", specOf(id));
+      this.run("clean", "--quiet", "--package", specOf(id), ...platforms.map((name) => `--target=${name}`));
     } catch {
       // The package is no longer among the dependencies.
     }
