@@ -57,6 +57,13 @@ export function resultOf(code: AnyFunction): AnyNode | undefined {
   return last?.type === "ReturnStatement" ? (last.argument ?? undefined) : undefined;
 }
 
+/** Whether a function has statements, and not one expression or no source. It loads the parser too. */
+export function hasBlockBody(code: AnyFunction): boolean {
+  const source = sourceOf(code);
+  // A function that uses `super` or a private field cannot be parsed by itself.
+  return !source.endsWith("[native code] }") && syntaxOf(source)?.expression !== true;
+}
+
 function syntaxOf(source: string): FunctionNode | undefined {
   const { parseExpressionAt } = createRequire(import.meta.url)("acorn") as typeof import("acorn");
   // A method is an expression only within an object.

@@ -5,6 +5,8 @@
 
 import { flatteningError } from "../../../schema/drafts/collection.ts";
 import { Misread } from "../../../schema/drafts/errors.ts";
+import { entry } from "../../../schema/plain/entry.ts";
+import { hasBlockBody } from "../../../schema/plain/function-source.ts";
 import { type AnyFunction, type Patch, watch } from "./patch.ts";
 
 const FOR_EACH =
@@ -32,19 +34,7 @@ const withStatements = new Map<string, boolean>();
 /** Whether a function's returns are explicit. `(x) => (all &&= x)` returns a value only by accident. */
 function hasStatements(call: AnyFunction): boolean {
   const text = Function.prototype.toString.call(call);
-  if (!withStatements.has(text))
-    withStatements.set(text, !text.endsWith("[native code] }") && !hasExpressionBody(text));
-  return withStatements.get(text)!;
-}
-
-function hasExpressionBody(text: string): boolean {
-  let depth = 0;
-  for (let i = 0; i < text.length; i++) {
-    if ("([{".includes(text[i]!)) depth++;
-    else if (")]}".includes(text[i]!)) depth--;
-    else if (depth === 0 && text.startsWith("=>", i)) return !/^\s*\{/.test(text.slice(i + 2));
-  }
-  return false;
+  return entry(withStatements, text, () => text.endsWith("}") && hasBlockBody(call));
 }
 
 function refusingCollections(flat: AnyFunction): AnyFunction {
