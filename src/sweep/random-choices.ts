@@ -38,6 +38,7 @@ export function* randomTurns(
         : Math.max(min, Math.min(max, usual + steps[kind]));
     });
   };
+  const kindsOfRequest = switches.inputs.filter(({ kind }) => kind === "variant");
   const features = featureSets(switches, random);
   for (let seconds = 2 * MIN_SHARE_SECONDS; ; seconds = Math.min(MAX_SECONDS, 2 * seconds)) {
     yield { choice: generous(0, []), seconds: seconds / 2 };
@@ -48,6 +49,8 @@ export function* randomTurns(
       yield { choice: generous(2, []), seconds };
       continue;
     }
+    // Without further timers, far more runs fit into the time.
+    if (kindsOfRequest.length > 0) yield { choice: generous(0, kindsOfRequest), seconds };
     // Longer turns share more of their calls, and most users keep the usual options.
     if (switches.inputs.length > 0)
       for (const sizeStep of [-1, 0]) yield { choice: generous(sizeStep, switches.inputs), seconds };

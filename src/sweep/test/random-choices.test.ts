@@ -37,3 +37,10 @@ test("budgets are lowered to what a run has used, within their ranges", () => {
   const last = { used: { election: 0, nodes: 2 }, spent: { crash: 1 } };
   expect(fittedTo(axes, [4, 6, 1, 0, 2], last)).toEqual([4, 1, 1, 0, 1]);
 });
+
+test("a further kind of request also gets turns without the further timers", () => {
+  const inputs: Axis[] = [axes[2]!, { ...axes[2]!, name: "transfer", kind: "feature" }];
+  const turns = randomTurns(inputs, { inputs, options: [], properties: [] }, new Random(1));
+  const choices = new Set(Array.from({ length: 50 }, () => turns.next().value.choice.join("")));
+  expect([...choices].sort()).toEqual(["00", "10", "11"]);
+});
