@@ -153,7 +153,7 @@ export const interned = <V>(
   } = requireOptions("interned", options, ["capacity", "print", "ids"]);
   requirePrinter(print, "the print of interned", "print");
   if (ids) requireIds(ids);
-  return new JsonType(first, requireLimit("the capacity of interned", capacity), print, ids);
+  return new JsonType(first, Math.floor(requireLimit("the capacity of interned", capacity)), print, ids);
 };
 
 function requireIds<V>(ids: IdsWithin<V>): void {

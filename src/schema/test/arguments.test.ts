@@ -17,6 +17,14 @@ const type = record({
   letters: bags({ note: { body: interned({}) }, two: { body: interned({}), more: interned(0) } }, 3),
 });
 
+test("a capacity with a fraction takes no bits of the next field", () => {
+  for (const part of [list(digit, 2.5), set(range(0, 99), { capacity: 2.5 })]) {
+    const draft = new Packed(record({ part, next: digit })).draft() as { next: number };
+    Object.assign(draft, { next: 3, part: [] });
+    expect(draft.next).toBe(3);
+  }
+});
+
 describe.each<[string, () => unknown]>([
   ["packed", () => new Packed(type).draft()],
   ["open", () => new Packed(type).openDraft().draft],

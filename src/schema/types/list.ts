@@ -42,9 +42,9 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
   constructor(item: Scalar<V>, max: number) {
     super();
     this.item = stored(item);
-    this.max = max;
-    this.#length = new PackedCodes(1, max + 1);
-    this.#items = new PackedCodes(max, this.item.size);
+    this.max = Math.floor(max);
+    this.#length = new PackedCodes(1, this.max + 1);
+    this.#items = new PackedCodes(this.max, this.item.size);
   }
 
   get initial(): readonly V[] {
@@ -181,7 +181,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
         }
         $append(value) {
           ${writes(`const n = ${length};
-          if (n === ${Math.floor(max)}) ${type}.full(this.$path);
+          if (n === ${max}) ${type}.full(this.$path);
           ${encode}
           ${write("n", "code")}
           const longer = n + 1; ${resize("longer")}
@@ -213,7 +213,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
     };
     const item = (value: V): V => this.item.taken(value, `${path}.item`);
     const append = (value: V): void => {
-      if (slot.get().length === Math.floor(this.max) && !this.item.isBoundless) this.full(path);
+      if (slot.get().length === this.max && !this.item.isBoundless) this.full(path);
       slot.set([...slot.get(), item(value)]);
     };
     const draft: Omit<ListDraft<V> & Fifo<V>, typeof Symbol.iterator> = {

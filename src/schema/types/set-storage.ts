@@ -304,7 +304,7 @@ export class SortedCodes implements Storage {
       let i = n;
       while (i > 0 && ${read("(i - 1)")} > code) i--;
       ${this.#multiple ? "" : `if (i > 0 && ${read("(i - 1)")} === code) return;`}
-      if (n === ${Math.floor(this.capacity)}) overflow(this.$path, ${this.capacity});
+      if (n === ${this.capacity}) overflow(this.$path, ${this.capacity});
       for (let j = n; j > i; j--) { const moved = ${read("(j - 1)")}; ${write("j", "moved")} }
       ${write("i", "code")}
       const longer = n + 1;

@@ -280,7 +280,7 @@ function chooseStorage(item: Scalar<unknown>, capacity: number | undefined, isBa
   }
   if (!(capacity >= 0))
     throw new TypeError(`a capacity is a number from 0, such as 3, not ${show(capacity)}`);
-  const sorted = new SortedCodes(item.size, capacity, isBag);
+  const sorted = new SortedCodes(item.size, Math.floor(capacity), isBag);
   return !isBag && item.size <= sorted.bits ? new Bits(item.size) : sorted;
 }
 
