@@ -86,6 +86,9 @@ const OPTIONS = [
   ...["__stack_pointer", "__data_end", "__heap_base"].map((name) => `-Wl,--export-if-defined=${name}`),
 ];
 
+/** Before version 16, clang fills local variables with zeros only with this. */
+const ALLOWS_ZEROING = "-enable-trivial-auto-var-init-zero-knowing-it-will-be-removed-from-clang";
+
 /** Options that older compilers lack, the newest first. */
 const PRECISE = [
   // Each check gets its own trap, so the report can name its reason and line.
@@ -126,7 +129,8 @@ export function compile(sources: Sources): CompiledCode {
   const { texts, command } = compilation;
   const [moduleFile, findingsFile] = [cacheName(compilation, "wasm"), cacheName(compilation, "json")];
   const [keptModule, keptFindings] = [readCached(moduleFile), readCached(findingsFile)];
-  if (keptModule && keptFindings) return { module: keptModule, findings: JSON.parse(String(keptFindings)) };
+  if (keptModule && keptFindings && !mayReadOutside(command))
+    return { module: keptModule, findings: JSON.parse(String(keptFindings)) };
   const given = { ...compilation, texts: { ...texts, [`${LIMITS_FOLDER}/stdint.h`]: LIMITS_TEXT } };
   const { module, trees } = compileWithClang(given) ?? compileWithPackage(given);
   const findings = widthFindings({ trees, texts, options: command });
@@ -143,11 +147,20 @@ export function compileModule(sources: Sources, runtime: Runtime): Uint8Array {
   const compilation = { ...compilationOf(sources, runtime), treeCommands: [] };
   const file = cacheName(compilation, "wasm");
   const kept = readCached(file);
-  if (kept !== undefined) return kept;
+  if (kept !== undefined && !mayReadOutside(compilation.command)) return kept;
   const { module } = compileWithClang(compilation) ?? compileWithPackage(compilation);
   writeCached(file, module);
   return module;
 }
+
+const SEARCH_PATHS = ["CPATH", "C_INCLUDE_PATH", "CPLUS_INCLUDE_PATH", "LIBRARY_PATH"];
+/** An absolute path, or one that leads upwards, in an option or a macro. */
+const OUTER_PATH = /(^|^-[A-Za-z]+|[=,"<@])(\.\.|[A-Z]:)?[/\\]/;
+
+/** Whether the machine's clang may take a library or a header that the cache knows nothing of. */
+const mayReadOutside = (command: readonly string[]): boolean =>
+  (SEARCH_PATHS.some((name) => process.env[name]) || command.some((word) => OUTER_PATH.test(word))) &&
+  spawnSync("clang", ["--version"]).status === 0;
 
 function cacheName({ texts, command }: Compilation, ending: string): string {
   const key = JSON.stringify([texts, OPTIONS, PRECISE, FINDINGS_VERSION, command]);
@@ -184,7 +197,7 @@ function compilationOf(sources: Sources, runtime = ASSERTIONS): Compilation {
     options: [...macros, ...others],
     onPath: (path) => foreignFiles.add(path),
   });
-  // The compiler sees only copies of the files that were read here, so the digest covers everything that is compiled.
+  // The compiler gets copies of the files that were read here, and the digest covers those.
   const used = folders.filter(({ path }) => [...found.keys()].some((file) => file.startsWith(path + sep)));
   const folder = commonFolder([...[...found.keys()].map(dirname), ...used.map(({ path }) => path)]);
   const named = (path: string): string => relative(folder, path).split(sep).join("/") || ".";
@@ -262,8 +275,9 @@ function compileWithClang({ texts, command, treeCommands }: Compilation): Made |
       join(folder, "probe.c"),
       "#include <string.h>\nvoid *probe(void *p) { return memset(p, 0, 9); }\n",
     );
-    const known = [PRECISE, PRECISE.slice(1), []].find(
-      (more) => clang([...OPTIONS, ...more, "-o", OUT, "probe.c"]).status === 0,
+    const zeroing = command.filter((option) => option.startsWith("-ftrivial-auto-var-init"));
+    const known = [PRECISE, PRECISE.slice(1), [], [ALLOWS_ZEROING]].find(
+      (more) => clang([...OPTIONS, ...zeroing, ...more, "-o", OUT, "probe.c"]).status === 0,
     );
     if (known === undefined) return undefined;
     for (const [file, text] of Object.entries(texts)) {

@@ -8,9 +8,11 @@ import { CompileError } from "./sources.ts";
 export const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile();
 
 /** A header that the code only asks for must be there too, or other code would be compiled. */
-const NAMED_HEADER = /(?:^\s*#\s*include|__has_include\s*\()\s*(["<])([^">]+)[">]/gm;
+const NAMED_HEADER = /(?:(?:^|\*\/)\s*#\s*include|__has_include\s*\()\s*(["<])([^">]+)[">]/gm;
 const COMPUTED_HEADER = /__has_include\s*\(\s*\w/;
-const ANY_HEADER = /(["<])([\w./-]+\.(?:h|hh|hpp|inc))[">]/g;
+const INCLUDED_MACRO = /^\s*#\s*include\s+\w/m;
+const DEFINITION = /^\s*#\s*define\b.*/gm;
+const ANY_HEADER = /(["<])([\w./-]+\.(?:h|hh|hpp|inc|def))[">]/g;
 
 interface HeaderSearch {
   /** The folders of headers, besides that of the including file. The compiler provides the other headers. */
@@ -37,8 +39,11 @@ export function readWithIncludes(
   for (const path of paths) read(path);
   // Where a macro says which header the code asks for, it may be any that a file or an option names.
   for (const [path, text] of found) {
-    if (!COMPUTED_HEADER.test(text)) continue;
-    const names = [...options, ...found.values()].join("\n").matchAll(ANY_HEADER);
+    const asks = COMPUTED_HEADER.test(text);
+    if (!asks && !INCLUDED_MACRO.test(text)) continue;
+    // Such an include is often switched off, and a header that only a comment names must not change the digest.
+    const naming = [...found.values()].flatMap((one) => (asks ? one : (one.match(DEFINITION) ?? [])));
+    const names = [...options, ...naming].join("\n").matchAll(ANY_HEADER);
     for (const header of headersOf(path, names, searched)) read(header);
   }
   return found;

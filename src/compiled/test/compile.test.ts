@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
-import { codeDigest } from "../compile.ts";
+import { delimiter, join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { codeDigest, compileModule } from "../compile.ts";
 
 function digestOf({ text = "", header = "int a;", ...others }): string {
   const folder = mkdtempSync(join(tmpdir(), "muchado-"));
@@ -23,6 +23,8 @@ test.each([
   ["#include <b.h>", (folder: string) => [`-I${folder}`]],
   ['#include "b.h"', (folder: string) => ["-I", folder]],
   ["#include <b.h>", (folder: string) => ["-isystem", folder]],
+  ["/* ours */ #include <b.h>", (folder: string) => [`-I${folder}`]],
+  ["#include CONFIG", (folder: string) => ["-DCONFIG=<b.h>", `-I${folder}`]],
   ["#if __has_include(<b.h>)", (folder: string) => [`-I${folder}`]],
   ["#if __has_include(CONFIG)", (folder: string) => ["-DCONFIG=<b.h>", `-I${folder}`]],
   ["", (folder: string) => ["-include", join(folder, "b.h")]],
@@ -63,4 +65,22 @@ test("a header above a linked folder is not taken for the one beside the link", 
   writeFileSync(join(folder, "library/src/a.c"), '#include "../config.h"');
   symlinkSync(join(folder, "library/src"), join(folder, "link"), "junction");
   expect(() => codeDigest({ files: [join(folder, "link/a.c")] })).toThrow("behind a symbolic link");
+});
+
+test.skipIf(process.platform === "win32")("a library outside the sources is linked anew", () => {
+  const folder = mkdtempSync(join(tmpdir(), "muchado-"));
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmSync(folder, { recursive: true });
+  });
+  vi.stubEnv("PATH", folder + delimiter + process.env.PATH);
+  const [source, library] = [join(folder, "a.c"), join(folder, "libquorum.a")];
+  writeFileSync(source, "");
+  const clang = `#!/bin/sh\n[ "$1" = --version ] || cp "${library}" muchado-out.wasm`;
+  writeFileSync(join(folder, "clang"), clang, { mode: 0o755 });
+  const sources = { files: [source], options: [`-L${folder}`, "-lquorum"] };
+  for (const version of ["old", "new"]) {
+    writeFileSync(library, version);
+    expect(String(compileModule(sources, { texts: {}, command: [] }))).toBe(version);
+  }
 });

@@ -83,6 +83,8 @@ const ASSUMPTION_OF_JSON =
 const ASSUMPTION_OF_RUNTIME =
   "the code does the same with the versions and build tags that you ship, whatever GOMAXPROCS is, whatever `len` and `cap` say of a timer's channel, and whether or not a time has a monotonic reading";
 const ASSUMPTION_OF_C = "the memory of C holds no state of a node";
+const ASSUMPTION_OF_HEADERS =
+  "`replace` need not change a file that C or assembly includes: their compilers may read the original";
 const assumptionOfOriginal = (module: string): string =>
   `the original ${module} does the same as the library's replacement for it: the harness's go.mod lacks that \`replace\` line`;
 
@@ -94,7 +96,9 @@ function built(options: GoProgramOptions): Built {
   refuseStaleVendor(packages, go.moduleFolder);
   const editable = packages.filter(isEditable);
   const libraries = packages.flatMap(librariesOf);
-  const texts = [...replacedIn(editable.flatMap(filesOf), replace), ...(goroutines ? runtimeTexts(go) : [])];
+  const replaced = [...replacedIn(editable.flatMap(filesOf), replace)];
+  const changesOtherCode = replaced.some(([file]) => !file.endsWith(".go"));
+  const texts = [...replaced, ...(goroutines ? runtimeTexts(go) : [])];
   const { path, digest } = build(go, packages, new Map(texts));
   // A harness without these options keeps the digest that its certificates have.
   const choices = goroutines || flags.length > 0 ? [{ goroutines, flags }] : [];
@@ -112,6 +116,7 @@ function built(options: GoProgramOptions): Built {
       ASSUMPTION_OF_RUNTIME,
       ASSUMPTION_OF_JSON,
       ...(packages.some(usesC) ? [ASSUMPTION_OF_C] : []),
+      ...(changesOtherCode ? [ASSUMPTION_OF_HEADERS] : []),
       ...go.lostReplacements(packages).map(assumptionOfOriginal),
       ...assumptions,
     ],

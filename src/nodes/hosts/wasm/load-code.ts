@@ -25,6 +25,13 @@ export interface LoadedCode {
 const IS_AS_LINKED =
   "the module exports __data_end, or no tool has rewritten its data since it was linked, as one that initialises it in advance does";
 
+const COPIES_SUFFICE =
+  "copies of the sources, and of the headers that they name in plain #include lines, compile as the originals do; and no other input of the compiler has changed since the last build, checkpoint or certificate";
+const ASSERTIONS_HOLD = "no assertion would fail: NDEBUG is defined, which turns them off whatever its value";
+
+const lacksAssertions = ({ defines = {}, options = [] }: Sources): boolean =>
+  "NDEBUG" in defines || options.some((option) => /^(-D)?NDEBUG\b/.test(option));
+
 /** @throws HostError if the file cannot be read, the sources do not compile, or there is no compiler */
 export function loadCode(code: Code): LoadedCode {
   if (code instanceof Uint8Array)
@@ -34,7 +41,12 @@ export function loadCode(code: Code): LoadedCode {
     const files = sourceFiles(code);
     const runtime = runtimeFor(code, files);
     const module = compileModule(code, runtime);
-    return { module, digest: codeDigest(code, runtime), files };
+    return {
+      module,
+      digest: codeDigest(code, runtime),
+      files,
+      assumptions: [COPIES_SUFFICE, ...(lacksAssertions(code) ? [ASSERTIONS_HOLD] : [])],
+    };
   } catch (error) {
     throw error instanceof CompileError ? new HostError(error.message) : error;
   }
