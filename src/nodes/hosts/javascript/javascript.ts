@@ -132,11 +132,12 @@ function build(setup: Setup): BuiltHarness {
     ...code,
     assumptions: [
       hasDump ? `${DUMP_IS_WHOLE}, and ${UNSHARED}` : `${UNSHARED}, and ${NONE_UNSEEN}`,
+      "no file that a call loads changes another's variables as it loads, and nodes change none in a file with a top-level `return` or with `import … assert`",
       "other random numbers, process ids and clock readings than the host's lead to no other behaviour: a node's clock stands still until it first reads it, and neither garbage collection, free memory nor load has a say",
       "ticks, promises, immediates and timers without a delay run before a node's next input, and it does not matter which of these kinds comes first",
       "no time passes between two inputs unless the harness advances the clock, so a short timer fires before a longer one that an earlier input has set",
       "other timers run only when the harness fires them, their order within a millisecond and the drift of intervals do not matter, nor that no promise runs between two `env.fire` of one handler, none matters that a module sets as it loads, and native code calls nothing back later",
-      "the code does the same in plain Node, where packages need not load before the files outside node_modules, a script among those need not be in strict mode, the console formats its arguments, clocks and random functions check all theirs and their `this`, Buffers are pooled and not zeroed, timers keep their async context, `refresh` revives no cleared timer, `clearTimeout` and `clearImmediate` cancel only their own kind, and no bundler renames a class or picks a package's `module` export",
+      "the code does the same in plain Node, where packages need not load before the files outside node_modules, a script among those need not be in strict mode, an ES module lacks `require` and `__dirname`, the console formats its arguments, clocks and random functions check all theirs and their `this`, Buffers are pooled and not zeroed, timers keep their async context, `refresh` revives no cleared timer, `clearTimeout` and `clearImmediate` cancel only their own kind, and no bundler renames a class or picks a package's `module` export",
       "storage that a node awaits answers before its next input, unless the harness makes it wait for `env.storeLater` or a timer; storage and the network copy a value at once, and an object that it holds twice becomes two",
       "it is no defect by itself if a handler awaits for ever, as on an `env.call`, which never fails, or if observed values differ only in their class or in a field that is `undefined`",
       ...(LOADS_BY_CALLS.test(readFileSync(bundleOf(setup), "utf8")) ? [BEARS_BUNDLING] : []),

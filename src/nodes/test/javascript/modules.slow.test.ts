@@ -25,6 +25,16 @@ test("a harness that replaces console.log hears what a package logs", () => {
   expect(() => host.run([start(), message("warn")])).toThrow("lost an entry");
 });
 
+test("a package that a call loads stays as it has set itself up", () => {
+  const host = hostOf({
+    "harness.js": harnessOf("", 'next: () => require("late").next()'),
+    "node_modules/late/index.js": 'module.exports = require("./counter.js"); module.exports.next();',
+    "node_modules/late/counter.js": COMMON_COUNTER,
+  });
+  for (let node = 0; node < 2; node++)
+    expect(host.run([start(), message("next")])).toMatchObject({ effects: [{ message: 2 }] });
+});
+
 describe("each node has its own variable, which its dump shows,", () => {
   const host = hostOf({
     "harness.js": harnessOf(
@@ -259,6 +269,7 @@ packages: () => cached() + typeof util.parseArgs,`,
     expect(repeat("packages")).not.toThrow();
     expect(host.prepare!().assumptions).toEqual([
       expect.stringMatching(/^nodes change no module-level or global object, and keep no state where/),
+      expect.stringMatching(/^no file that a call loads/),
       expect.stringMatching(/random numbers, process ids and clock/),
       expect.stringMatching(/immediates .* which of these kinds comes first/),
       expect.stringMatching(/^no time passes between two inputs/),

@@ -12,7 +12,7 @@ interface Variable {
   readonly id: string;
   readonly read: () => unknown;
   readonly write: (value: unknown) => void;
-  readonly first: unknown;
+  first: unknown;
 }
 
 /**
@@ -22,6 +22,8 @@ interface Variable {
 export class ModuleState {
   readonly #origins: Map<unknown, number | string>;
   readonly #variables: Variable[] = [];
+  /** Those of the files that the current `require` has loaded. The files that require them may still set them up. */
+  readonly #unsettled: Variable[] = [];
   readonly #ofNode = new NodeObjects();
   /** Whether the harness has loaded. Later files come in any order, so they must not name what Node shares among them. */
   readonly #isLate: boolean = false;
@@ -39,6 +41,8 @@ export class ModuleState {
       if (enumerable) this.#reach([name, value]);
     this.#isLate = true;
     modules.onExport = (exported) => {
+      if (modules.loading.length === 0)
+        for (const one of this.#unsettled.splice(0)) one.first = readSafely(one.read);
       this.#ofNode.update();
       this.#reach(exported, exported[1]);
     };
@@ -55,6 +59,7 @@ export class ModuleState {
   }
 
   restore(): void {
+    this.#unsettled.length = 0;
     for (const { write, first } of this.#changed()) write(first);
   }
 
@@ -94,9 +99,12 @@ export class ModuleState {
   }
 
   #add(file: string, accessors: readonly Accessor[]): void {
-    for (const [i, [read, write]] of accessors.entries())
-      if (write !== undefined)
-        this.#variables.push({ id: `${file}:${i}`, read, write, first: readSafely(read) });
+    for (const [i, [read, write]] of accessors.entries()) {
+      if (write === undefined) continue;
+      const variable = { id: `${file}:${i}`, read, write, first: readSafely(read) };
+      this.#variables.push(variable);
+      if (modules.loading.length > 0) this.#unsettled.push(variable);
+    }
     // Files that calls load come in any order.
     this.#variables.sort((a, b) => Number(a.id > b.id) - Number(a.id < b.id));
   }
