@@ -18,7 +18,7 @@ import { outerWriteIn } from "../code/outer-writes.ts";
 import { type RealFunction, type Reflection, reflect } from "../code/reflection.ts";
 import type { CodeLocation } from "../values/execution.ts";
 
-/** One side of an operator, one argument of a call, one item of an array, or what a branch tests. */
+/** One side of an operator, one argument of a call, one item of an array, an index, or what a branch tests. */
 export interface Operand {
   readonly place: CodeLocation;
   readonly side: number;
@@ -159,6 +159,8 @@ function outerValuesOf({ syntax, scopes }: Reflection): Map<string, unknown> {
 
 function operandsOf(node: AnyNode): readonly (AnyNode | null)[] {
   if (node.type === "BinaryExpression") return [node.left, node.right];
+  if (node.type === "LogicalExpression") return [node.left];
+  if (node.type === "MemberExpression" && node.computed) return [node.property];
   if (node.type === "ArrayExpression") return node.elements;
   if (node.type === "IfStatement" || node.type === "ConditionalExpression") return [node.test];
   if (node.type === "SwitchStatement") return [node.discriminant];

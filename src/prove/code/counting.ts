@@ -62,7 +62,7 @@ export function counting({ init, test, update, body }: ForStatement, scope: Scop
   if (!(floor(limit) instanceof Term)) return undefined;
   const [start, end] = [integer(scope.find(id.name).value), endAt(limit)];
   if (Math.abs((end.literal as number) - (start.literal as number)) <= MAX_UNROLLED) return undefined;
-  noteUnwatched([scope.surroundings.placeOf(first)]);
+  noteUnwatched([first, ...conjunctionsIn(test!)].map(scope.surroundings.placeOf));
 
   const at = (position: Value): Scope => {
     const inner = new Scope(scope);
@@ -98,6 +98,11 @@ export function counting({ init, test, update, body }: ForStatement, scope: Scop
     },
   };
 }
+
+const conjunctionsIn = (test: Expression): Expression[] =>
+  test.type === "LogicalExpression" && test.operator === "&&"
+    ? [test, ...[test.left, test.right].flatMap(conjunctionsIn)]
+    : [];
 
 function stepOf(update: Expression | null | undefined, name: string): number | undefined {
   const isCounter = (node: { type: string; name?: string }): boolean =>

@@ -87,7 +87,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
       return operate(node.operator, left, right);
     }
     case "LogicalExpression":
-      return logical(node.operator, part(node.left), {
+      return logical(node.operator, tested(node, node.left, scope), {
         place: scope.surroundings.placeOf(node.right),
         value: () => part(node.right),
       });
@@ -122,7 +122,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
   }
 }
 
-/** Evaluates what an `if`, a `?:` or a `switch` tests. */
+/** Evaluates what decides on a branch or an item: a test, the left side of `&&`, or an index. */
 export function tested(owner: Node, test: Expression, scope: Scope): Value {
   const value = evaluate(test, scope);
   scope.visit(owner);
@@ -228,11 +228,12 @@ function chain(node: Expression, scope: Scope, rest: (value: Value, self?: Value
   });
 }
 
-function keyIn({ property, computed }: MemberExpression, scope: Scope): Value {
+function keyIn(node: MemberExpression, scope: Scope): Value {
+  const { property, computed } = node;
   const key =
     property.type === "Identifier" && !computed
       ? literal(property.name)
-      : evaluate(property as Expression, scope);
+      : tested(node, property as Expression, scope);
   scope.visit(property);
   return key;
 }

@@ -158,7 +158,7 @@ const OBJECT = functions("Object", {
     (value) =>
       distribute(value, (one) => {
         if (one instanceof Fields && one.onAbsence) refuse("a body cannot freeze its parameters");
-        if (one instanceof Compound) return one.frozen();
+        if (one instanceof Compound) return one.frozenByModel();
         return one instanceof Thing && !(one instanceof Callable)
           ? refuse(`a proof cannot freeze ${one.noun}`)
           : one;
@@ -182,7 +182,7 @@ const JSON_FUNCTIONS = functions("JSON", {
     "value nothing? number?",
     (value, replacer, indent) => {
       if (replacer !== undefined && replacer !== null) refuse("a proof cannot follow a replacer");
-      requirePrintable(value);
+      for (const given of [value, indent]) requirePrintable(given);
       return distribute(value, (one) => {
         if (["undefined", "function"].includes(typeOf(one))) return undefined;
         return indent === undefined ? stringified(one) : FILLED;

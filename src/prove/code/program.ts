@@ -71,6 +71,8 @@ export class Program {
 
   #objectValue(real: object): Value {
     if (hasProxy(real)) return new Opaque("a proxy", typeof real);
+    if (Symbol.isConcatSpreadable in real)
+      refuse("a proof cannot follow an object with Symbol.isConcatSpreadable");
     if (types.isBoxedPrimitive(real)) return new Opaque("a boxed value");
     if (typeof real === "function") return new Closure(() => this.#open(real as RealFunction));
     const fields = Object.getOwnPropertyDescriptors(real);
@@ -116,10 +118,7 @@ export class Program {
         if (reflection.isHidden(name))
           refuse(`a proof cannot tell whether ${name} is the function around this one: rename that`);
         if (scope && scope[name] === undefined && reflection.mayBeUnset(name)) execution.doubts.add("unset");
-        return new Cell(
-          scope && name !== "arguments" ? this.valueOf(scope[name]) : globalNamed(name),
-          ANCIENT,
-        );
+        return new Cell(scope ? this.valueOf(scope[name]) : globalNamed(name), ANCIENT);
       },
       placeOf: reflection.placeOf,
       close: (syntax, scope) => new Closure(() => ({ syntax, scope })),

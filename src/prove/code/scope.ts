@@ -55,6 +55,8 @@ export class Scope {
   }
 
   find(name: string): Cell {
+    // Outside strict mode a variable can have that name, and an inner function hides it.
+    if (name === "arguments") refuse("a proof cannot follow arguments: write (...given)");
     if (!this.#cells.has(name)) return this.#parent?.find(name) ?? this.surroundings.find(name);
     const path = this.#skippable.get(name);
     if (path !== undefined) hazard("limit", not(path), `a jump has skipped the declaration of ${name}`);

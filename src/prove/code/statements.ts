@@ -81,7 +81,8 @@ export function runBody(body: BlockStatement, scope: Scope): Value {
 /** Hides the outer variables that the statements of a block declare again. */
 function reserve(statements: readonly Statement[], scope: Scope): void {
   for (const one of statements) {
-    if (one.type === "LabeledStatement") reserve([one.body], scope);
+    if (one.type === "LabeledStatement" && /^(Labeled|Function)/.test(one.body.type))
+      refuse("a proof cannot follow a label on a function or on another label");
     if (one.type === "ClassDeclaration" || one.type === "FunctionDeclaration") scope.reserve(one.id);
     if (one.type !== "VariableDeclaration") continue;
     for (const { id } of one.declarations) scope.reserve(id, { isConstant: one.kind === "const" });

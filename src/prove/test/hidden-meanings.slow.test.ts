@@ -113,6 +113,21 @@ test.for([
   expect((await check(acting(statements!), before)).summary.steps).toBeGreaterThan(0);
 });
 
+test.for([
+  ["const a = Array(2); a[0] = [].every; s.isOn = a[0](Boolean);", "built-in function in new Array"],
+  ["const a = { v: 0 }, r = s.isOn ? a : { v: 0 }; a.v = 1; Object.freeze(r); a.v = 2;", "in place"],
+  ["const q = []; for (const i of id.values()) { q.push(); Object.freeze(q); }", "within a loop"],
+  ["s.isOn = [].concat(spreadable).length === 0;", "isConcatSpreadable"],
+  ["JSON.stringify(1, null, boxed);", "into a string"],
+  ["s.isOn = labelled();", "label on a function"],
+  ["s.isOn = shadowed() !== false;", "follow arguments"],
+])("%s is refused", async ([statements, message]) => {
+  const before = `const boxed = Object(1), spreadable = Object.assign(() => {}, { [Symbol.isConcatSpreadable]: true });
+    const labelled = new Function("{ function g() { return false; } return g(); l: function g() { return true; } }");
+    const shadowed = new Function("const arguments = false; return (function () { return arguments; })();");`;
+  await expect(check(acting(statements!), before)).rejects.toThrow(message);
+});
+
 describe("a misreading that changes no result shows in the operands", () => {
   // The formulas take `[1][-7]` for undefined.
   beforeEach(() => {
@@ -125,6 +140,7 @@ describe("a misreading that changes no result shows in the operands", () => {
   test.for([
     "const { hit } = rules; hit();",
     "rules.own();",
+    "[1][-7] && s.isOn;",
     "nested.rules.hit();",
     "table[0]();",
     "for (const hit of table) hit();",

@@ -34,6 +34,15 @@ export abstract class Compound extends Thing {
     return this;
   }
 
+  /** `Object.freeze`.  @throws Unprovable if some change would not notice it */
+  frozenByModel(): this {
+    this.noteUse();
+    const isOlderThanLoop = (one: Compound): boolean => Journal.around(one.birth) !== undefined;
+    if (!this.#isFrozen && !this.isStored && (this.#aliases ?? [this]).some(isOlderThanLoop))
+      refuse(`a proof cannot freeze ${this.noun} within a loop unless that has made it`);
+    return this.frozen();
+  }
+
   /** Notes that it stands for one of two others. */
   protected chosenFrom(one: Compound, other: Compound): this {
     const isFixed = (some: Compound): boolean =>

@@ -2,13 +2,13 @@
 
 import { type Term, ZERO } from "../../logic/term.ts";
 import { assignItem, withoutHoles } from "../../loops/item-writes.ts";
-import { instanceOf, methods } from "../../values/built-in.ts";
+import { BuiltIn, instanceOf, methods } from "../../values/built-in.ts";
 import type { Callable } from "../../values/callable.ts";
-import { noteExtent } from "../../values/execution.ts";
+import { noteExtent, refuse } from "../../values/execution.ts";
 import { asRead, HOLE, List, type Listed } from "../../values/list.ts";
 import { interval } from "../../values/segment.ts";
 import { SingleUse } from "../../values/single-use.ts";
-import { integer, Opaque, type Value } from "../../values/value.ts";
+import { casesOf, integer, Opaque, type Value } from "../../values/value.ts";
 import { arrayMethod, readArray } from "../array-methods.ts";
 
 export function positions(length: Term): List {
@@ -46,6 +46,9 @@ export class Holes extends Opaque implements Listed {
   }
 
   override write(key: Term, value: Value): void {
+    // As an item, a method could be called on the holes without being asked for by name.
+    if (casesOf(value).some((one) => one.value instanceof BuiltIn))
+      refuse("a proof cannot follow a built-in function in new Array(…)");
     assignItem(this.#byItems(), integer(key), value);
   }
 
