@@ -96,9 +96,13 @@ function objectionToElection(
   if (committedBy === undefined || term <= committed.at(-1)!.term) return undefined;
   const unseen = forgotten.filter(({ hasCommitted, count }) => hasCommitted && count <= log.length);
   const committers = [...committedBy, ...unseen.map(({ members }) => members)];
-  if (acted.some((one) => committers.some((other) => quorumsOverlap(one, other, neededWith(quorum)))))
-    return undefined;
-  return `${showOwner(node)} wins term ${term} among the voters ${showMembers(acted[0]!)}, but index ${committed.length} was committed among ${showMembers(committedBy[0]!)}, and their quorums need not share a node (Adore's R1)`;
+  // Without voters there is no quorum, and so none that could miss another.
+  const hasVoters = ({ voters }: Members): boolean => voters.length > 0;
+  const [electing, committing] = [acted.filter(hasVoters), committers.filter(hasVoters)];
+  const meetsCommit = (one: Members): boolean =>
+    committing.some((other) => quorumsOverlap(one, other, neededWith(quorum)));
+  if (committing.length === 0 || electing.some(meetsCommit)) return undefined;
+  return `${showOwner(node)} wins term ${term} among the voters ${showMembers(electing[0] ?? acted[0]!)}, but index ${committed.length} was committed among ${showMembers(committing[0]!)}, and their quorums need not share a node (Adore's R1)`;
 }
 
 interface Change {

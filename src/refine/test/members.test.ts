@@ -84,6 +84,12 @@ test("an election may rest on an interrupted commit, if the winner holds it", ()
   expect(objection({ members: JOINT, count: 2 })).toContain("R1");
 });
 
+test("a node that has lost its voters may not elect itself", () => {
+  const lost = observe(led([1, 1, THREE]), { nodes: [[1, { term: 1, members: { voters: [] } }]] });
+  const alone = { term: 2, leads: true, log: logOf(1), members: { voters: [1] } };
+  expect(observe(lost, { nodes: [[1, alone]] }).wrong["refines-ado"]).toContain("among the voters {n2}");
+});
+
 test("a quorum is one of the voters, and of both sets if they are joint", () => {
   const objection = (members: object, holders: readonly number[]) => {
     const nodes = FIVE.voters.map((at) => ({ log: logOf(holders.includes(at) ? 1 : 0) }));
