@@ -132,7 +132,7 @@ function build(setup: Setup): BuiltHarness {
     ...code,
     assumptions: [
       hasDump ? `${DUMP_IS_WHOLE}, and ${UNSHARED}` : `${UNSHARED}, and ${NONE_UNSEEN}`,
-      "no file that a call loads changes another's variables as it loads, and nodes change none in a file with a top-level `return` or with `import … assert`",
+      "no behaviour depends on when or how often a file loads, or on a package's module-level variable that changes once the harness has loaded: some of those cannot be kept apart for each node",
       "other random numbers, process ids and clock readings than the host's lead to no other behaviour: a node's clock stands still until it first reads it, and neither garbage collection, free memory nor load has a say",
       "ticks, promises, immediates and timers without a delay run before a node's next input, and it does not matter which of these kinds comes first",
       "no time passes between two inputs unless the harness advances the clock, so a short timer fires before a longer one that an earlier input has set",

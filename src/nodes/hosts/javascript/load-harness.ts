@@ -7,7 +7,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { isEngineFile, packageFolder } from "../../../model/stack.ts";
 import { HostError } from "../host.ts";
 import { keepNotes } from "./graph/notes.ts";
-import { installProbe, modules, noteExports } from "./graph/probe.ts";
+import { drained, installProbe, modules, noteExports } from "./graph/probe.ts";
 import { asHarness, type Harness } from "./harness.ts";
 import { Places } from "./places.ts";
 import { portableName, type RevealedFiles, revealFile } from "./reveal-file.ts";
@@ -54,6 +54,8 @@ export async function loadHarness(setup: Setup, onIo?: OnIo): Promise<Loaded> {
       throw new HostError(`${file} needs the package ${missing}: run \`npm install ${missing}\``);
     throw new HostError(`${file} could not be loaded: ${new Places(setup).describe(error)}`);
   });
+  // What modules have begun would otherwise count as the first node's work, and be undone.
+  if (onIo !== undefined) await drained();
   endLoading();
   // The exports of a CommonJS file are the default export of its bundle.
   const harness = asHarness(exports.node ?? exports.default?.node, file);

@@ -6,7 +6,7 @@ import type { Blame } from "./blame.ts";
 import type { Dumps } from "./graph/dumps.ts";
 import type { ModuleObjects } from "./graph/module-objects.ts";
 import type { ModuleState } from "./graph/module-state.ts";
-import { imports, withoutInsertions } from "./graph/probe.ts";
+import { drained, withoutInsertions } from "./graph/probe.ts";
 import type { Harness } from "./harness.ts";
 import { NodeEnv, type Start, startsIn } from "./node-env.ts";
 import type { Places } from "./places.ts";
@@ -27,12 +27,6 @@ export interface Shared {
 
 /** A failure of the node, or a mistake of the harness. */
 export type Trouble = { readonly failure: string } | { readonly error: string };
-
-/** Taken before the harness is loaded, which replaces it. */
-const realImmediate = setImmediate;
-
-/** Resolves when no microtask and no tick is left. */
-const drained = (): Promise<void> => new Promise((resolve) => realImmediate(resolve));
 
 /** A call that runs more immediates and timers than this counts as endless. */
 const MAX_TURNS = 20_000;
@@ -211,7 +205,6 @@ export class RunningNode {
     for (let turns = 0; ; turns++) {
       attempt(task).catch((thrown) => this.fail(thrown));
       await drained();
-      while (imports.size > 0) await Promise.all(imports).then(drained);
       const timer = this.trouble === undefined ? clock.next() : undefined;
       if (timer === undefined) return;
       task = () => clock.fire(timer);

@@ -75,7 +75,7 @@ const ASSUMPTIONS_OF_GOROUTINES = [
   "one order of goroutines, select cases and maps is explored within an input, without preemption, and other orders and random numbers lead to no other behaviour",
   "timers expire only when the harness fires them, each after a long time and while it is awaited, no time passes otherwise, a restart sets the clock back, and of a time it only matters whether it is past, now or future",
   "the timers of one Fire expire one by one, the shortest delay first, as if all were set at once, or in any one order after IgnoreDelays; no other order matters, nor a delay that only a timer keeps, nor an input or a new timer between two of them",
-  "it is no defect by itself if a method ends by runtime.Goexit, or if any goroutine but that of an input blocks for ever",
+  "it is no defect by itself if a method ends by runtime.Goexit, or if any goroutine but that of an input blocks for ever, even that of a `Respond`",
 ];
 const ASSUMPTION_OF_DUMP = `${DUMP_IS_WHOLE}, no \`sync.Map\` is copied, and no string or pointer that is made with \`unsafe\` shares memory with other data or reaches beyond its type`;
 const ASSUMPTION_OF_JSON =

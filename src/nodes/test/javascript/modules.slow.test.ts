@@ -35,6 +35,13 @@ test("a package that a call loads stays as it has set itself up", () => {
     expect(host.run([start(), message("next")])).toMatchObject({ effects: [{ message: 2 }] });
 });
 
+test("what a module sets up after an await, as it loads, stays for all nodes", () => {
+  const head = 'let quorum = 2; import("./fast.js").then(() => process.nextTick(() => { quorum = 1; }));';
+  const host = hostOf({ "harness.js": harnessOf(head, "ask: () => quorum"), "fast.js": "" });
+  for (let node = 0; node < 2; node++)
+    expect(host.run([start(), message("ask")])).toMatchObject({ effects: [{ message: 1 }] });
+});
+
 describe("each node has its own variable, which its dump shows,", () => {
   const host = hostOf({
     "harness.js": harnessOf(
@@ -269,7 +276,7 @@ packages: () => cached() + typeof util.parseArgs,`,
     expect(repeat("packages")).not.toThrow();
     expect(host.prepare!().assumptions).toEqual([
       expect.stringMatching(/^nodes change no module-level or global object, and keep no state where/),
-      expect.stringMatching(/^no file that a call loads/),
+      expect.stringMatching(/how often a file loads/),
       expect.stringMatching(/random numbers, process ids and clock/),
       expect.stringMatching(/immediates .* which of these kinds comes first/),
       expect.stringMatching(/^no time passes between two inputs/),

@@ -47,6 +47,16 @@ export const withoutInsertions = (message: string): string => message.replaceAll
 /** The calls of `import()` that have not settled. */
 export const imports = new Set<Promise<unknown>>();
 
+/** The global one is replaced later. */
+const realImmediate = setImmediate;
+const nextTurn = (): Promise<void> => new Promise((resolve) => realImmediate(resolve));
+
+/** Resolves when no microtask, no tick and no `import()` is left. */
+export async function drained(): Promise<void> {
+  await nextTurn();
+  while (imports.size > 0) await Promise.all(imports).then(nextTurn);
+}
+
 function trackImport(module: Promise<unknown>): Promise<unknown> {
   const forget = (): boolean => imports.delete(settled);
   const settled = module.then(forget, forget);
