@@ -33,6 +33,9 @@ const [OPERAND, FUNCTION, OWNER] = ["$$operand", "$$function", "$$owner"];
 /** Built-in methods that only call a function which they get. Other code may compare it, and must not get a copy. */
 const CALLING = /^(every|some|find\w*|filter|map|flatMap|forEach|reduce\w*|sort|toSorted|count|from)$/;
 
+/** How deep within arrays and objects helpers are sought. */
+const MAX_TABLE_DEPTH = 16;
+
 export class WatchedCode {
   readonly #watcher: Watcher;
   readonly #copies = new Map<RealFunction, RealFunction>();
@@ -99,7 +102,7 @@ export class WatchedCode {
   #compiled(real: Reflection, original: RealFunction): RealFunction {
     const [outer, isCallerOfModel] = [outerValuesOf(real), isOfModel(real)];
     if (real.syntax.id) outer.set(real.syntax.id.name, original);
-    for (const value of outer.values()) this.#noteOuter(value, isCallerOfModel);
+    for (const value of outer.values()) this.#noteOuter(value, isCallerOfModel ? MAX_TABLE_DEPTH : 0);
     const { source, hooks } = watchedSource(real);
     const onOperand = (hook: number, value: unknown): unknown => {
       this.#watcher(hooks[hook]!, value, false);
@@ -119,11 +122,11 @@ export class WatchedCode {
     return typeof made === "function" ? made : (Object.values(made)[0] as RealFunction);
   }
 
-  #noteOuter(value: unknown, isDeep: boolean): void {
-    const isType = value instanceof Scalar || value instanceof Place;
-    if (Object(value) !== value || isType || this.#outer.has(value)) return;
+  #noteOuter(value: unknown, depth: number): void {
+    if (value === null || (typeof value !== "object" && typeof value !== "function")) return;
+    if (value instanceof Scalar || value instanceof Place || this.#outer.has(value)) return;
     this.#outer.add(value);
-    if (isDeep) for (const part of contentsOf(value as object)) this.#noteOuter(part, true);
+    if (depth > 0) for (const part of contentsOf(value)) this.#noteOuter(part, depth - 1);
   }
 
   /** Stands in for the owner of a method, until that is called. */
@@ -167,10 +170,11 @@ function operandsOf(node: AnyNode): readonly (AnyNode | null)[] {
   return "arguments" in node ? node.arguments : [];
 }
 
-/** It calls no getter. */
+/** It calls no getter of an object. */
 function contentsOf(table: object): Iterable<unknown> {
   if (typeof table === "function" || types.isProxy(table) || types.isModuleNamespaceObject(table)) return [];
-  if (table instanceof Map || table instanceof Set) return table.values();
+  if (ArrayBuffer.isView(table)) return [];
+  if (Array.isArray(table) || table instanceof Map || table instanceof Set) return table.values();
   return Object.values(Object.getOwnPropertyDescriptors(table)).map(({ value }) => value);
 }
 
