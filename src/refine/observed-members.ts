@@ -77,8 +77,10 @@ function committersOf(
   own: readonly Members[],
 ): readonly Members[] {
   if (leads) return own;
+  const first = committed.at(-1)!.term;
+  // A learner of Paxos may show no term of its own.
   const ofLeaders = rounds
-    .filter(({ round }) => committed.at(-1)!.term <= round && round <= term)
+    .filter(({ round }) => first <= round && round <= Math.max(first, term))
     .flatMap(({ owner }) => (owner === node ? own : (configurations[owner] ?? [])));
   const left = forgotten.filter(({ count }) => count >= committed.length).map(({ members }) => members);
   return [...(ofLeaders.length > 0 ? ofLeaders : own), ...left];

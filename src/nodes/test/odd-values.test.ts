@@ -43,7 +43,7 @@ test.for([
     observe: (self) => self,
   });
   const { remarks } = await check(modelOf(host));
-  expect(remarks!.some((one) => one.includes("keeps Adore's R2 and R3"))).toBe(isNamed);
+  expect(remarks!.some((one) => one.includes("leaders keep Adore's rules"))).toBe(isNamed);
 });
 
 test("a change of members counts although a crash interrupts its call", async () => {
@@ -212,7 +212,7 @@ test("a leader is named that changes its members and its term as it steps down",
     },
     observe: (self) => self,
   });
-  expect((await check(modelOf(host))).remarks!.join()).toContain("steps down in the same call");
+  expect((await check(modelOf(host))).remarks!.join()).toContain("starts or deposes it");
 });
 
 test("a failure whose text has a time violates no-trap", async () => {

@@ -20,10 +20,8 @@ const COMMITS_NO_VALUE =
 const NO_OP_IS_NO_VALUE = `an entry with the value "${NO_OP}" equals one without a value`;
 const VOTERS_OF_FORMER_LEADERS =
   "a node that has led a term takes up no wrong voters once it has stopped leading, as after a restart: they count as those of that term's leader";
-const LEAVES_SAFELY =
-  "a change of members is safe if its leader steps down in the same call: Adore's rules are not tested there";
 const CHANGE_IS_SAFE =
-  "a leader keeps Adore's R2 and R3 where it acts on a change of members later than it appends it, or in a call that starts it, also commits or first appends another entry, or that a crash interrupts: only a loss of data would show a breach there";
+  "leaders keep Adore's rules and commit among the right voters, from the point where one acts on a change of members later than it appends it, or in a call that starts or deposes it, also commits or appends another entry, or that a crash interrupts: a breach may then show only as a loss of data";
 const DEPOSED_IS_SAFE =
   "a deposed leader keeps Adore's R2 and R3 once a later one has committed as many entries as it holds: only a loss of data would show a breach there";
 const ANSWERS_EARLY =
@@ -73,8 +71,9 @@ export function blindSpots(
     ...(reached.some(listsFewerThanCompacted) ? [SNAPSHOT_IS_WHOLE] : []),
     ...(commitsOnlyNoOps(reached) ? [COMMITS_NO_VALUE] : []),
     ...([NO_OP, null].every((value) => reached.some((one) => holds(one, value))) ? [NO_OP_IS_NO_VALUE] : []),
-    ...(changes.some(stepsDown) ? [LEAVES_SAFELY] : []),
-    ...(changes.some((one) => escapesRules(one) || (canCrash && one.after.leads)) ? [CHANGE_IS_SAFE] : []),
+    ...(changes.some((one) => stepsDown(one) || escapesRules(one) || (canCrash && one.after.leads))
+      ? [CHANGE_IS_SAFE]
+      : []),
     ...(changesWhenOvertaken(changes, reached) ? [DEPOSED_IS_SAFE] : []),
     ...(canCrash && all.some((call) => tellsEarly(stepOf(call), world)) ? [ANSWERS_EARLY] : []),
     ...(!canCrash && hasStore ? [READS_BACK] : []),

@@ -64,6 +64,11 @@ test("a commit that a follower shows first is judged by its leader's voters, and
   expect(after.committedBy).toEqual([FOUR]);
 });
 
+test("so is one that a learner without a term shows first", () => {
+  const learner = { term: 0, log: logOf(1), committed: 1, members: { voters: [0] } };
+  expect(observe(led([1, 0, THREE]), { nodes: [[3, learner]] }).committedBy).toEqual([THREE]);
+});
+
 test("the voters of an interrupted call count for no more than it has committed", () => {
   const before = observe(led([3, 1, FOUR]), { nodes: [], interrupted: [{ members: THREE, count: 2 }] });
   const showing = (committed: number): Observed =>
