@@ -189,7 +189,9 @@ export class TranslationCheck {
       ({ way }) => way.place.isOfModel() && way.visits.some(({ origin }) => origin !== "system"),
     );
     const rare = all.filter(({ way }) => isRareWay(way));
-    for (const one of rare) one.trial.vary(one, effort * Math.min(VARYING.each, 1 / rare.length));
+    const steps = effort * Math.min(VARYING.each, 1 / rare.length);
+    // One sample is often the witness of many ways, and its first variations go most of them.
+    for (const one of rare) one.trial.vary(one, isRareWay(one.way) ? steps : VARYING.common * steps);
     const end = stepsTaken() + VARYING.common * effort;
     for (const one of all.toReversed())
       if (!rare.includes(one) && stepsTaken() < end) one.trial.vary(one, effort * VARYING.each);

@@ -28,12 +28,17 @@ export interface Reflection extends Pick<FunctionFacts, "scopes" | "isInWith"> {
 /** The inspector copies all of the engine's variables for each of its functions. Those that they read stay as they are. */
 const ofEngine = new WeakMap<RealFunction, FunctionFacts>();
 
+/** Each size of a model has new functions with the same texts. */
+const parsedTexts = new Map<string, NonNullable<ReturnType<typeof parse>> | null>();
+const MAX_PARSED_TEXTS = 2000;
+
 /** `undefined` for a class, and for a function without source. */
 export function reflect(code: RealFunction): Reflection | undefined {
   // Blanks in place of the audit's probes keep the columns.
   const text = sourceOf(code, (length) => " ".repeat(length));
-  const parsed = parse(`(${text})`, 1) ?? parse(`({${text}})`, 2);
-  if (parsed === undefined) return undefined;
+  if (parsedTexts.size > MAX_PARSED_TEXTS) parsedTexts.clear();
+  const parsed = entry(parsedTexts, text, () => parse(`(${text})`, 1) ?? parse(`({${text}})`, 2) ?? null);
+  if (parsed === null) return undefined;
   const { syntax, source, offset } = parsed;
   const facts = ofEngine.get(code) ?? factsOf(code);
   const { start, scopes, isInWith } = facts;
