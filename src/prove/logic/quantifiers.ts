@@ -175,6 +175,9 @@ export function bind(variables: readonly Term[], body: Term, triggers?: readonly
   // A variable is named after the height of its quantifier, so no inner quantifier can capture it.
   for (let height = heightOf(operands); ; height++) {
     const bound = variables.map(({ sort }, i) => canonical(height, i, sort));
+    // This quantifier may have grown while an outer one gave its variables these names.
+    const taken = bound.filter((one) => !variables.includes(one));
+    if (operands.some((one) => one.mentions(taken))) continue;
     const renamed = operands.map(substitution(variables, bound));
     if (heightOf(renamed) > height) continue;
     return make("forall", "Bool", renamed, {

@@ -250,7 +250,7 @@ class Writer {
 
   /** The number at its end keeps a name apart from those of the solver, and only variables begin like `x0_`. */
   #fresh(hint: string): string {
-    const stem = hint.replaceAll(/[^\w.]+|^[\d.]|^x(?=\d+_)/g, "_").slice(0, LONGEST_VALUE);
+    const stem = hint.replaceAll(/[^\w.]+|^[\d.]|^x(?=\d+[^a-zA-Z\d.])/g, "_").slice(0, LONGEST_VALUE);
     this.#counts.set(stem, (this.#counts.get(stem) ?? 0) + 1);
     return `${stem}$${this.#counts.get(stem)}`;
   }

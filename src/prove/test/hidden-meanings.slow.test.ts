@@ -128,6 +128,19 @@ test.for([
   await expect(check(acting(statements!), before)).rejects.toThrow(message);
 });
 
+test("a quantifier that grows as it is rebuilt captures no outer variable", async () => {
+  const source = sourceOf({
+    state: "terms: array(id, range(0, 2)), claims: set(record({ by: id, term: range(0, 2) }))",
+    parts: `actions: { claim: action({ by: id }, (s, { by }) => void s.claims.add({ by, term: 1 })) },
+      properties: { noRival: always((s) => {
+        const ids = id.values(), next = ids.some((k) => s.terms.get(k) > 0) ? 2 : 1;
+        return ids.every((me) => !s.claims.some((m) => m.by !== me && 1 + (m.term === next ? 1 : 0) === 2 &&
+          ids.every((k) => k === m.by || s.terms.get(k) < m.term)));
+      }) }`,
+  });
+  expect((await check(source)).breaches).not.toEqual([]);
+});
+
 describe("a misreading that changes no result shows in the operands", () => {
   // The formulas take `[1][-7]` for undefined.
   beforeEach(() => {
