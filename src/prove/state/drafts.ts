@@ -213,14 +213,6 @@ class ArrayDraft extends Draft {
 }
 
 const OF_CELLS = methods("an array of values", instanceOf(ArrayDraft), {
-  fill: [
-    "element",
-    (cells, value) => {
-      const contents = contentsOf(value);
-      cells.fill(mapped(cells.items(), () => contents));
-      return cells;
-    },
-  ],
   get: ["number", (cells, at) => partAt(cells.element(at))],
   set: ["number element", (cells, at, value) => replace(cells.element(at), value)],
   values: ["", (cells) => cells.elements()],

@@ -68,7 +68,7 @@ export class Type extends Unique {
 
   override read(key: Term): Value {
     if (key.literal === "initial") return unshared(this.scalar.shape.inflate(this.scalar.initial()));
-    if (key.literal === "print") return lookUp(METHODS, "print");
+    if (key.literal === "print" && this.form.kind !== "volatile") return lookUp(METHODS, "print");
     if (this.form.kind !== "value") return super.read(key);
     const span = this.form.index?.span;
     switch (key.literal) {
