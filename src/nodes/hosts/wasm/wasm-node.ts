@@ -30,11 +30,11 @@ const HANDLERS: { readonly [kind: string]: string } = { job: "work", sendFailed:
 const ROUNDS_PER_HOST_CALL = 100;
 
 const NO_STALE_COPIES =
-  "a pointer that leads to omitted fields is not past the end of their array, nor to the head of a circular list, nor copied once they are freed, their memory never holds data of another type, and they are given back with `free`, not to a pool";
+  "a pointer that leads to omitted fields has no tag, and is not to a field of another struct, nor past the end of their array, nor to the head of a circular list, nor copied once they are freed, their memory never holds data of another type, and they are given back with `free`, not to a pool";
 const NO_CONSTRUCTORS =
   "it does not matter whether constructors of static variables run once, never, or before each handler (link with --export=__wasm_call_ctors to run them once)";
 const ONE_CLOCK =
-  "a node's clock moves only when the harness advances it, and it does not matter that all clocks of all nodes, monotonic or not, begin with the same reading";
+  "a node's clock moves only when the harness advances it, and it does not matter that all clocks of all nodes, monotonic or not, begin with the same reading, in the year 2000";
 const CLOCK_STARTS_OVER =
   "a restart sets a node's clock back to its first reading, and the node compares no earlier time with it, unless muchado_on_start advances it as far again";
 

@@ -192,6 +192,7 @@ describe("preparing", () => {
       expect.stringMatching(/threads start/),
       expect.stringMatching(/memory/),
       expect.stringMatching(/hash maps in any order/),
+      expect.stringMatching(/^copies of the sources/),
     ]);
     expect(cpp.prepare!().assumptions).toEqual([
       expect.stringMatching(/fingerprint/),
@@ -199,6 +200,7 @@ describe("preparing", () => {
       expect.stringMatching(/threads start/),
       expect.stringMatching(/memory/),
       expect.stringMatching(/as you ship it.*of your system/),
+      expect.stringMatching(/^copies of the sources/),
     ]);
   });
 
