@@ -46,7 +46,8 @@ export function adoSpecification(options: RefinesAdoOptions = {}, ...more: []): 
   requireNoMore("adoSpecification(options)", more, ONE_OBJECT);
   requireSpelling("adoSpecification", options, ["leastPush", "result", "events", "outcomes"]);
   requireArity(options.result, 1, "result", "the methods", "result");
-  if (Number.isNaN(Number(options.leastPush ?? 0)))
+  const leastPush: unknown = options.leastPush ?? 0;
+  if (Object(leastPush) === leastPush || Number.isNaN(Number(leastPush)))
     throw new TypeError("leastPush is no number: write 0 or 1");
   const known = [...EVENTS, ...LATE_EVENTS, ...Object.values(options.outcomes ?? {})];
   const stray = options.events?.find((event) => !known.includes(event));

@@ -25,12 +25,6 @@ export function requireNoMore(call: string, more: readonly unknown[], advice: st
 /** The advice for a call that got options in several arguments. */
 export const ONE_OBJECT = "put all options into one object";
 
-/** Returns `limit`.  @throws TypeError unless it is a number from 0 */
-export function requireLimit(what: string, limit: number): number {
-  if (limit >= 0) return limit;
-  throw new TypeError(`${what} is ${show(limit)}: write a number from 0, such as 3`);
-}
-
 /** @throws TypeError for a text such as "false", which would count as true */
 export function requireFlag(what: string, flag: unknown): void {
   if (typeof flag === "string") throw new TypeError(`${what} is a text: write true or false`);

@@ -2,7 +2,6 @@
 
 import {
   ONE_OBJECT,
-  requireLimit,
   requireNamed,
   requireNoMore,
   requireOptions,
@@ -13,6 +12,7 @@ import { requireArity, requirePrinter } from "./drafts/callbacks.ts";
 import { isCallback, show } from "./drafts/errors.ts";
 import { type AnyType, type DraftOf, type Place, Scalar, type ValueOf } from "./drafts/type.ts";
 import { CellsPlace, RowsPlace } from "./types/array.ts";
+import { wholeCapacity } from "./types/capacity.ts";
 import { type IdsWithin, type InternedType, JsonType } from "./types/interned.ts";
 import { type Fifo, type ListDraft, ListPlace } from "./types/list.ts";
 import { RecordPlace } from "./types/record.ts";
@@ -82,7 +82,7 @@ export const option = <T extends AnyType>(some: T, ...more: []): OptionType<Valu
 export const sequence = <T extends AnyType>(item: T, max: number, ...more: []): SequenceType<ValueOf<T>> =>
   withoutInitial(
     "sequence(type, max)",
-    new SequenceType(asScalar(item), Math.floor(requireLimit("the max of a sequence", max))),
+    new SequenceType(asScalar(item), wholeCapacity("the max of a sequence", max)),
     more,
   );
 
@@ -153,7 +153,7 @@ export const interned = <V>(
   } = requireOptions("interned", options, ["capacity", "print", "ids"]);
   requirePrinter(print, "the print of interned", "print");
   if (ids) requireIds(ids);
-  return new JsonType(first, Math.floor(requireLimit("the capacity of interned", capacity)), print, ids);
+  return new JsonType(first, wholeCapacity("the capacity of interned", capacity), print, ids);
 };
 
 function requireIds<V>(ids: IdsWithin<V>): void {
@@ -202,7 +202,7 @@ export const list = <T extends AnyType>(
 ): ListPlace<ValueOf<T>, ListDraft<ValueOf<T>>> =>
   withoutInitial(
     "list(type, max)",
-    new ListPlace(asScalar(item), requireLimit("the max of a list", max)),
+    new ListPlace(asScalar(item), wholeCapacity("the max of a list", max)),
     more,
   );
 
@@ -271,7 +271,10 @@ export function channels<const M extends MessageTypes>(
       message(type, fields),
     ),
   );
-  const fifo = new ListPlace<unknown, unknown>(variants, requireLimit("the capacity of a channel", capacity));
+  const fifo = new ListPlace<unknown, unknown>(
+    variants,
+    wholeCapacity("the capacity of a channel", capacity),
+  );
   return new RowsPlace(asIndex(from), new RowsPlace(asIndex(to), fifo)) as unknown as Channels<M>;
 }
 

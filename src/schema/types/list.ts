@@ -42,9 +42,9 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
   constructor(item: Scalar<V>, max: number) {
     super();
     this.item = stored(item);
-    this.max = Math.floor(max);
-    this.#length = new PackedCodes(1, this.max + 1);
-    this.#items = new PackedCodes(this.max, this.item.size);
+    this.max = max;
+    this.#length = new PackedCodes(1, max + 1);
+    this.#items = new PackedCodes(max, this.item.size);
   }
 
   get initial(): readonly V[] {

@@ -13,12 +13,12 @@ import {
   requireOneElement,
   setPrototype,
 } from "../drafts/collection.ts";
-import { show } from "../drafts/errors.ts";
 import type { Address, Allocator, Position } from "../drafts/layout.ts";
 import { methodSource } from "../drafts/surplus.ts";
 import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
 import { type Note, overflow, type Unit } from "../drafts/unit.ts";
 import { isSameData } from "../plain/same.ts";
+import { wholeCapacity } from "./capacity.ts";
 import { RecordValueType } from "./record-values.ts";
 import type { Elements } from "./set-drafts.ts";
 import { checkNamesSource, matchSource, patternSource } from "./set-match.ts";
@@ -278,9 +278,7 @@ function chooseStorage(item: Scalar<unknown>, capacity: number | undefined, isBa
     const need = isBag ? "a bag" : `a set over ${item.size} values (${item.domain})`;
     throw new RangeError(`${need} needs a capacity: the most elements it ever holds`);
   }
-  if (!(capacity >= 0))
-    throw new TypeError(`a capacity is a number from 0, such as 3, not ${show(capacity)}`);
-  const sorted = new SortedCodes(item.size, Math.floor(capacity), isBag);
+  const sorted = new SortedCodes(item.size, wholeCapacity("the capacity", capacity), isBag);
   return !isBag && item.size <= sorted.bits ? new Bits(item.size) : sorted;
 }
 
