@@ -128,9 +128,8 @@ export function compile(sources: Sources): CompiledCode {
   const compilation = compilationOf(sources);
   const { texts, command } = compilation;
   const [moduleFile, findingsFile] = [cacheName(compilation, "wasm"), cacheName(compilation, "json")];
-  const [keptModule, keptFindings] = [readCached(moduleFile), readCached(findingsFile)];
-  if (keptModule && keptFindings && !mayReadOutside(command))
-    return { module: keptModule, findings: JSON.parse(String(keptFindings)) };
+  const [keptModule, keptFindings] = [currentModule(compilation), readCached(findingsFile)];
+  if (keptModule && keptFindings) return { module: keptModule, findings: JSON.parse(String(keptFindings)) };
   const given = { ...compilation, texts: { ...texts, [`${LIMITS_FOLDER}/stdint.h`]: LIMITS_TEXT } };
   const { module, trees } = compileWithClang(given) ?? compileWithPackage(given);
   const findings = widthFindings({ trees, texts, options: command });
@@ -145,12 +144,17 @@ export function compile(sources: Sources): CompiledCode {
  */
 export function compileModule(sources: Sources, runtime: Runtime): Uint8Array {
   const compilation = { ...compilationOf(sources, runtime), treeCommands: [] };
-  const file = cacheName(compilation, "wasm");
-  const kept = readCached(file);
-  if (kept !== undefined && !mayReadOutside(compilation.command)) return kept;
+  const kept = currentModule(compilation);
+  if (kept !== undefined) return kept;
   const { module } = compileWithClang(compilation) ?? compileWithPackage(compilation);
-  writeCached(file, module);
+  writeCached(cacheName(compilation, "wasm"), module);
   return module;
+}
+
+/** The module in the cache, unless it may be stale. */
+function currentModule(compilation: Compilation): Uint8Array | undefined {
+  const kept = readCached(cacheName(compilation, "wasm"));
+  return kept && !mayReadOutside(compilation.command) ? kept : undefined;
 }
 
 const SEARCH_PATHS = ["CPATH", "C_INCLUDE_PATH", "CPLUS_INCLUDE_PATH", "LIBRARY_PATH"];
