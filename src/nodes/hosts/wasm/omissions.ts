@@ -5,7 +5,7 @@ import type { DebugInfo } from "../../../compiled/debug/debug-info.ts";
 import { HostError } from "../host.ts";
 
 export class Omissions {
-  /** `server`, `server.ticks`, with the tags of structs in place of their typedefs. */
+  /** `server`, `server.ticks`, `struct server.ticks`, with the tags of structs in place of their typedefs. */
   readonly #names = new Set<string>();
   readonly #arrays = new Set<string>();
 
@@ -16,19 +16,25 @@ export class Omissions {
       throw new HostError("omit needs the module's debug information: build it with -g");
     const reachable = namesIn(debug);
     for (const omission of given) {
-      const [, owner, isArray, field] = /^(?:struct )?(\w*)(\[\])?(.*)$/s.exec(omission)!;
-      const owners = [owner!, ...(debug.structs.get(owner!) ?? []).map(({ struct }) => struct.name)];
+      const [, isStruct, owner, isArray, field] = /^(struct )?(\w*)(\[\])?(.*)$/s.exec(omission)!;
+      const tags = [owner!, ...(debug.structs.get(owner!) ?? []).map(({ struct }) => struct.name)];
+      const owners = [...(isStruct ? [] : [owner!]), ...tags.map(ofStruct)];
       const names = owners.map((name) => name + field).filter((name) => owner && reachable.has(name));
       if (names.length === 0)
         throw new HostError(`the omission "${omission}" ${whyUnmatched(debug, owner!, field!)}`);
       for (const name of names) this.#names.add(name);
-      if (isArray) for (const name of owners) this.#arrays.add(name);
+      if (isArray) for (const name of tags) this.#arrays.add(name);
     }
   }
 
-  /** @param name of a struct or a static variable, or of a field of one, as `server.ticks` */
-  has(name: string): boolean {
-    return this.#names.has(name);
+  /** Whether a static variable is left out, or else that field of it. */
+  hasVariable(name: string, field?: string): boolean {
+    return this.#names.has(name) || (field !== undefined && this.#names.has(`${name}.${field}`));
+  }
+
+  /** Whether a field is left out wherever its struct is. */
+  hasField(tag: string, field: string): boolean {
+    return tag !== "" && this.hasVariable(ofStruct(tag), field);
   }
 
   /** Whether the harness says that a block with this struct is an array of it. */
@@ -36,6 +42,9 @@ export class Omissions {
     return this.#arrays.has(struct);
   }
 }
+
+/** In C, a variable may have the name of an unrelated struct. */
+const ofStruct = (tag: string): string => `struct ${tag}`;
 
 function whyUnmatched(debug: DebugInfo, owner: string, field: string): string {
   const fields = (debug.structs.get(owner) ?? []).flatMap(({ struct }) =>
@@ -61,7 +70,7 @@ function namesIn(debug: DebugInfo): Set<string> {
     if (type.kind === "array") types.add(type.item);
     else if (type.kind === "other" && type.target) types.add(defined(debug, type.target()));
     else if (type.kind === "struct") {
-      add(type.name, type);
+      add(ofStruct(type.name), type);
       for (const field of type.fields) types.add(field.type);
     }
   }

@@ -82,7 +82,7 @@ export class TypedMemory {
       path: name,
       address: address - offset,
       type: type(),
-      isOmitted: this.#omissions.has(name),
+      isOmitted: this.#omissions.hasVariable(name),
     };
     const inPiece = (part: Part): Part[] => {
       if (part.address + part.type.size <= address || part.address >= address + size) return [];
@@ -102,13 +102,14 @@ export class TypedMemory {
         isOmitted,
       }));
     if (type.kind !== "struct") return undefined;
-    const omits = (owner: string | undefined, field: string): boolean =>
-      Boolean(owner) && (this.#omissions.has(owner!) || this.#omissions.has(`${owner}.${field}`));
+    const omits = (field: string): boolean =>
+      this.#omissions.hasField(type.name, field) ||
+      (variable !== undefined && this.#omissions.hasVariable(variable, field));
     return type.fields.map(({ name, offset, type: inner }) => ({
       path: `${path}.${name}`,
       address: address + offset,
       type: inner,
-      isOmitted: isOmitted || omits(type.name, name) || omits(variable, name),
+      isOmitted: isOmitted || omits(name),
     }));
   }
 

@@ -44,6 +44,16 @@ test.for([
   expect(host.prepare!().assumptions).toContain(`the omitted fields hold no state of a node: ${omission}`);
 });
 
+test.for(["server_t", "struct server"])(
+  "the omission %s keeps a variable that is named server",
+  (omission) => {
+    const host = webassembly({ code, omit: [omission] });
+    const dumpAfter = (...timers: string[]): string => Object(host.run(after(...timers))).dump;
+    expect(dumpAfter("role")).toBe(dumpAfter());
+    expect(dumpAfter("serve")).not.toBe(dumpAfter());
+  },
+);
+
 test("a pointer to a freed struct omits nothing of what takes its place, until it is set again", () => {
   const host = webassembly({ code, omit: ["peer.seen"] });
   const dumpAfter = (...timers: string[]): string => Object(host.run(after("allocate", ...timers))).dump;
