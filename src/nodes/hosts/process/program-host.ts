@@ -104,22 +104,24 @@ export class ProgramHost implements Host {
     return this.#call(inputs);
   }
 
-  /** Starts the program, and has it start a node twice: one that cannot do that is no harness. Returns a fatal failure of that node. */
+  /** Starts the program, and has it start a node twice: one that cannot do that is no harness. Returns a failure of that node. */
   #start(first: Input): Reply | undefined {
     this.#built ??= this.#build();
     const { command, folder } = this.#built;
     const env = { ...process.env, ...this.#built.env, MUCHADO_CALL_SECONDS: String(this.#callSeconds) };
     this.#running = new RunningProgram({ command, folder, env });
     const seconds = Math.max(START_SECONDS, this.#callSeconds);
+    const warmUp = printExactly({ inputs: [{ ...first, stored: {} }] });
     for (const when of ["", " after one reply, but must reply to every line"]) {
-      const heard = this.#ask(printExactly({ inputs: [{ ...first, stored: {} }] }), seconds);
+      const heard = this.#ask(warmUp, seconds);
       if (heard === undefined) {
         const advice = "It must end each reply with a newline and flush stdout";
         this.#refuse(`was silent for ${seconds} s${when}. ${advice}${tailOf(this.#running.kill())}`);
       }
       if (typeof heard !== "string") this.#refuse(`${heard.how}${when}${tailOf(heard.stderr)}`);
       const reply = this.#parse(heard);
-      if (reply.exits) return reply;
+      // A library may set something up once in a process, so only a new one fails again.
+      if (reply.exits || ("failure" in reply && warmUp === lineOf([first]))) return { ...reply, exits: true };
     }
     return undefined;
   }

@@ -79,6 +79,12 @@ describe("a program", () => {
     expect(host.run(firing())).toMatchObject({ observed: { term: 0 } });
   });
 
+  test("reports a failure that only the first start in a process has", () => {
+    const script = `read line; echo '{"failure":"no lock"}'; while read line; do echo '{"effects":[],"observed":{}}'; done`;
+    const own = program({ command: ["sh", "-c", script] });
+    for (let run = 0; run < 2; run++) expect(own.run(firing())).toEqual({ failure: "no lock" });
+  });
+
   test("takes calls that are larger than a socket's buffer", () => {
     const request = { kind: "request", id: 1, request: "é".repeat(2 ** 21) } as const;
     expect(host.run([START, request])).toMatchObject({ effects: [{ kind: "answer" }] });
