@@ -14,7 +14,7 @@ import type { StatePart } from "../state/layout.ts";
 import { PARTS } from "../system/symbolic-system.ts";
 import { AdoSpecification } from "../system/vocabulary.ts";
 import { plainOf } from "../values/concrete.ts";
-import { type CodeLocation, execute, NOWHERE, type Remains, Unprovable } from "../values/execution.ts";
+import { type CodeLocation, executeSafely, NOWHERE, type Remains, Unprovable } from "../values/execution.ts";
 import { type Coverage, requireQuick } from "./coverage.ts";
 import { attempt } from "./plain-steps.ts";
 import type { Operands } from "./same-operands.ts";
@@ -124,9 +124,9 @@ function requireSameParts(
   }
   for (const [name, property] of instance.properties.filter(([own]) => scope.properties.includes(own))) {
     const symbolic = system.find(name, "properties", "extraProperties");
-    const [kind, specification] = execute(false, () =>
+    const [kind, specification] = executeSafely(false, () =>
       ["kind", "specification"].map((own) => field(symbolic, own)),
-    ).result;
+    );
     const isAdo = property.kind === "refines" && adoOptionsOf(property.specification) !== undefined;
     if (property.kind !== plainOf(world, kind) || isAdo !== specification instanceof AdoSpecification)
       differ(`the formulas take ${name} for another kind of property`);

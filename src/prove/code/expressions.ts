@@ -22,6 +22,7 @@ import { numberValue } from "../values/numbers.ts";
 import { template } from "../values/printed.ts";
 import { Fields } from "../values/record.ts";
 import { single } from "../values/segment.ts";
+import { requirePrintable } from "../values/texts.ts";
 import {
   branch,
   casesOf,
@@ -69,7 +70,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
       return template(
         node.quasis.flatMap(({ value }, i) => [
           ...(value.cooked ? [literal(value.cooked)] : []),
-          ...node.expressions.slice(i, i + 1).map(part),
+          ...node.expressions.slice(i, i + 1).map((inner) => printable(part(inner))),
         ]),
       );
     case "ArrayExpression":
@@ -127,6 +128,12 @@ export function tested(owner: Node, test: Expression, scope: Scope): Value {
   const value = evaluate(test, scope);
   scope.visit(owner);
   probeOperands([termsAlone(value)]);
+  return value;
+}
+
+/** A template prints each part at once, and a later part may change it. */
+function printable(value: Value): Value {
+  requirePrintable(value);
   return value;
 }
 

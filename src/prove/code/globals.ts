@@ -5,7 +5,7 @@ import { literal, ONE, type Term, ZERO } from "../logic/term.ts";
 import { functions, lookUp, type Table } from "../values/built-in.ts";
 import { Callable, call } from "../values/callable.ts";
 import { Compound } from "../values/compound.ts";
-import { execution, hazard, refuse } from "../values/execution.ts";
+import { execution, hazard, noteTruthValue, refuse } from "../values/execution.ts";
 import { isListed, List } from "../values/list.ts";
 import {
   floor,
@@ -116,12 +116,20 @@ function entriesOf(object: Value, make: (name: Term, value: Value) => Value): Va
   );
 }
 
+/** `minimum` or `maximum`. Either side may be as rare as a branch. */
+const choosing =
+  (extreme: typeof minimum) =>
+  (a: Value, b: Value): Value => {
+    noteTruthValue(isAtMost(a, b), execution.place);
+    return extreme(a, b);
+  };
+
 const MATH = functions("Math", {
-  abs: ["number ...ignored", (value) => maximum(value, negated(value))],
+  abs: ["number ...ignored", (value) => choosing(maximum)(value, negated(value))],
   ceil: ["number ...ignored", ceiling],
   floor: ["number ...ignored", floor],
-  max: ["...number", (given: List) => reduce(given, maximum, MINUS_INFINITY)],
-  min: ["...number", (given: List) => reduce(given, minimum, INFINITY)],
+  max: ["...number", (given: List) => reduce(given, choosing(maximum), MINUS_INFINITY)],
+  min: ["...number", (given: List) => reduce(given, choosing(minimum), INFINITY)],
   sign: [
     "number ...ignored",
     (value) => merge(isAtMost(value, ZERO), merge(isAtMost(ZERO, value), ZERO, literal(-1)), ONE),

@@ -21,6 +21,7 @@ import {
   apart,
   changed,
   execute,
+  executeSafely,
   execution,
   type Hazard,
   hazard,
@@ -171,12 +172,12 @@ export class SymbolicSystem {
 
   /** The budget that a fault declares. */
   budgetOf(fault: string): Value {
-    return execute(this.isFinite, () => field(this.find(fault, "faults"), "budget")).result;
+    return executeSafely(this.isFinite, () => field(this.find(fault, "faults"), "budget"));
   }
 
   /** The functions that only searches and reports call, as far as the model has them at some size. */
   get hooks(): string[] {
-    const { result } = execute(this.isFinite, () => {
+    return executeSafely(this.isFinite, () => {
       const steps = this.names("actions", "faults").map((name) => this.find(name, "actions", "faults"));
       // An instance of a class may inherit one.
       const tells = [this.#parts.get("init"), ...steps]
@@ -184,16 +185,15 @@ export class SymbolicSystem {
         .some(({ value }) => (value instanceof Fields ? value.get("tells") : value));
       return [...(tells ? ["tells"] : []), ...HOOKS.filter((name) => this.#parts.get(name))];
     });
-    return result;
   }
 
   /** What each claim rests on, if it says so. */
   get restsOn(): Map<string, string[]> {
     const namesIn = (list: Value): string[] => itemsOf(list).fixedItems().map(fixedText);
-    return execute(
+    return executeSafely(
       this.isFinite,
       () => new Map(entriesIn(this.#parts.get("restsOn")).map(([claim, list]) => [claim, namesIn(list)])),
-    ).result;
+    );
   }
 
   /** The whole state. */

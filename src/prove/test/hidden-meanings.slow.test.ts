@@ -6,7 +6,7 @@ import { modelFrom } from "./fixtures/random-program.ts";
 
 const acting = (statements: string): string =>
   sourceOf({
-    state: "owner: id, isOn: flag(), log: list(id, nodes)",
+    state: "owner: id, isOn: flag(), log: list(id, nodes), seen: set(id)",
     parts: `actions: { act: action({ whole: chosen((s) => [s]) }, (s) => { ${statements} }) },
       properties: { off: always((s) => !s.isOn) }`,
   });
@@ -48,6 +48,20 @@ test("what the getter of a body has made lies outside the state", async () => {
   await expect(check(sourceOf({ state: "owner: id, isOn: flag()", parts }), before)).rejects.toThrow(
     "outside the state",
   );
+});
+
+test("a limit of the translation counts in the getter of a specification too", async () => {
+  const before = `const rules = { initial() {}, explain: () => ({ events: [] }), events: [], print: () => [] };
+    const own = { kind: "refines", view: (s) => s.isOn, get specification() { return 1 == "1" ? rules : rules; } };`;
+  const parts = "actions: { act: action({}, () => {}) }, properties: { own }";
+  await expect(check(sourceOf({ state: "owner: id, isOn: flag()", parts }), before)).rejects.toThrow(
+    "write ===",
+  );
+});
+
+test("either side of Math.min is a branch", async () => {
+  const { missed } = await check(acting("s.isOn = Math.min(s.owner * s.owner, -1) === 0;"));
+  expect(missed.filter(({ of }) => of === "value").length).toBeGreaterThan(0);
 });
 
 test("a callback is a branch of its own, although another has taken the branch that calls it", async () => {
@@ -119,6 +133,8 @@ test.for([
   ["const q = []; for (const i of id.values()) { q.push(); Object.freeze(q); }", "within a loop"],
   ["s.isOn = [].concat(spreadable).length === 0;", "isConcatSpreadable"],
   ["JSON.stringify(1, null, boxed);", "into a string"],
+  [`const a = [flag]; s.isOn = Boolean(\`\${a}.\${a.pop() && 1}\`);`, "into a string"],
+  ["s.isOn = s.seen.some(matchesBranch);", "needs 3 arguments"],
   ["s.isOn = labelled();", "label on a function"],
   ["s.isOn = shadowed() !== false;", "follow arguments"],
 ])("%s is refused", async ([statements, message]) => {

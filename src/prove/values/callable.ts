@@ -40,7 +40,9 @@ class Native extends Callable {
   }
 
   call(_self: Value, given: List): Value {
-    return this.#code(...given.fixedItems());
+    const all = given.fixedItems();
+    if (all.length < this.#code.length) refuse(`this function needs ${this.#code.length} arguments`);
+    return this.#code(...all);
   }
 }
 

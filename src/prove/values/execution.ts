@@ -213,6 +213,13 @@ export function execute<T>(isSmall: boolean, code: () => T): { readonly result: 
   }
 }
 
+/** Runs code that belongs to no obligation, such as the getter of a budget.  @throws Unprovable if it may fail */
+export function executeSafely<T>(isSmall: boolean, code: () => T): T {
+  const { result, hazards } = execute(isSmall, code);
+  if (hazards.length > 0) throw new Unprovable(hazards[0]!.place, hazards[0]!.message);
+  return result;
+}
+
 /** From here on, all that the code has made so far counts as outside the state. */
 export function seal(): void {
   execution.start = ++clock;
@@ -252,6 +259,8 @@ export function hazard(
 ): void {
   const when = and(execution.path, condition);
   if (when === FALSE) return;
+  // Outside an execution, no obligation would exclude it.
+  if (execution.start === 0) refuse(message);
   const { place } = execution;
   execution.hazards.push({ kind, happens: when, when, surely: when, message, place, ...more });
   if (kind === "throws") probe(message, () => condition, place, "error");
