@@ -37,10 +37,14 @@ export function and(...terms: readonly Term[]): Term {
 const both = remembered((a, b) => conjunction([a, b]));
 
 function conjunction(terms: readonly Term[]): Term {
-  const all = new Set(terms.flatMap(conjunctsOf));
+  const [all, denied] = [new Set<Term>(), new Set<Term>()];
+  for (const term of terms)
+    for (const one of conjunctsOf(term)) {
+      all.add(one);
+      if (one.operator === "not") denied.add(one.operands[0]!);
+    }
   spend(all.size);
   if (all.has(FALSE)) return FALSE;
-  const denied = new Set([...all].flatMap(({ operator, operands }) => (operator === "not" ? operands : [])));
   const isDenied = (term: Term): boolean =>
     term.operator === "not" ? all.has(term.operands[0]!) : denied.has(term);
   for (const term of denied) {

@@ -145,11 +145,11 @@ function listed(size: number, atLeast: number, atMost: number): Coding {
     return count >= atLeast && count <= atMost;
   });
   const codes = new Map(masks.map((mask, code) => [mask, code]));
+  const all = Array.from({ length: size }, (_, element) => element);
   return {
     size: masks.length,
     codeOf: (elements) => codes.get(elements.reduce((mask, element) => mask | (1 << element), 0))!,
-    elementsOf: (code) =>
-      Array.from({ length: size }, (_, element) => element).filter((bit) => (masks[code]! >>> bit) & 1),
+    elementsOf: (code) => all.filter((bit) => (masks[code]! >>> bit) & 1),
     codes,
   };
 }
@@ -158,11 +158,17 @@ function listed(size: number, atLeast: number, atMost: number): Coding {
 function ranked(size: number, atLeast: number, atMost: number): Coding {
   const smaller = [0];
   for (let count = atLeast; count <= atMost; count++) smaller.push(smaller.at(-1)! + choose(size, count));
+  const known: number[][] = [];
+  const ways = (n: number, k: number): number => {
+    known[k] ??= [];
+    known[k][n] ??= choose(n, k);
+    return known[k][n];
+  };
   return {
     size: smaller.at(-1)!,
     codeOf: (elements) =>
       elements.reduce(
-        (code, element, i) => code + choose(element, i + 1),
+        (code, element, i) => code + ways(element, i + 1),
         smaller[elements.length - atLeast]!,
       ),
     elementsOf(code) {
@@ -176,14 +182,14 @@ function ranked(size: number, atLeast: number, atMost: number): Coding {
         for (;;) {
           const middle = Math.floor((element + end) / 2);
           if (middle === element || middle === end) break;
-          if (choose(middle, count) <= rest) element = middle;
+          if (ways(middle, count) <= rest) element = middle;
           else end = middle;
         }
-        elements.unshift(element);
-        rest -= choose(element, count);
+        elements.push(element);
+        rest -= ways(element, count);
         end = element;
       }
-      return elements;
+      return elements.reverse();
     },
   };
 }
