@@ -15,6 +15,7 @@ import { bundleOf, type Setup } from "./setup.ts";
 import { dropOutput, guardIo, type OnIo } from "./world/refuse-io.ts";
 import { replaceRandomness } from "./world/replace-randomness.ts";
 import { replaceTime } from "./world/replace-time.ts";
+import { current } from "./world/world.ts";
 
 export interface Loaded {
   readonly harness: Harness<unknown>;
@@ -54,12 +55,27 @@ export async function loadHarness(setup: Setup, onIo?: OnIo): Promise<Loaded> {
       throw new HostError(`${file} needs the package ${missing}: run \`npm install ${missing}\``);
     throw new HostError(`${file} could not be loaded: ${new Places(setup).describe(error)}`);
   });
-  // What modules have begun would otherwise count as the first node's work, and be undone.
-  if (onIo !== undefined) await drained();
+  if (onIo !== undefined) await finishLoading();
   endLoading();
   // The exports of a CommonJS file are the default export of its bundle.
   const harness = asHarness(exports.node ?? exports.default?.node, file);
   return { harness, modules: [...required, ...imported] };
+}
+
+/** A module may poll with immediates for ever. */
+const MAX_IMMEDIATES = 1000;
+
+/**
+ * Runs what modules have begun. A promise would otherwise count as the first node's work, and be undone; and a scheduler
+ * such as Bluebird's sets no further immediate while one is pending.
+ */
+async function finishLoading(): Promise<void> {
+  const { clock } = current.world;
+  await drained();
+  for (let left = MAX_IMMEDIATES; left > 0 && clock.immediates.length > 0; left--) {
+    clock.fire(clock.immediates[0]!);
+    await drained();
+  }
 }
 
 /** Gives CommonJS modules the code of `reveal.ts`. Node 20 has no public hook for `require`.  @returns their files so far */

@@ -35,8 +35,11 @@ test("a package that a call loads stays as it has set itself up", () => {
     expect(host.run([start(), message("next")])).toMatchObject({ effects: [{ message: 2 }] });
 });
 
-test("what a module sets up after an await, as it loads, stays for all nodes", () => {
-  const head = 'let quorum = 2; import("./fast.js").then(() => process.nextTick(() => { quorum = 1; }));';
+test.for([
+  ["an await", 'import("./fast.js").then(() => process.nextTick(() => { quorum = 1; }));'],
+  ["an immediate", "(function poll() { setImmediate(poll); })(); setImmediate(() => { quorum = 1; });"],
+])("what a module sets up after %s, as it loads, stays for all nodes", ([, setup]) => {
+  const head = `let quorum = 2; ${setup}`;
   const host = hostOf({ "harness.js": harnessOf(head, "ask: () => quorum"), "fast.js": "" });
   for (let node = 0; node < 2; node++)
     expect(host.run([start(), message("ask")])).toMatchObject({ effects: [{ message: 1 }] });

@@ -34,7 +34,7 @@ export class World {
   }
 }
 
-/** While modules load, they have a world of their own, whose timers never fire. */
+/** While modules load, they have a world of their own, in which no time passes. */
 export const current = { world: new World(-1, 0) };
 
 /** Replaces properties, also those that have only a getter. */
