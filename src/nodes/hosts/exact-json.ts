@@ -15,7 +15,7 @@ export function parseExactly(text: string): Json {
   return JSON.parse(MAY_ROUND.test(text) ? text.replace(TEXT_OR_NUMBER, wrap) : text);
 }
 
-const MAY_CHANGE = /"\$integer"|"\d+"\s*:|\d\.0+\b|\d[eE]\+|\.\d+(?<=[\d.]{19})/;
+const MAY_CHANGE = /"\$integer"|"\d+"\s*:|\d\.0+\b|\.\d+(?<=[\d.]{17})|(^|[:,[\s])(-0\b|-?[\d.]+[eE])|\ufffd/;
 const TEXT_AND_COLON = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?/g;
 
 const keysIn = (text: string): string =>
@@ -23,9 +23,12 @@ const keysIn = (text: string): string =>
 
 const isWholeFloat = (token: string): boolean => /^-?\d+[.eE]/.test(token) && /^-?\d+$/.test(String(+token));
 
-/** Seventeen digits are enough for any double, so more come from a decimal. */
+const digitsOf = (number: string): string => number.replace(/[eE].*|\D/g, "").replace(/^0+|0+$/g, "");
+
+/** A double is written with as few digits as will do, or with seventeen. Other digits come from a decimal. */
 const isLongFraction = (token: string): boolean =>
-  /^-?\d+\./.test(token) && /[1-9]\d{16,}[1-9]/.test(token.replace(".", ""));
+  /^-?\d+[.eE]/.test(token) &&
+  ![String(+token), (+token).toPrecision(17)].map(digitsOf).includes(digitsOf(token));
 
 /** What other languages can tell in a valid JSON text, and {@link parseExactly} does not keep. */
 export function lostInParsing(text: string): string[] {
@@ -37,6 +40,8 @@ export function lostInParsing(text: string): string[] {
     ...(isReordered ? ["the order of keys that are numbers"] : []),
     ...(tokens.some(isWholeFloat) ? ["that a whole number is a float"] : []),
     ...(tokens.some(isLongFraction) ? ["the last digits of long fractions"] : []),
+    ...(tokens.some((token) => Object.is(+token, -0)) ? ["the sign of zero"] : []),
+    ...(text.includes("\ufffd") ? ["bytes that are not UTF-8, which all become U+FFFD"] : []),
   ];
 }
 

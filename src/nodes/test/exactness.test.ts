@@ -34,7 +34,10 @@ test.for<[string, string[]]>([
   ['{"$integer":"5"}', ["the key $integer, whose digits become a number"]],
   ["[1.0]", ["that a whole number is a float"]],
   ["[1700000000.500000001]", ["the last digits of long fractions"]],
-  ["[0.10000000000000001]", []],
+  ["[1700000000.1234567,1700000000.1234568]", ["the last digits of long fractions"]],
+  ["[0.10000000000000001,1700000000.1234567,-0.5,1.5e-7]", []],
+  ["[-0]", ["the sign of zero"]],
+  [String(Buffer.from('["\xffkey"]', "latin1")), ["bytes that are not UTF-8, which all become U+FFFD"]],
   ['{"1": "1.0", "2": 1.05, "\\u00e9": 1e+300}', []],
 ])("what the reading of %s changes is named", ([text, lost]) => {
   expect(lostInParsing(text)).toEqual(lost);
