@@ -11,11 +11,13 @@ import {
   floor,
   INFINITY,
   isAtMost,
+  isWhole,
   MINUS_INFINITY,
   maximum,
   minimum,
   negated,
   numberValue,
+  round,
 } from "../values/numbers.ts";
 import { stringified, template } from "../values/printed.ts";
 import { Fields } from "../values/record.ts";
@@ -130,12 +132,15 @@ const MATH = functions("Math", {
   floor: ["number ...ignored", floor],
   max: ["...number", (given: List) => reduce(given, choosing(maximum), MINUS_INFINITY)],
   min: ["...number", (given: List) => reduce(given, choosing(minimum), INFINITY)],
+  round: ["number ...ignored", round],
   sign: [
     "number ...ignored",
     (value) => merge(isAtMost(value, ZERO), merge(isAtMost(ZERO, value), ZERO, literal(-1)), ONE),
   ],
   trunc: ["number ...ignored", (value) => merge(isAtMost(ZERO, value), floor(value), ceiling(value))],
 });
+
+const NUMBER = functions("Number", { isInteger: ["number ...ignored", isWhole] });
 
 const ARRAY = functions("Array", {
   from: [
@@ -251,7 +256,10 @@ const GLOBALS = new Map<string, Value>([
   ["Infinity", INFINITY],
   ...CONVERSIONS,
   ["Math", new Namespace("Math", MATH)],
-  ["Number", new Constructor("Number", { constants: NUMBERS, plain: CONVERSIONS.get("Number") })],
+  [
+    "Number",
+    new Constructor("Number", { functions: NUMBER, constants: NUMBERS, plain: CONVERSIONS.get("Number") }),
+  ],
   ["Array", new Constructor("Array", { functions: ARRAY, plain: NEW.get("Array") })],
   ["Object", new Constructor("Object", { functions: OBJECT })],
   ["Map", new Constructor("Map")],

@@ -29,6 +29,7 @@ import {
   merge,
   type Single,
   Thing,
+  typeOf,
   type Value,
 } from "./value.ts";
 
@@ -149,6 +150,19 @@ export function add(a: Value, b: Value): Value {
 
 export const floor = (value: Value): Value =>
   distribute(numeric(value), (one) => (one instanceof Fraction ? quotient(one.top, one.bottom) : one));
+
+/** Halves go up. */
+export const round = (value: Value): Value =>
+  distribute(numeric(value), (one) =>
+    one instanceof Fraction ? quotient(shifted(times(one.top, 2), one.bottom), 2 * one.bottom) : one,
+  );
+
+/** `Number.isInteger(value)` */
+export const isWhole = (value: Value): Value =>
+  distribute(value, (one) => {
+    if (one instanceof Fraction) return equals(modulo(one.top, one.bottom), ZERO);
+    return literal(typeOf(one) === "number" && !(numeric(one) instanceof Infinite));
+  });
 
 export function divide(a: Value, b: Value): Value {
   const divisor = integer(b).literal as number | undefined;

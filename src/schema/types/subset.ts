@@ -167,10 +167,7 @@ function ranked(size: number, atLeast: number, atMost: number): Coding {
   return {
     size: smaller.at(-1)!,
     codeOf: (elements) =>
-      elements.reduce(
-        (code, element, i) => code + ways(element, i + 1),
-        smaller[elements.length - atLeast]!,
-      ),
+      elements.reduce((code, element, i) => code + ways(element, i + 1), smaller[elements.length - atLeast]!),
     elementsOf(code) {
       let count = atLeast;
       while (code >= smaller[count - atLeast + 1]!) count++;
