@@ -129,7 +129,9 @@ export class Sharing {
       isLikeValue(part.type) && (this.#ofValues.size > 0 || this.#constants.size > 0 || this.hasStored);
     if (rivals.length === 0 && !mayBeValue) return undefined;
     const content = contentOf(part.draft);
-    const ofValue = mayBeValue ? (this.#ofValues.get(content) ?? this.#ofConstant(content)) : undefined;
+    const ofValue = mayBeValue
+      ? (this.#ofValues.get(content) ?? this.#ofConstant(content, { isPart: true }))
+      : undefined;
     if (ofValue !== undefined && accepts(ofValue)) return ofValue;
     return rivals.find(({ parts }) => contentOf(parts[0]!.draft) === content);
   }
@@ -144,9 +146,9 @@ export class Sharing {
     return !(one.isRow && other.isRow) || (one.state !== other.state && one.path === other.path);
   }
 
-  #ofConstant(content: string): Group | undefined {
+  #ofConstant(content: string, { isPart = false } = {}): Group | undefined {
     const constant = this.#constantWith(content);
-    if (constant === undefined || this.#hasTwins(constant)) return undefined;
+    if (constant === undefined || this.#hasTwins(constant, isPart)) return undefined;
     if (this.#identities !== "own") this.#constants.lock(constant);
     const group = this.#begin(constant, constant, content);
     group.size++;
@@ -160,15 +162,19 @@ export class Sharing {
     );
   }
 
-  /** Whether an item of an array is equal to another item, constant or value, but not the same. It cannot stand for a sequence, in which it would be. */
-  #hasTwins(constant: object): boolean {
-    if (!Array.isArray(constant)) return false;
-    const items = [...new Set<unknown>(constant)];
-    const contents = items.map((item) => contentOf(item));
-    if (new Set(contents).size < items.length) return true;
+  /**
+   * Whether an object within it is equal to another one, a constant or a value, but not the same. It cannot stand for a value, in
+   * which it would be. The fields of a record that is a part may be parts too, so there only values count.
+   */
+  #hasTwins(constant: object, isPart: boolean): boolean {
+    const all = new Set([...ownObjectsIn(constant)].flatMap(Object.values));
+    const inner = [...all].filter((one) => Object(one) === one);
+    const contents = inner.map((one) => contentOf(one));
+    const hasValues = !isPart || Array.isArray(constant);
+    if (hasValues && new Set(contents).size < inner.length) return true;
     const standingFor = (content: string): object | undefined =>
-      this.#ofValues.get(content)?.shown ?? this.#constantWith(content);
-    return items.some((item, i) => typeof item === "object" && (standingFor(contents[i]!) ?? item) !== item);
+      this.#ofValues.get(content)?.shown ?? (hasValues ? this.#constantWith(content) : undefined);
+    return inner.some((one, i) => (standingFor(contents[i]!) ?? one) !== one);
   }
 
   #begin(shown: object, data: object, content: string | undefined): Group {

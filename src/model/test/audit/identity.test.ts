@@ -143,6 +143,24 @@ function auditTwoLevels(build: Parameters<typeof model>[0]["system"]): void {
   auditStates(instance, [initial, ...next], instance.properties);
 }
 
+test.for(["a value", "a part"])("A sequence is the equal one in a stored record that is %s", (kind) => {
+  const log = sequence(range(0, 1), 2);
+  const saved = record({ log });
+  const snapshot = (kind === "a value" ? option(saved) : saved) as typeof saved;
+  const build = () =>
+    system({ log, snapshot, isClean: flag() }, ({ action }) => ({
+      actions: {
+        append: action({}, (s) => s.log.length === 0 && void Object.assign(s, { log: [1] })),
+        save: action({}, (s) => {
+          s.snapshot = { log: s.log.slice(0, 1) };
+          s.isClean = s.snapshot.log === s.log;
+        }),
+      },
+      properties: {},
+    }));
+  expect(() => auditTwoLevels(build)).not.toThrow();
+});
+
 test("A sequence includes a value that was stored from another, equal constant", () => {
   const [log, last] = [[{ term: 1 }], { term: 1 }];
   const entry = record({ term: range(0, 1) });
