@@ -27,8 +27,10 @@ func Serve[Message, Request any](start func(*Host) Node[Message, Request], omit 
 	// Go fills in the local zone on first use, which would change the dump of every time in it.
 	_ = time.Local.String()
 
-	in, out := bufio.NewReaderSize(os.Stdin, 1<<16), json.NewEncoder(os.Stdout)
-	os.Stdout = os.Stderr
+	// A package-level logger has kept the pointer, so the file itself must change.
+	stdout := *os.Stdout
+	*os.Stdout = *os.Stderr
+	in, out := bufio.NewReaderSize(os.Stdin, 1<<16), json.NewEncoder(&stdout)
 	s := server[Message, Request]{start: start, layouts: newLayouts(omit)}
 	exit := func(outcome reply) {
 		outcome["exits"] = true
