@@ -2,12 +2,13 @@
 
 import { unwatched } from "../../model/audit/built-ins/patch.ts";
 import type { Host } from "../hosts/host.ts";
+import { contrast } from "./difference.ts";
 import { asInput, type Delivery } from "./values.ts";
 
 /** Values as texts, by path. */
 export type Fields = ReadonlyMap<string, string>;
 
-const [MAX_FIELDS, MAX_CHARACTERS] = [3, 60];
+const MAX_FIELDS = 3;
 
 /** Empty if the host cannot describe the node. */
 export function fieldsAfter(host: Host, history: readonly Delivery[], part: "dump" | "node"): Fields {
@@ -20,11 +21,7 @@ export function differentFields(one: Fields, other: Fields): string | undefined 
   const paths = [...new Set([...one.keys(), ...other.keys()])].filter(
     (path) => one.get(path) !== other.get(path),
   );
-  const show = (fields: Fields, path: string): string =>
-    fields.get(path)?.slice(0, MAX_CHARACTERS) ?? "missing";
-  const told = paths
-    .slice(0, MAX_FIELDS)
-    .map((path) => `${path} is ${show(one, path)} one time and ${show(other, path)} the other`);
+  const told = paths.slice(0, MAX_FIELDS).map((path) => contrast(path, one.get(path), other.get(path)));
   if (paths.length > MAX_FIELDS) told.push(`${paths.length - MAX_FIELDS} more differ`);
   return told.join("; ") || undefined;
 }

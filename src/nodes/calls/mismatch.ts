@@ -79,7 +79,7 @@ function dumpDifference({ host }: Runner, history: History): string {
     if (fields !== undefined)
       return `in ${isInNewProcess ? "the dumps of two processes" : "its dump"}, ${fields}`;
   }
-  return `only its dump differs, and not in ${REPEATS} further runs, so omit parts of it until the field is found`;
+  return `only its dump differs, and not in ${REPEATS} further runs. It may reach a shared object that fills a cache on first use; omit parts of it until the field is found`;
 }
 
 /** Leaves out inputs for as long as the histories have one dump and different outcomes. */

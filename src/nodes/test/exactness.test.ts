@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 import { check } from "../../embed/check.ts";
+import { contrast } from "../calls/difference.ts";
 import { lostInParsing, parseExactly, printExactly } from "../hosts/exact-json.ts";
 import { DUMP_IS_WHOLE } from "../hosts/host.ts";
 import { Wire } from "../hosts/javascript/wire.ts";
@@ -41,6 +42,11 @@ test.for<[string, string[]]>([
   ['{"1": "1.0", "2": 1.05, "\\u00e9": 1e+300}', []],
 ])("what the reading of %s changes is named", ([text, lost]) => {
   expect(lostInParsing(text)).toEqual(lost);
+});
+
+test("long texts are shown where they differ", () => {
+  const start = "x".repeat(200);
+  expect(contrast("id", `${start}1`, `${start}2`)).toMatch(/^id is …x{20}1 one time and …x{20}2 the other$/);
 });
 
 test("a text of C keeps bytes that are no UTF-8", () => {
