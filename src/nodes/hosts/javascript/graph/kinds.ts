@@ -50,7 +50,9 @@ export class Kinds {
     // A class that uses `eval` has inserted code and no site.
     if (siteIn(source) !== undefined || source.includes(PROBE))
       return { ...inherited, name, classes: [...inherited.classes, owner] };
-    const isOpaque = source.endsWith("{ [native code] }") && !READABLE.test(nameOf(owner));
+    // An event holds the real time at which it was made.
+    const isOpaque =
+      owner === Event || (source.endsWith("{ [native code] }") && !READABLE.test(nameOf(owner)));
     return {
       // Generated classes can have one text, to which their names then add something.
       name: name?.startsWith(textName(owner)) ? name : textName(owner),
