@@ -39,6 +39,8 @@ export class ProgramHost implements Host {
   #running: RunningProgram | undefined;
   /** Whether the program has said that it takes `describe`. */
   #describes = false;
+  /** The latest line that it has replied to, unless with a failure: after that it may well exit. */
+  #answered: string | undefined;
 
   /**
    * The program finds `callSeconds` in its environment as `MUCHADO_CALL_SECONDS`, for a watchdog of its own.
@@ -94,14 +96,32 @@ export class ProgramHost implements Host {
     const isNew = this.#running === undefined;
     const failedStart = isNew ? this.#start(inputs[0]!) : undefined;
     if (failedStart !== undefined) return failedStart;
-    const heard = this.#ask(lineOf(inputs), this.#callSeconds);
-    if (typeof heard === "string") return this.#parse(heard);
+    const line = lineOf(inputs);
+    const heard = this.#ask(line, this.#callSeconds);
+    if (typeof heard === "string") {
+      const reply = this.#parse(heard);
+      this.#answered = "failure" in reply ? undefined : line;
+      return reply;
+    }
     if (heard === undefined)
       return { failure: `the call did not return within ${this.#callSeconds} s`, exits: true };
     if (isNew) return { failure: `the program ${heard.how}${causeIn(heard.stderr)}`, exits: true };
     // Something else may have killed it, and its stderr tells of earlier calls too. A new process has neither doubt.
     this.endProcess();
+    if (this.#answered !== undefined) this.#requireSurvival(this.#answered, inputs[0]!);
     return this.#call(inputs);
+  }
+
+  /** The last call counts as done, although its work may have gone on after its reply, and ended the program. */
+  #requireSurvival(line: string, start: Input): void {
+    const isRepeated =
+      this.#start(start) === undefined && typeof this.#ask(line, this.#callSeconds) === "string";
+    const next = isRepeated ? this.#ask(warmUpOf(start), this.#callSeconds) : undefined;
+    if (typeof next === "object")
+      this.#refuse(
+        `${next.how} after its reply${causeIn(next.stderr)}. It must finish a call first, and report that as a failure:\n  ${shortened(line)}`,
+      );
+    this.endProcess();
   }
 
   /** Starts the program, and has it start a node twice: one that cannot do that is no harness. Returns a failure of that node. */
@@ -111,7 +131,7 @@ export class ProgramHost implements Host {
     const env = { ...process.env, ...this.#built.env, MUCHADO_CALL_SECONDS: String(this.#callSeconds) };
     this.#running = new RunningProgram({ command, folder, env });
     const seconds = Math.max(START_SECONDS, this.#callSeconds);
-    const warmUp = printExactly({ inputs: [{ ...first, stored: {} }] });
+    const warmUp = warmUpOf(first);
     for (const when of ["", " after one reply, but must reply to every line"]) {
       const heard = this.#ask(warmUp, seconds);
       if (heard === undefined) {
@@ -161,9 +181,8 @@ export class ProgramHost implements Host {
   }
 
   #refuseLine(line: string, flaw: string): never {
-    const shown = line.length > SHOWN_CHARACTERS ? `${line.slice(0, SHOWN_CHARACTERS)}…` : line;
     const advice = "Write each reply to stdout as one line, and all other output to stderr";
-    this.#refuse(`wrote a line that ${flaw}. ${advice}:\n  ${shown}`);
+    this.#refuse(`wrote a line that ${flaw}. ${advice}:\n  ${shortened(line)}`);
   }
 
   #refuse(what: string): never {
@@ -177,6 +196,11 @@ const texts = new WeakMap<Input, string>();
 /** Each input comes again in all later calls of its node, so its text is kept. */
 const lineOf = (inputs: readonly Input[]): string =>
   `{"inputs":[${inputs.map((input) => entry(texts, input, () => printExactly(input))).join()}]}`;
+
+const warmUpOf = (start: Input): string => printExactly({ inputs: [{ ...start, stored: {} }] });
+
+const shortened = (line: string): string =>
+  line.length > SHOWN_CHARACTERS ? `${line.slice(0, SHOWN_CHARACTERS)}…` : line;
 
 function objectIn(line: string): { readonly [name: string]: unknown } | undefined {
   try {

@@ -39,6 +39,7 @@ export function requireCommand(given: unknown, option: string): void {
     throw new TypeError(`${option} must list a program and its arguments, such as ["python3", "node.py"]`);
 }
 
+const REPLIES_LAST = "a call has done all its work when the program replies, and nothing of it fails later";
 const BUILD_STAYS =
   "nothing replaces what `build` has made before the search ends, not even the build of another target or of other bounds";
 
@@ -56,7 +57,13 @@ function built({ command, build, assumptions = [], ...options }: ProgramOptions)
   const digest = digestOf(folder, sources(), portable);
   // Watching what the build writes would start it again and again.
   const files = sources().filter((file) => !outputs.includes(file));
-  const assumed = [DUMP_IS_WHOLE, IS_CURRENT, ...(build === undefined ? [] : [BUILD_STAYS]), ...assumptions];
+  const assumed = [
+    DUMP_IS_WHOLE,
+    IS_CURRENT,
+    REPLIES_LAST,
+    ...(build === undefined ? [] : [BUILD_STAYS]),
+    ...assumptions,
+  ];
   return { command, folder, digest, files, assumptions: [...new Set(assumed)] };
 }
 

@@ -85,6 +85,20 @@ describe("a program", () => {
     for (let run = 0; run < 2; run++) expect(own.run(firing())).toEqual({ failure: "no lock" });
   });
 
+  test("may not end after its reply", () => {
+    const script = `while read line; do echo '{"effects":[],"observed":{}}'; case $line in *late*) echo 'Error: no log' >&2; exit 1; esac; done`;
+    const own = program({ command: ["sh", "-c", script] });
+    own.run(firing("late"));
+    expect(() => own.run(firing())).toThrow(/exited with code 1 after its reply: Error: no log.*\n.*"late"/);
+  });
+
+  test("may end after it has reported a failure", () => {
+    const script = `while read line; do case $line in *late*) echo '{"failure":"no log"}'; exit 1; esac; echo '{"effects":[],"observed":{}}'; done`;
+    const own = program({ command: ["sh", "-c", script] });
+    expect(own.run(firing("late"))).toEqual({ failure: "no log" });
+    expect(own.run(firing())).toMatchObject({ effects: [] });
+  });
+
   test("takes calls that are larger than a socket's buffer", () => {
     const request = { kind: "request", id: 1, request: "é".repeat(2 ** 21) } as const;
     expect(host.run([START, request])).toMatchObject({ effects: [{ kind: "answer" }] });

@@ -51,7 +51,12 @@ describe("a program", () => {
 
   test("adds its assumptions to the one about dumps", () => {
     const { assumptions } = program({ command, assumptions: ["the disk works"] }).prepare!();
-    expect(assumptions).toEqual([DUMP_IS_WHOLE, IS_CURRENT, "the disk works"]);
+    expect(assumptions).toEqual([
+      DUMP_IS_WHOLE,
+      IS_CURRENT,
+      expect.stringMatching(/^a call has done/),
+      "the disk works",
+    ]);
   });
 
   test("is not named by one text", () => {
