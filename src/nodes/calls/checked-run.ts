@@ -57,7 +57,9 @@ function unreadIn({ log }: { readonly log?: readonly Unread[] | null }): { unrea
   return unread.some((fields) => Object.keys(fields).length > 0) ? { unread } : {};
 }
 
-export const sha256Of = (text: string): string => hash("sha256", text, "base64url");
+/** UTF-8 would write all lone surrogates alike. */
+export const sha256Of = (text: string): string =>
+  hash("sha256", /\p{Surrogate}/u.test(text) ? Buffer.from(text, "utf16le") : text, "base64url");
 
 function asEffect(effect: Effect, nodes: number): Effect {
   switch (effect?.kind) {

@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 import { check } from "../../embed/check.ts";
+import { sha256Of } from "../calls/checked-run.ts";
 import { contrast } from "../calls/difference.ts";
 import { lostInParsing, parseExactly, printExactly } from "../hosts/exact-json.ts";
 import { DUMP_IS_WHOLE } from "../hosts/host.ts";
@@ -42,6 +43,10 @@ test.for<[string, string[]]>([
   ['{"1": "1.0", "2": 1.05, "\\u00e9": 1e+300}', []],
 ])("what the reading of %s changes is named", ([text, lost]) => {
   expect(lostInParsing(text)).toEqual(lost);
+});
+
+test("dumps that differ in a lone surrogate have different digests", () => {
+  expect(sha256Of("\udcff")).not.toBe(sha256Of("\udcfe"));
 });
 
 test("long texts are shown where they differ", () => {
