@@ -9,7 +9,7 @@ import { Misread } from "../schema/drafts/errors.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
 import { choosing } from "../schema/drafts/unit.ts";
 import { isSame } from "../schema/plain/same.ts";
-import { withPartsOf } from "../schema/same-parts.ts";
+import { type Unwatched, withPartsOf } from "../schema/same-parts.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import type { Observer } from "./audit/strict/observer.ts";
 import { strictDraft } from "./audit/strict/strict-draft.ts";
@@ -215,8 +215,12 @@ export function choiceOn(
   { parameters, makeChoice }: Transition,
   choice: StepLabel["choice"],
   shown?: (value: unknown) => unknown,
+  unwatched?: Unwatched,
 ): unknown {
-  return makeChoice(parameters.some(isUntyped) ? withPartsOf(draft, { ...choice }) : choice, shown);
+  return makeChoice(
+    parameters.some(isUntyped) ? withPartsOf(draft, { ...choice }, unwatched) : choice,
+    shown,
+  );
 }
 
 function* tryAll(

@@ -2,15 +2,27 @@
 
 import { isHashConsed } from "./plain/hash-consing.ts";
 
+/** Runs code so that whoever watches a draft does not see what it reads. */
+export type Unwatched = <T>(code: () => T) => T;
+
 /** `value`, with each part of a state in it replaced by the part of `draft` that has the same path. */
-export const withPartsOf = <V>(draft: unknown, value: V): V => rebound(draft, value, 0, undefined);
+export function withPartsOf<V>(draft: unknown, value: V, unwatched: Unwatched = (code) => code()): V {
+  const find = (path: string): unknown =>
+    unwatched(() => keysTo(draft, path))?.reduce((part, key) => Reflect.get(part as object, key), draft);
+  return rebound(find, value, 0, undefined);
+}
 
 /** Deeper objects are remembered, since constants may refer to each other. */
 const USUAL_DEPTH = 3;
 
-function rebound<V>(draft: unknown, value: V, depth: number, known: Map<unknown, unknown> | undefined): V {
+function rebound<V>(
+  find: (path: string) => unknown,
+  value: V,
+  depth: number,
+  known: Map<unknown, unknown> | undefined,
+): V {
   if (typeof value !== "object" || value === null) return value;
-  if ("$path" in value) return ((typeof value.$path === "string" && find(draft, value.$path)) || value) as V;
+  if ("$path" in value) return ((typeof value.$path === "string" && find(value.$path)) || value) as V;
   const isArray = Array.isArray(value);
   if (isHashConsed(value) || !(isArray || Object.getPrototypeOf(value) === Object.prototype)) return value;
   if (known?.has(value)) return known.get(value) as V;
@@ -18,7 +30,7 @@ function rebound<V>(draft: unknown, value: V, depth: number, known: Map<unknown,
   seen?.set(value, value);
   let copy: V | undefined;
   for (const name in value) {
-    const own = rebound(draft, value[name], depth + 1, seen);
+    const own = rebound(find, value[name], depth + 1, seen);
     if (Object.is(own, value[name])) continue;
     copy ??= (isArray ? [...value] : { ...value }) as V;
     copy[name] = own;
@@ -27,16 +39,16 @@ function rebound<V>(draft: unknown, value: V, depth: number, known: Map<unknown,
   return copy ?? value;
 }
 
-function find(part: unknown, path: string): unknown {
+function keysTo(part: unknown, path: string): string[] | undefined {
   if (typeof part !== "object" || part === null) return undefined;
   // A packed array of places does not know its path.
   const own = "$path" in part ? (part.$path as string) : Array.isArray(part) ? "" : undefined;
-  if (own === path) return part;
+  if (own === path) return [];
   if (own === undefined || !(own === "" || path.startsWith(`${own}.`) || path.startsWith(`${own}[`)))
     return undefined;
-  for (const inner of Object.values(part)) {
-    const found = find(inner, path);
-    if (found !== undefined) return found;
+  for (const [key, inner] of Object.entries(part)) {
+    const rest = keysTo(inner, path);
+    if (rest !== undefined) return [key, ...rest];
   }
   return undefined;
 }

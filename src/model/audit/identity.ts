@@ -20,9 +20,10 @@ export const COMPARED =
  * * `bare`: likewise, and a value is not behind a strict view.
  * * `shared`: equal things are one object.
  * * `shared with values`: likewise, but two parts never are.
+ * * `shared if flat`: like `shared`, but an object that the run has stored stands for nothing if it holds further objects.
  * * `apart`: a part is a new object each time that it is read.
  */
-export type Identities = "own" | "bare" | "shared" | "shared with values" | "apart";
+export type Identities = "own" | "bare" | "shared" | "shared with values" | "shared if flat" | "apart";
 
 /** Each part is compared with at most this many others. */
 const MAX_PARTS = 64;
@@ -149,6 +150,8 @@ export class Sharing {
   #ofConstant(content: string, { isPart = false } = {}): Group | undefined {
     const constant = this.#constantWith(content);
     if (constant === undefined || this.#hasTwins(constant, isPart)) return undefined;
+    // The state has taken a copy of such a part, which later writes do not reach.
+    if (objectsIn(constant).some((one) => "$path" in one)) return undefined;
     if (this.#identities !== "own") this.#constants.lock(constant);
     const group = this.#begin(constant, constant, content);
     group.size++;
@@ -157,9 +160,9 @@ export class Sharing {
 
   #constantWith(content: string): object | undefined {
     const stored = this.#stored.length === 0 ? [] : [...ownObjectsIn(this.#stored)].slice(1);
-    return (
-      stored.findLast((own) => this.#constants.lend(own, content)) ?? this.#constants.withContent(content)
-    );
+    const fit =
+      this.#identities === "shared if flat" ? stored.filter((own) => objectsIn(own).length === 0) : stored;
+    return fit.findLast((own) => this.#constants.lend(own, content)) ?? this.#constants.withContent(content);
   }
 
   /**
@@ -167,8 +170,7 @@ export class Sharing {
    * which it would be. The fields of a record that is a part may be parts too, so there only values count.
    */
   #hasTwins(constant: object, isPart: boolean): boolean {
-    const all = new Set([...ownObjectsIn(constant)].flatMap(Object.values));
-    const inner = [...all].filter((one) => Object(one) === one);
+    const inner = objectsIn(constant);
     const contents = inner.map((one) => contentOf(one));
     const hasValues = !isPart || Array.isArray(constant);
     if (hasValues && new Set(contents).size < inner.length) return true;
@@ -194,6 +196,10 @@ export class Sharing {
     return this.#identities === "own" ? view : shown;
   }
 }
+
+/** All that lie within an object of the model's own, but not those within parts and values. */
+const objectsIn = (object: object): object[] =>
+  [...new Set([...ownObjectsIn(object)].flatMap(Object.values))].filter((one) => Object(one) === one);
 
 /** Whether one path is the other, or leads to a part of it. */
 export function overlap(a: string, b: string): boolean {

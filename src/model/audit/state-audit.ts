@@ -7,7 +7,7 @@ import { alarm, muted, takeError } from "../../schema/drafts/alarm.ts";
 import { Misread } from "../../schema/drafts/errors.ts";
 import { hashCons } from "../../schema/plain/hash-consing.ts";
 import { isSame } from "../../schema/plain/same.ts";
-import { withPartsOf } from "../../schema/same-parts.ts";
+import { type Unwatched, withPartsOf } from "../../schema/same-parts.ts";
 import { RowsPlace } from "../../schema/types/array.ts";
 import { type Instance, systemOf, type Transition } from "../instance.ts";
 import { ActionError, choiceOn, choices, isUntyped, labelOf, Stage, type StepLabel } from "../plain.ts";
@@ -18,7 +18,7 @@ import { Constants } from "./constants.ts";
 import { contentOf } from "./content.ts";
 import { COMPARED, type Identities, overlap, Sharing } from "./identity.ts";
 import { StoredObjects } from "./lost-writes.ts";
-import { seen } from "./probes.ts";
+import { hasProbes, seen } from "./probes.ts";
 import { requireNoAssignment } from "./reassigned-state.ts";
 import { requireNoResult } from "./returned-state.ts";
 import { typesWithEquals } from "./sorts.ts";
@@ -202,13 +202,27 @@ export class StateAudit {
     return () => {
       const draft = stage.show(state);
       this.#hasListedState = false;
-      const answer: unknown = transition.body(draft, choiceOn(draft, transition, values, this.#shown));
+      const answer: unknown = transition.body(
+        draft,
+        choiceOn(draft, transition, values, this.#shown, this.#barely),
+      );
       requireNoResult(answer, this.#instance.root, this.#stored);
       this.#stored.check();
       if (answer !== false && this.#hasListedState) this.#requireEffect(transition, state, stage.state);
       return answer !== false && stage.state;
     };
   }
+
+  /** Runs code of the audit's own, which must see each part as itself. */
+  readonly #barely: Unwatched = (code) => {
+    const sharing = this.#sharing;
+    this.#sharing = new Sharing("bare", this.constants);
+    try {
+      return code();
+    } finally {
+      this.#sharing = sharing;
+    }
+  };
 
   /** @throws Misread if a step has changed nothing because its body assigned the next state to a variable */
   #requireEffect(transition: Transition, before: object, after: object): void {
@@ -267,7 +281,10 @@ export class StateAudit {
       !this.#differs(code, own, "shared with values") && this.#testsIdentity(owner, code, elsewhere);
     // Code that is not deterministic differs for that reason, which other checks report.
     if (isValid || this.#differs(code, own, "own")) return own;
-    throw this.#compared(code);
+    const comparison = this.#comparisonIn(code);
+    // What code reads out of a stored object is not shared. So where no probe has seen a comparison, that may be the cause.
+    if (comparison === undefined && hasProbes() && !this.#differs(code, own, "shared if flat")) return own;
+    throw Object.assign(new Misread(COMPARED), comparison && { stack: comparison.stack });
   }
 
   /** Notes the objects that the last run has stored.  @returns whether another run could reveal more */
@@ -326,13 +343,12 @@ export class StateAudit {
     return this.#testingIdentity.has(owner);
   }
 
-  /** The error for a comparison, with its stack if a probe has seen it. */
-  #compared(code: Code): Misread {
+  /** Holds the stack at which `===` has told equal objects apart, if a probe has seen that. */
+  #comparisonIn(code: Code): Error | undefined {
     seen.comparison = undefined;
     seen.keepsStack = true;
     this.#run(code, "own");
     seen.keepsStack = false;
-    const error = new Misread(COMPARED);
-    return Object.assign(error, seen.comparison && { stack: (seen.comparison as Error).stack });
+    return seen.comparison;
   }
 }

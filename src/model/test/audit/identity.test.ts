@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { equal } from "../../../schema/equal.ts";
 import { array, flag, list, option, range, record, sequence, set, subset } from "../../../schema/schema.ts";
 import { auditStates } from "../../audit/audit.ts";
+import { probesOfFile } from "../../audit/probes.ts";
 import { instantiate } from "../../instance.ts";
 import { model, type State, system } from "../../model.ts";
 import { steps } from "../../plain.ts";
@@ -155,6 +156,58 @@ test.for(["a value", "a part"])("A sequence is the equal one in a stored record 
           s.snapshot = { log: s.log.slice(0, 1) };
           s.isClean = s.snapshot.log === s.log;
         }),
+      },
+      properties: {},
+    }));
+  expect(() => auditTwoLevels(build)).not.toThrow();
+});
+
+const entry = record({ term: range(0, 1) });
+const entries = {
+  open: entry,
+  peers: array(2, entry),
+  last: option(entry),
+  log: sequence(entry, 2),
+  copy: sequence(entry, 2),
+  isOn: flag(),
+};
+type Entries = State<typeof entries>;
+
+test.for<[string, (s: Entries, given: { peer: object }) => void]>([
+  [
+    "A chosen row is itself, although a value equals it",
+    (s, { peer }) => {
+      s.isOn = s.last !== null && peer === s.peers[0];
+    },
+  ],
+  [
+    "A stored array keeps the copy of a part that changes later",
+    (s) => {
+      s.log = [s.open];
+      const closed = s.log;
+      s.open.term = 1;
+      s.copy = closed;
+    },
+  ],
+  [
+    "A sequence includes the item of an equal array that was stored later",
+    (s) => {
+      s.log = [{ term: 1 }];
+      const { log } = s;
+      s.copy = [{ term: 0 }, { term: 1 }];
+      s.isOn = log.includes(s.copy[1]!);
+    },
+  ],
+])("%s", ([, body]) => {
+  // As if a file with probes were loaded.
+  probesOfFile(0);
+  const build = () =>
+    system(entries, ({ action, chosen }) => ({
+      actions: {
+        note: action({}, (s) => {
+          s.last = { term: 0 };
+        }),
+        act: action({ peer: chosen((s) => s.peers) }, body),
       },
       properties: {},
     }));
