@@ -10,6 +10,7 @@ import type { Local } from "./calls/values.ts";
 import { ANY_FIELD } from "./fields-read.ts";
 import { lostInPrinting, misprintedIn } from "./hosts/exact-json.ts";
 import { DUMP_IS_WHOLE } from "./hosts/host.ts";
+import { misspeltFields } from "./misspelt-fields.ts";
 import { type Plan, recoveryAssumption } from "./recovery/plan.ts";
 import type { RunningNodes } from "./running-nodes.ts";
 import type { World } from "./steps/cluster.ts";
@@ -214,6 +215,7 @@ export function accountOf(nodes: RunningNodes, world: World, given: Given): Acco
       ...requestsRemarks(world),
       ...(world.script.length === 0 ? [] : [scriptRemark(world.script)]),
       ...nodes.failureRemarks(),
+      ...misspeltFields(given.own, reached),
       ...replaced.map(
         (name) => `the built-in property ${name} is not checked: rename the model's own to have both`,
       ),

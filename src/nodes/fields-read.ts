@@ -12,13 +12,17 @@ export function fieldsReadBy(properties: {
 }): Set<string> {
   const names = Object.values(properties).flatMap((property) => {
     const states = property?.kind === "step" ? [0, 1] : [0];
-    return ["test", "from", "view"]
-      .map((name): unknown => Object(property)[name])
-      .filter((part): part is AnyFunction => typeof part === "function")
-      .flatMap((code) => states.flatMap((position) => fieldsOf(wrapped.get(code) ?? code, position)));
+    return functionsOf(property).flatMap((code) => states.flatMap((position) => fieldsOf(code, position)));
   });
   return new Set(names);
 }
+
+/** Those that get a state, as the model has written them. */
+export const functionsOf = (property: unknown): AnyFunction[] =>
+  ["test", "from", "view"]
+    .map((name): unknown => Object(property)[name])
+    .filter((part): part is AnyFunction => typeof part === "function")
+    .map((code) => wrapped.get(code) ?? code);
 
 function fieldsOf(code: AnyFunction, position: number): string[] {
   const state = /\b(arguments|eval)\b/.test(sourceOf(code)) ? undefined : parameterOf(code, position);

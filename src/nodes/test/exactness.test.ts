@@ -54,6 +54,17 @@ test("long texts are shown where they differ", () => {
   expect(contrast("id", `${start}1`, `${start}2`)).toMatch(/^id is …x{20}1 one time and …x{20}2 the other$/);
 });
 
+test("the verdict names a field that a property has misspelt", async () => {
+  const { remarks } = await run(hostOf({ observe: () => ({ term: 1, status: { role: "leader" } }) }), {
+    properties: ({ always }) => ({
+      calm: always((s) => s.nodes.values().every((one) => Object(one).status?.Role !== "leader")),
+    }),
+  });
+  expect(remarks?.filter((remark) => remark.includes("no observation has"))).toEqual([
+    "the model's own properties read `Role`, which no observation has: did you mean `role`?",
+  ]);
+});
+
 test("a text of C keeps bytes that are no UTF-8", () => {
   const values = new Values();
   for (const bytes of [Buffer.of(97, 200), Buffer.of(201), Buffer.from("é💀")])
