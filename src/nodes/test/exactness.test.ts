@@ -89,6 +89,18 @@ test("the wire names what it leaves out", () => {
   ]);
 });
 
+test("the wire names the private fields of a class without inserted code", () => {
+  class Put {
+    readonly #amount = 1;
+    add(other: number): number {
+      return other + this.#amount;
+    }
+  }
+  const wire = new Wire();
+  wire.display(new Put(), "it");
+  expect([...wire.lost]).toEqual(["Put.(private fields)"]);
+});
+
 test("the verdict names what JSON has lost, a dump that comes late, and snapshots", async () => {
   const plain = hostOf({
     dump: ({ count }) => (count > 0 ? "up" : undefined),

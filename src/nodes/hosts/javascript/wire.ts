@@ -4,8 +4,10 @@ import { types } from "node:util";
 import { OBSERVED } from "../../../refine/observation.ts";
 import { entry } from "../../../schema/plain/entry.ts";
 import type { Json } from "../host.ts";
+import { sourceOf } from "./graph/constants.ts";
+import { PRIVATE_FIELD } from "./graph/kinds.ts";
 import { holdersOf } from "./graph/notes.ts";
-import { stampsOn } from "./graph/probe.ts";
+import { hasInsertions, stampsOn } from "./graph/probe.ts";
 
 type Class = { readonly name: string; readonly prototype: object };
 
@@ -224,9 +226,25 @@ function lostFields(value: object, isForDisplay: boolean): string[] {
   return [
     ...lostProperties(value, keys, isForDisplay),
     ...privates,
+    ...(hasUnseenPrivates(Object.getPrototypeOf(value)) ? ["(private fields)"] : []),
     ...(isInWeakMap ? ["(fields in weak maps)"] : []),
     ...(isForDisplay ? inheritedBy(value) : []),
   ];
+}
+
+const unseenPrivates = new WeakMap<object, boolean>();
+
+/** Whether a class in a chain of prototypes has private fields, and no inserted code that lists them. */
+function hasUnseenPrivates(prototype: object | null): boolean {
+  if (prototype === null) return false;
+  return entry(unseenPrivates, prototype, () => {
+    const owner: unknown = Object.getOwnPropertyDescriptor(prototype, "constructor")?.value;
+    const source = typeof owner === "function" ? sourceOf(owner) : "";
+    return (
+      (PRIVATE_FIELD.test(source) && !hasInsertions(source)) ||
+      hasUnseenPrivates(Object.getPrototypeOf(prototype))
+    );
+  });
 }
 
 function lostProperties(value: object, keys: readonly PropertyKey[], isForDisplay: boolean): string[] {

@@ -2,7 +2,7 @@
 
 import { originalOf } from "../world/world.ts";
 import { type Constants, nameOf, sourceOf, textName } from "./constants.ts";
-import { PROBE, siteIn } from "./probe.ts";
+import { hasInsertions } from "./probe.ts";
 
 export interface Kind {
   /** The name of the prototype, if that is the same object for all nodes. */
@@ -47,9 +47,7 @@ export class Kinds {
     }
     const source = sourceOf(owner);
     const name = this.#constants.nameOf(owner);
-    // A class that uses `eval` has inserted code and no site.
-    if (siteIn(source) !== undefined || source.includes(PROBE))
-      return { ...inherited, name, classes: [...inherited.classes, owner] };
+    if (hasInsertions(source)) return { ...inherited, name, classes: [...inherited.classes, owner] };
     // An event holds the real time at which it was made.
     const isOpaque =
       owner === Event || (source.endsWith("{ [native code] }") && !READABLE.test(nameOf(owner)));

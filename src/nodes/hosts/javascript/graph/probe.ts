@@ -39,6 +39,10 @@ export function siteIn(source: string): Site | undefined {
   return id === undefined ? undefined : { id, hasCaptures: plus === "+" };
 }
 
+/** A class that uses `eval` has inserted code and no site. */
+export const hasInsertions = (source: string): boolean =>
+  siteIn(source) !== undefined || source.includes(PROBE);
+
 const INSERTED = /;if\(\$muchado\.isAsking\)return \$muchado\.tell\([^;]*;|\/\*\$\w+:\d+\+?\*\//g;
 
 /** A bare `assert(…)` quotes the code that has run. */
