@@ -46,7 +46,7 @@ const NODES_AS_SHOWN =
 const READ_AS_WRITTEN =
   "the model's own properties, which are not audited, misspell no field, and compare the contents of arrays and objects with `equal`: `===`, `includes` and a `Set` may take equal ones for different";
 const OBJECT_IS_PURE =
-  "the `object` changes nothing in place, has different keys for states that act differently, compares the contents of arrays and objects and not their identity, and is right in its `partition` and `isReadOnly` if it has them";
+  "the `object` changes nothing in place, has different keys for states that act differently, compares the contents of arrays and objects and not their identity or the order of their keys, need not tell a result of `undefined` from `null`, and is right in its `partition` and `isReadOnly` if it has them";
 const STEPS_AS_TAKEN =
   "the model's own properties of steps accept an input that changes nothing, and a crash within a call if they accept the call and then the crash";
 const FIRST_RESULTS =

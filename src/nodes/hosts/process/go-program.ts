@@ -81,7 +81,7 @@ const ASSUMPTIONS_OF_GOROUTINES = [
 ];
 const ASSUMPTION_OF_DUMP = `${DUMP_IS_WHOLE}, no \`sync.Map\` is copied, and no string or pointer that is made with \`unsafe\` shares memory with other data or reaches beyond its type`;
 const ASSUMPTION_OF_JSON =
-  "it does no harm that values travel and are compared as JSON, in which 1 equals 1.0, no two pointers lead to one object, and no escape, spelling of a number, sign of zero or repeated key is kept";
+  "it does no harm that values travel and are compared as JSON, in which 1 equals 1.0, no two pointers lead to one object, and no escape, spelling of a number, sign of zero or repeated key is kept, nor the order of keys in an observed value";
 const ASSUMPTION_OF_RUNTIME =
   "the code does the same with the versions and build tags that you ship, whatever GOMAXPROCS is, whatever `len` and `cap` say of a timer's channel, and whether or not a time has a monotonic reading";
 const ASSUMPTION_OF_C = "the memory of C holds no state of a node";

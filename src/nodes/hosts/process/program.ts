@@ -40,6 +40,8 @@ export function requireCommand(given: unknown, option: string): void {
 }
 
 const REPLIES_LAST = "a call has done all its work when the program replies, and nothing of it fails later";
+const AS_JSON =
+  "it does no harm that no escape, spelling of a number or repeated key of its JSON is kept, and that observed values are compared whatever the order of their keys";
 const BUILD_STAYS =
   "nothing replaces what `build` has made before the search ends, not even the build of another target or of other bounds";
 
@@ -61,6 +63,7 @@ function built({ command, build, assumptions = [], ...options }: ProgramOptions)
     DUMP_IS_WHOLE,
     IS_CURRENT,
     REPLIES_LAST,
+    AS_JSON,
     ...(build === undefined ? [] : [BUILD_STAYS]),
     ...assumptions,
   ];

@@ -55,6 +55,7 @@ describe("a program", () => {
       DUMP_IS_WHOLE,
       IS_CURRENT,
       expect.stringMatching(/^a call has done/),
+      expect.stringMatching(/of its JSON is kept/),
       "the disk works",
     ]);
   });
