@@ -176,7 +176,8 @@ export class Comparison {
       if (!scene.world.holds(when)) continue;
       const own = plainOf(scene.world, value);
       // The copies in a bag are one choice.
-      if (within === undefined || !isSame(own, offers.at(-1)?.value)) offers.push({ data, value: own });
+      const isCopy = within !== undefined && offers.length > 0 && isSame(own, offers.at(-1)!.value);
+      if (!isCopy) offers.push({ data, value: own });
     }
     return offers;
   }

@@ -231,6 +231,17 @@ test("an optional bound that is off stays at 0", async () => {
   expect(String(await prove(modelFrom(source), OPTIONS))).toContain("proved small (nodes=any, spares=0)");
 });
 
+test("null is a choice among the elements of a set", async () => {
+  const source = sourceOf({
+    before: "const votes = set(option(id));",
+    state: "votes",
+    parts: `properties: { fine: always(() => true) }, actions: {
+      abstain: action({}, (s) => void s.votes.add(null)),
+      count: action({ vote: elementOf(votes) }, (s, { vote }) => s.votes.delete(vote)) }`,
+  });
+  expect((await checked(instantiate(modelFrom(source)), { sizes: 1 })).uncompared).toEqual([]);
+});
+
 test("a proof prints a small size at which a type is invalid", async () => {
   const { leftOut } = await prove(modelWith("", "sequence(flag(), 2 - nodes);"), OPTIONS);
   expect(leftOut).toEqual([expect.stringMatching(/^nodes=3: /)]);
