@@ -101,6 +101,12 @@ test("the wire names the private fields of a class without inserted code", () =>
   expect([...wire.lost]).toEqual(["Put.(private fields)"]);
 });
 
+test("the wire names a real error that arrives as a listed class of that name", () => {
+  const wire = new Wire([{ name: "Error", prototype: {} }]);
+  wire.encode(new Error("no"), "it");
+  expect([...wire.lost]).toEqual(["the class Error"]);
+});
+
 test("the verdict names what JSON has lost, a dump that comes late, and snapshots", async () => {
   const plain = hostOf({
     dump: ({ count }) => (count > 0 ? "up" : undefined),

@@ -125,7 +125,8 @@ export class Wire {
   #withClass(value: object, json: Json): Json {
     const name = ownClassOf(value);
     if (name === undefined) {
-      if (value instanceof Error && errorNamed(value.name) !== value.constructor)
+      const hasNamesake = (): boolean => this.#classes.some((one) => one.name === "Error" && one !== Error);
+      if (value instanceof Error && (errorNamed(value.name) !== value.constructor || hasNamesake()))
         this.lost.add(`the class ${value.constructor.name}`);
       return json;
     }
