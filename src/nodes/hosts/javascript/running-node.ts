@@ -26,7 +26,9 @@ export interface Shared {
 }
 
 /** A failure of the node, or a mistake of the harness. */
-export type Trouble = { readonly failure: string } | { readonly error: string };
+export type Trouble = ({ readonly failure: string } | { readonly error: string }) & {
+  readonly exits?: boolean;
+};
 
 /** A call that runs more immediates and timers than this counts as endless. */
 const MAX_TURNS = 20_000;
@@ -91,7 +93,9 @@ export class RunningNode {
 
   /** What the last call did. */
   async outcome(): Promise<Outcome | Trouble> {
-    if (this.trouble !== undefined) return this.trouble;
+    // A package's scheduler, such as Bluebird's, would wait in all later nodes for an immediate that never runs.
+    if (this.trouble !== undefined)
+      return { ...this.trouble, exits: this.#world.clock.immediates.length > 0 };
     const { harness, dumps, moduleObjects, wire } = this.#shared;
     const variable = moduleObjects.changed();
     if (variable !== undefined)

@@ -45,6 +45,18 @@ test.for([
     expect(host.run([start(), message("ask")])).toMatchObject({ effects: [{ message: 1 }] });
 });
 
+test("a failed call leaves no scheduler waiting for its immediate", () => {
+  const scheduler = `const flag = { isSet: false };
+    exports.later = () => !flag.isSet && (flag.isSet = Boolean(setImmediate(() => { flag.isSet = false; })));`;
+  const deeds = 'ask: () => later(), fail: () => { later(); assert.fail("no"); }';
+  const host = hostOf({
+    "harness.js": harnessOf('import assert from "node:assert"; import { later } from "later";', deeds),
+    "node_modules/later/index.js": scheduler,
+  });
+  expect(host.run([start(), message("fail")])).toHaveProperty("failure");
+  expect(host.run([start(), message("ask")])).toMatchObject({ effects: [{ message: true }] });
+});
+
 describe("each node has its own variable, which its dump shows,", () => {
   const host = hostOf({
     "harness.js": harnessOf(
