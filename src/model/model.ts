@@ -369,7 +369,7 @@ export interface Model<B extends string = string, Choices = unknown> {
   readonly former?: () => Model;
   readonly bounds: { readonly [K in B]: Bound };
   /** Builds foreign code that its systems run. Unlike `system`, it may take long.  @throws Error that says what is missing */
-  prepare?(): void;
+  prepare?(bounds?: { readonly [name: string]: number }): void;
   /** `budgets` holds the run's overrides of fault budgets. @throws BoundsError if the bounds are inconsistent. */
   system(
     bounds: { readonly [K in B]: number },

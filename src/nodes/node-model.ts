@@ -55,15 +55,24 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
   const hosts = new Map<string, Host>();
   const hostAt = (bounds: Bounds): Host =>
     typeof host === "function" ? entry(hosts, JSON.stringify(bounds), () => atBounds(host, bounds)) : host;
+  const ownOf = (all: Bounds): Bounds =>
+    Object.fromEntries(Object.entries(all).filter(([name]) => !(name in restrictions)));
   return {
     name,
     about,
     ...(theorem && { theorem }),
     ...(expected && { expected }),
     bounds: boundsOf(options),
-    ...(typeof host !== "function" && { prepare: () => void host.prepare?.() }),
+    prepare(all) {
+      if (typeof host !== "function") return void host.prepare?.();
+      try {
+        if (all !== undefined) hostAt(ownOf(all)).prepare?.();
+      } catch {
+        // A wrapper may give `system` other bounds. With these, it fails in the same way.
+      }
+    },
     system(all, budgets = {}) {
-      const bounds = Object.fromEntries(Object.entries(all).filter(([name]) => !(name in restrictions)));
+      const bounds = ownOf(all);
       const restriction = (name: string): number => (name in restrictions ? (all[name] ?? 0) : 0);
       const script = restriction("prepared") === 1 ? scriptOf(options) : [];
       const inputs = restriction("inputs");

@@ -7,6 +7,7 @@ import { inputsText } from "../../report/exports/export-inputs.ts";
 import { documentTrace } from "../../trace/document-trace.ts";
 import { replay } from "../../trace/replay.ts";
 import { findingsOf } from "../../verdict/run.ts";
+import { nodeModel } from "../node-model.ts";
 import type { Effect, Host, Input, NodeOptions } from "../nodes.ts";
 import { plainHost } from "./fixtures/plain-host.ts";
 import { never, relay } from "./fixtures/relay.ts";
@@ -183,6 +184,16 @@ describe("a wrong harness ends the run with a failure", () => {
   ])("if it answers %j", async ([outcome, message]) => {
     await expect(check(relay(() => true, { host: { run: () => outcome } as Host }))).rejects.toThrow(message);
   });
+});
+
+test("a host that depends on the bounds is built ahead of the system, which has a time limit", () => {
+  const built: number[] = [];
+  const host = ({ nodes }: { readonly [name: string]: number }) => ({
+    run: () => ({ effects: [], observed: {} }),
+    prepare: () => ({ digest: String(built.push(nodes!)), files: [], assumptions: [] }),
+  });
+  nodeModel({ name: "test", about: "", host }).prepare!({ nodes: 2 });
+  expect(built).toEqual([2]);
 });
 
 test("a node without a dump is known by its inputs", async () => {

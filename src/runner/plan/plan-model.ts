@@ -3,6 +3,7 @@
 import { NoDeadValues } from "../../explore/dead/find-dead-values.ts";
 import { withinTime } from "../../explore/steps/within-time.ts";
 import { guarded } from "../../model/audit/audit.ts";
+import { chooseBounds } from "../../model/chosen-bounds.ts";
 import { chosenProperties, unknownPropertyError } from "../../model/chosen-properties.ts";
 import type { Instance } from "../../model/instance.ts";
 import { instantiate } from "../../model/instance.ts";
@@ -184,9 +185,10 @@ export function buildInstance(
 ): Instance {
   const { name, model, pinned } = subject;
   try {
-    model.prepare?.();
+    const given = { ...pinned?.bounds, ...bounds };
+    model.prepare?.(chooseBounds(model, given));
     return guard({ lack: "its system was not built", isLong: false }, () =>
-      instantiate(model, { ...pinned?.bounds, ...bounds }, { ...pinned?.faults, ...faults }),
+      instantiate(model, given, { ...pinned?.faults, ...faults }),
     );
   } catch (cause) {
     // It may quote a compiler, so it keeps its lines.
