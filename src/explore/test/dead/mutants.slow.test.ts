@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { loadCatalog } from "../../../../models/catalog.ts";
 import { instantiate } from "../../../model/instance.ts";
 import { payingReducers } from "../../../runner/plan/paying-reductions.ts";
-import { allowedReducers } from "../../../runner/plan/reductions.ts";
+import { allowedReducers, type Reducers } from "../../../runner/plan/reductions.ts";
 import { sliceOf } from "../../../test/fixtures/length.ts";
 import { explore } from "../../explore.ts";
 import { essence } from "../fixtures/dead.ts";
@@ -11,6 +11,8 @@ import { runOf } from "../fixtures/symmetry.ts";
 const mutants = (await loadCatalog()).filter(({ mutant, needsCompiler }) => mutant && !needsCompiler);
 // A dead promise comes back to life there.
 const isAlways = (name: string): boolean => name.endsWith("/ballot-reused");
+/** It adopts the report of the first acceptor. Only the search finds that out, and the runner then repeats it without roles. */
+const ASYMMETRIC = "single-paxos/adopts-any";
 const tried = [
   ...mutants.filter(({ model }) => isAlways(model.name)),
   ...sliceOf(
@@ -27,7 +29,11 @@ test.each(tried)(
     const { groups } = allowedReducers(instance, properties, mutant!.at.reduce ? ["symmetry"] : []);
     const expected = essence(runOf(instance, explore(instance, { groups, auditWork: 0 })));
     const alone = allowedReducers(instance, properties, ["dead"], { earlier: { groups, order: undefined } });
-    for (const reducers of [alone, payingReducers(instance, properties, { hasCheckpoints: true })])
-      expect(essence(runOf(instance, explore(instance, { ...reducers, auditWork: 0 })))).toEqual(expected);
+    const runWith = (reducers: Reducers) => runOf(instance, explore(instance, { ...reducers, auditWork: 0 }));
+    expect(essence(runWith(alone))).toEqual(expected);
+    const paying = runWith(payingReducers(instance, properties, { hasCheckpoints: true }));
+    if (model.name === ASYMMETRIC)
+      expect(paying.failure?.message).toMatch(/not interchangeable: becomeLeader/);
+    else expect(essence(paying)).toEqual(expected);
   },
 );
