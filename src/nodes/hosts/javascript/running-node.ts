@@ -30,7 +30,7 @@ export type Trouble = ({ readonly failure: string } | { readonly error: string }
   readonly exits?: boolean;
 };
 
-/** A call that runs more immediates and timers than this counts as endless. */
+/** A call counts as endless if it runs more immediates and timers than this while `env.advance` lets no time pass. */
 const MAX_TURNS = 20_000;
 
 export class RunningNode {
@@ -209,8 +209,10 @@ export class RunningNode {
     for (let turns = 0; ; turns++) {
       attempt(task).catch((thrown) => this.fail(thrown));
       await drained();
+      const { ahead } = clock;
       const timer = this.trouble === undefined ? clock.next() : undefined;
       if (timer === undefined) return;
+      if (clock.ahead < ahead) turns = 0;
       task = () => clock.fire(timer);
       if (turns === MAX_TURNS) clock.schedule = () => this.#failEndless();
     }

@@ -84,6 +84,10 @@ describe("time", () => {
       "interval 50",
     ]);
   });
+
+  test("is not taken for endless when it is advanced far", () => {
+    expect(sentOn(javascript(file), start(), timer("advanceAnHour"))).toEqual([21_000]);
+  });
 });
 
 describe("after a restart", () => {
