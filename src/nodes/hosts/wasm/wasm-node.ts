@@ -6,7 +6,7 @@ import { EXPORTED } from "../../../compiled/wasm/instrument.ts";
 import type { Observation } from "../../../refine/observation.ts";
 import { type Effect, HostError, type Input } from "../host.ts";
 import { linesOfDump } from "../process/dump-lines.ts";
-import { Call, type ExternalState } from "./call.ts";
+import { Call, type ExternalState, type Imports } from "./call.ts";
 import { HARNESS_IMPORTS } from "./harness-imports.ts";
 import { type HeapWatcher, Sandbox, type Snapshot, type WasmFunction } from "./sandbox.ts";
 import { StalePointers } from "./stale-pointers.ts";
@@ -28,6 +28,12 @@ const FINGERPRINT = "muchado_on_fingerprint";
 const HANDLERS: { readonly [kind: string]: string } = { job: "work", sendFailed: "send_failed" };
 /** A call into the host takes far longer than a round of a loop, so these calls have a limit of their own. */
 const ROUNDS_PER_HOST_CALL = 100;
+
+/** What a module may import besides WASI. Its one thread never ends, so the destructor of a `thread_local` never runs. */
+const OTHER_IMPORTS: { readonly [from: string]: Imports } = {
+  muchado: HARNESS_IMPORTS,
+  env: { __cxa_thread_atexit: () => 0 },
+};
 
 const NO_STALE_COPIES =
   "a pointer that leads to omitted fields has no tag, and is not to a field of another struct, nor past the end of their array, nor to the head of a circular list, nor copied once they are freed, their memory never holds data of another type, and they are given back with `free`, not to a pool";
@@ -186,7 +192,7 @@ export class WasmNode {
   /** A missing function is an error only when it is called: libraries have code for sockets and files that a harness avoids. */
   #link(from: string, name: string): WasmFunction {
     const isSystem = from === "wasi_snapshot_preview1";
-    const provided = isSystem ? systemImport(name) : from === "muchado" ? HARNESS_IMPORTS[name] : undefined;
+    const provided = isSystem ? systemImport(name) : OTHER_IMPORTS[from]?.[name];
     const advice = isSystem
       ? "a node has no files or sockets, and cannot sleep"
       : "add the file that defines it, or define it in the harness";
