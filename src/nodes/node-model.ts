@@ -57,6 +57,8 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
     typeof host === "function" ? entry(hosts, JSON.stringify(bounds), () => atBounds(host, bounds)) : host;
   const ownOf = (all: Bounds): Bounds =>
     Object.fromEntries(Object.entries(all).filter(([name]) => !(name in restrictions)));
+  /** By their bounds, the builds that `prepare` has seen fail. `system` has too little time to repeat one. */
+  const failures = new Map<string, unknown>();
   return {
     name,
     about,
@@ -65,14 +67,19 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
     bounds: boundsOf(options),
     prepare(all) {
       if (typeof host !== "function") return void host.prepare?.();
+      if (all === undefined) return;
+      const bounds = ownOf(all);
+      failures.clear();
       try {
-        if (all !== undefined) hostAt(ownOf(all)).prepare?.();
-      } catch {
-        // A wrapper may give `system` other bounds. With these, it fails in the same way.
+        hostAt(bounds).prepare?.();
+      } catch (error) {
+        // A wrapper may give `system` other bounds.
+        failures.set(JSON.stringify(bounds), error);
       }
     },
     system(all, budgets = {}) {
       const bounds = ownOf(all);
+      if (failures.has(JSON.stringify(bounds))) throw failures.get(JSON.stringify(bounds));
       const restriction = (name: string): number => (name in restrictions ? (all[name] ?? 0) : 0);
       const script = restriction("prepared") === 1 ? scriptOf(options) : [];
       const inputs = restriction("inputs");

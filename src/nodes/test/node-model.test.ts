@@ -196,6 +196,20 @@ test("a host that depends on the bounds is built ahead of the system, which has 
   expect(built).toEqual([2]);
 });
 
+test("the system reports a build that has failed, and does not repeat it", () => {
+  let builds = 0;
+  const host = () => ({
+    run: () => ({ effects: [], observed: {} }),
+    prepare(): never {
+      throw new Error(`build ${++builds} has failed`);
+    },
+  });
+  const model = nodeModel({ name: "test", about: "", host });
+  model.prepare!({ nodes: 2 });
+  expect(() => model.system({ nodes: 2 })).toThrow("build 1 has failed");
+  expect(() => model.system({ nodes: 3 })).toThrow("build 2 has failed");
+});
+
 test("a node without a dump is known by its inputs", async () => {
   const [byDump, byInputs] = await Promise.all(
     [{}, { dump: () => undefined }].map((node) => check(relay(() => false, { node }))),
