@@ -29,17 +29,21 @@ export class Omissions {
 
   /** Whether a static variable is left out, or else that field of it. */
   hasVariable(name: string, field?: string): boolean {
-    return this.#names.has(name) || (field !== undefined && this.#names.has(`${name}.${field}`));
+    return this.#has(name, field);
   }
 
   /** Whether a field is left out wherever its struct is. */
   hasField(tag: string, field: string): boolean {
-    return tag !== "" && this.hasVariable(ofStruct(tag), field);
+    return tag !== "" && this.#has(ofStruct(tag), field);
   }
 
   /** Whether the harness says that a block with this struct is an array of it. */
   isArray(struct: string): boolean {
     return this.#arrays.has(struct);
+  }
+
+  #has(owner: string, field: string | undefined): boolean {
+    return this.#names.has(owner) || (field !== undefined && this.#names.has(`${owner}.${field}`));
   }
 }
 
@@ -51,7 +55,7 @@ function whyUnmatched(debug: DebugInfo, owner: string, field: string): string {
     struct.fields.map(({ name }) => name),
   );
   if (fields.length === 0)
-    return 'matches nothing: write "struct.field", "struct" or the name of a static variable';
+    return 'matches nothing: write "struct.field", "struct" or the name of a static variable. Declare one `volatile` if the compiler may have removed it';
   if (field !== "" && !fields.includes(field.slice(1)))
     return `matches no field: ${owner} has ${[...new Set(fields)].join(", ")}`;
   return `cannot be reached: keep a pointer of that type in a variable, as \`static struct ${owner} *volatile\``;
