@@ -127,14 +127,14 @@ interface Made {
 export function compile(sources: Sources): CompiledCode {
   const compilation = compilationOf(sources);
   const { texts, command } = compilation;
-  const [moduleFile, findingsFile] = [cacheName(compilation, "wasm"), cacheName(compilation, "json")];
-  const [keptModule, keptFindings] = [currentModule(compilation), readCached(findingsFile)];
+  const name = cacheName(compilation);
+  const [keptModule, keptFindings] = [currentModule(name, command), readCached(`${name}.json`)];
   if (keptModule && keptFindings) return { module: keptModule, findings: JSON.parse(String(keptFindings)) };
   const given = { ...compilation, texts: { ...texts, [`${LIMITS_FOLDER}/stdint.h`]: LIMITS_TEXT } };
   const { module, trees } = compileWithClang(given) ?? compileWithPackage(given);
   const findings = widthFindings({ trees, texts, options: command });
-  writeCached(moduleFile, module);
-  writeCached(findingsFile, JSON.stringify(findings));
+  writeCached(`${name}.wasm`, module);
+  writeCached(`${name}.json`, JSON.stringify(findings));
   return { module, findings };
 }
 
@@ -144,17 +144,18 @@ export function compile(sources: Sources): CompiledCode {
  */
 export function compileModule(sources: Sources, runtime: Runtime): Uint8Array {
   const compilation = { ...compilationOf(sources, runtime), treeCommands: [] };
-  const kept = currentModule(compilation);
+  const name = cacheName(compilation);
+  const kept = currentModule(name, compilation.command);
   if (kept !== undefined) return kept;
   const { module } = compileWithClang(compilation) ?? compileWithPackage(compilation);
-  writeCached(cacheName(compilation, "wasm"), module);
+  writeCached(`${name}.wasm`, module);
   return module;
 }
 
 /** The module in the cache, unless it may be stale. */
-function currentModule(compilation: Compilation): Uint8Array | undefined {
-  const kept = readCached(cacheName(compilation, "wasm"));
-  return kept && !mayReadOutside(compilation.command) ? kept : undefined;
+function currentModule(name: string, command: readonly string[]): Uint8Array | undefined {
+  const kept = readCached(`${name}.wasm`);
+  return kept && !mayReadOutside(command) ? kept : undefined;
 }
 
 const SEARCH_PATHS = ["CPATH", "C_INCLUDE_PATH", "CPLUS_INCLUDE_PATH", "LIBRARY_PATH"];
@@ -166,9 +167,9 @@ const mayReadOutside = (command: readonly string[]): boolean =>
   (SEARCH_PATHS.some((name) => process.env[name]) || command.some((word) => OUTER_PATH.test(word))) &&
   spawnSync("clang", ["--version"]).status === 0;
 
-function cacheName({ texts, command }: Compilation, ending: string): string {
+function cacheName({ texts, command }: Compilation): string {
   const key = JSON.stringify([texts, OPTIONS, PRECISE, FINDINGS_VERSION, command]);
-  return `${createHash("sha256").update(key).digest("hex")}.${ending}`;
+  return createHash("sha256").update(key).digest("hex");
 }
 
 /**
