@@ -5,9 +5,9 @@ import { OBSERVED } from "../../../refine/observation.ts";
 import { entry } from "../../../schema/plain/entry.ts";
 import type { Json } from "../host.ts";
 import { sourceOf } from "./graph/constants.ts";
-import { PRIVATE_FIELD } from "./graph/kinds.ts";
+import { hidesPrivates } from "./graph/kinds.ts";
 import { holdersOf } from "./graph/notes.ts";
-import { hasInsertions, stampsOn } from "./graph/probe.ts";
+import { stampsOn } from "./graph/probe.ts";
 
 type Class = { readonly name: string; readonly prototype: object };
 
@@ -235,14 +235,13 @@ function lostFields(value: object, isForDisplay: boolean): string[] {
 
 const unseenPrivates = new WeakMap<object, boolean>();
 
-/** Whether a class in a chain of prototypes has private fields, and no inserted code that lists them. */
+/** Whether any class in a chain of prototypes hides private fields. */
 function hasUnseenPrivates(prototype: object | null): boolean {
   if (prototype === null) return false;
   return entry(unseenPrivates, prototype, () => {
     const owner: unknown = Object.getOwnPropertyDescriptor(prototype, "constructor")?.value;
-    const source = typeof owner === "function" ? sourceOf(owner) : "";
     return (
-      (PRIVATE_FIELD.test(source) && !hasInsertions(source)) ||
+      (typeof owner === "function" && hidesPrivates(sourceOf(owner))) ||
       hasUnseenPrivates(Object.getPrototypeOf(prototype))
     );
   });

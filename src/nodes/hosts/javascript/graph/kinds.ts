@@ -21,6 +21,10 @@ const READABLE =
   /^(Object|\w*Function|\w*Array|\w*Error|(Weak)?(Map|Set)|Date|RegExp|Promise|\w*ArrayBuffer|DataView|Number|String|Boolean|BigInt)$/;
 export const PRIVATE_FIELD = /\.#[\w$]/;
 
+/** Whether the source of a class has private fields, and no inserted code that reads them. */
+export const hidesPrivates = (source: string): boolean =>
+  PRIVATE_FIELD.test(source) && !hasInsertions(source);
+
 export class Kinds {
   readonly #constants: Constants;
   readonly #known = new Map<object, Kind>();
@@ -55,7 +59,7 @@ export class Kinds {
       // Generated classes can have one text, to which their names then add something.
       name: name?.startsWith(textName(owner)) ? name : textName(owner),
       classes: inherited.classes,
-      needsInspector: inherited.needsInspector || PRIVATE_FIELD.test(source),
+      needsInspector: inherited.needsInspector || hidesPrivates(source),
       opaque: isOpaque ? nameOf(owner) : inherited.opaque,
     };
   }
