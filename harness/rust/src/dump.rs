@@ -82,7 +82,8 @@ fn read_items(text: &mut Chars, change: &dyn Fn(&mut Group)) -> (Vec<String>, Op
     loop {
         match text.next() {
             Some(',') => items.push(std::mem::take(&mut item).trim().to_owned()),
-            Some(quote @ ('"' | '\'')) => copy_quoted(quote, text, &mut item),
+            Some('"') => copy_quoted('"', text, &mut item),
+            Some('\'') if is_character(text.clone()) => copy_quoted('\'', text, &mut item),
             Some(open @ ('(' | '[' | '{')) => {
                 let is_named =
                     item.trim_end().ends_with(|last: char| last.is_alphanumeric() || "_>".contains(last));
@@ -100,6 +101,11 @@ fn read_items(text: &mut Chars, change: &dyn Fn(&mut Group)) -> (Vec<String>, Op
             Some(other) => item.push(other),
         }
     }
+}
+
+/// Whether the text after an apostrophe is a `char`, and no lifetime as in `PhantomData<Cow<'_, str>>`.
+fn is_character(mut text: Chars) -> bool {
+    text.next() == Some('\\') || text.next() == Some('\'')
 }
 
 fn copy_quoted(quote: char, text: &mut Chars, item: &mut String) {
@@ -146,6 +152,12 @@ mod tests {
             dump![[peer("timeout: 1")]].without("timeout").without("acks").to_string(),
             r#"[[Peer {name: "timeout: 1", queue: [2, 1]}]]"#
         );
+    }
+
+    #[test]
+    fn loses_nothing_after_a_lifetime() {
+        let text = dump![format_args!("Server {{ stats: PhantomData<Cow<'_>>, retries: 1 }}")];
+        assert_eq!(text.without("stats").to_string(), "[Server {retries: 1}]");
     }
 
     #[test]
