@@ -136,6 +136,24 @@ func TestOmittedFieldsAreLeftOut(t *testing.T) {
 	}
 }
 
+func TestAnOmissionCanNameThePackage(t *testing.T) {
+	type Reader struct {
+		i     int
+		inner *strings.Reader
+	}
+	of := func(own int, inner int64) string {
+		reader := strings.NewReader("ab")
+		reader.Seek(inner, 0)
+		return dumpOf(Reader{own, reader}, "node.Reader.i")
+	}
+	if of(1, 0) != of(2, 0) {
+		t.Error("the field counts")
+	}
+	if of(1, 0) == of(1, 1) {
+		t.Error("the field of strings.Reader is left out")
+	}
+}
+
 func TestAnOmissionMustMatch(t *testing.T) {
 	if text := refusalOf(func() { dumpOf(cell{}, "cell.valve") }); !strings.Contains(text, `"cell.valve"`) {
 		t.Error(text)
@@ -146,7 +164,7 @@ func TestAWrongOmissionGetsTheNearestName(t *testing.T) {
 	for wrong, advice := range map[string]string{
 		"cell.valve":             `is "cell.value"`,
 		"Cell.value":             `is "cell.value"`,
-		"node.cell.value":        `is "cell.value"`,
+		"node.cell.valve":        `is "node.cell.value"`,
 		"cell":                   `is "node.cell"`,
 		"*example.com/node.cell": `is "node.cell"`,
 		"os.File":                `write "package.Type"`,

@@ -47,11 +47,12 @@ func (l *layouts) learn(t reflect.Type) {
 		l.learn(t.Elem())
 	case reflect.Struct:
 		typeName, _, _ := strings.Cut(t.Name(), "[")
+		inPackage, _, _ := strings.Cut(t.String(), "[")
 		for i := range t.NumField() {
 			one := t.Field(i)
-			name := typeName + "." + one.Name
-			if !l.omits(name, strings.TrimLeft(one.Type.String(), "*")) && !isBookkeeping(t, one) {
-				omitsCapacity := one.Type.Kind() == reflect.Slice && l.omits("cap("+name+")")
+			name, fullName := typeName+"."+one.Name, inPackage+"."+one.Name
+			if !l.omits(name, fullName, strings.TrimLeft(one.Type.String(), "*")) && !isBookkeeping(t, one) {
+				omitsCapacity := one.Type.Kind() == reflect.Slice && l.omits("cap("+name+")", "cap("+fullName+")")
 				l.fields[t] = append(l.fields[t], field{index: i, name: name, omitsCapacity: omitsCapacity})
 				l.learn(one.Type)
 			} else if one.Type.Kind() == reflect.Chan {
