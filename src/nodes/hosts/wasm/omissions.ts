@@ -9,12 +9,12 @@ export class Omissions {
   readonly #names = new Set<string>();
   readonly #arrays = new Set<string>();
 
-  /** @throws HostError if a name matches nothing that the static variables lead to */
+  /** @throws HostError if a name matches nothing that the static variables lead to, or two fields of one struct */
   constructor(debug: DebugInfo | undefined, given: readonly string[]) {
     if (given.length === 0) return;
     if (debug === undefined)
       throw new HostError("omit needs the module's debug information: build it with -g");
-    const reachable = namesIn(debug);
+    const { reachable, ambiguous } = namesIn(debug);
     for (const omission of given) {
       const [, isStruct, owner, isArray, field] = /^(struct )?(\w*)(\[\])?(.*)$/s.exec(omission)!;
       const tags = [owner!, ...(debug.structs.get(owner!) ?? []).map(({ struct }) => struct.name)];
@@ -22,6 +22,10 @@ export class Omissions {
       const names = owners.map((name) => name + field).filter((name) => owner && reachable.has(name));
       if (names.length === 0)
         throw new HostError(`the omission "${omission}" ${whyUnmatched(debug, owner!, field!)}`);
+      if (names.some((name) => ambiguous.has(name)))
+        throw new HostError(
+          `the omission "${omission}" also matches a field of a base class: rename one of them`,
+        );
       for (const name of names) this.#names.add(name);
       if (isArray) for (const name of tags) this.#arrays.add(name);
     }
@@ -61,12 +65,13 @@ function whyUnmatched(debug: DebugInfo, owner: string, field: string): string {
   return `cannot be reached: keep a pointer of that type in a variable, as \`static struct ${owner} *volatile\``;
 }
 
-/** The static variables, the structs that they can lead to, and the fields of both. */
-function namesIn(debug: DebugInfo): Set<string> {
-  const names = new Set<string>();
+/** The static variables, the structs that they can lead to, and the fields of both. A class may repeat a field of its base. */
+function namesIn(debug: DebugInfo): { readonly reachable: Set<string>; readonly ambiguous: Set<string> } {
+  const [reachable, ambiguous] = [new Set<string>(), new Set<string>()];
   const add = (name: string, type: CType): void => {
-    names.add(name);
-    if (type.kind === "struct") for (const field of type.fields) names.add(`${name}.${field.name}`);
+    const fields = type.kind === "struct" ? type.fields.map((field) => `${name}.${field.name}`) : [];
+    for (const one of [name, ...fields]) reachable.add(one);
+    for (const [i, one] of fields.entries()) if (fields.indexOf(one) < i) ambiguous.add(one);
   };
   for (const { name, type } of debug.variables) add(name, type());
   const types = new Set(debug.variables.map(({ type }) => type()));
@@ -78,7 +83,7 @@ function namesIn(debug: DebugInfo): Set<string> {
       for (const field of type.fields) types.add(field.type);
     }
   }
-  return names;
+  return { reachable, ambiguous };
 }
 
 const definitions = new WeakMap<CType, CType>();

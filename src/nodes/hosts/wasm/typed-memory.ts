@@ -136,7 +136,8 @@ export class TypedMemory {
       const [to, item] = [memory.getUint32(address, true), defined(this.#debug!, type.target())];
       const room = sizes.get(to) ?? (ends.has(to) ? 0 : item.size);
       if (to === 0 || item.size === 0 || room < item.size) continue;
-      const length = item.kind !== "struct" || isArray(item.name) ? Math.floor(room / item.size) : 1;
+      const bytes = isPointer(item) ? bytesOfTable(memory, to, room) : room;
+      const length = item.kind !== "struct" || isArray(item.name) ? Math.floor(bytes / item.size) : 1;
       const target: CType = length > 1 ? { kind: "array", item, length, size: length * item.size } : item;
       parts.push({
         path: length > 1 || item.kind === "struct" ? path : `${path}[0]`,
@@ -167,6 +168,16 @@ const isPointer = (type: CType): type is CType & { readonly target: () => CType 
 
 const isStale = ({ address, type, isOmitted }: Part, stale: readonly number[]): boolean =>
   !isOmitted && isPointer(type) && stale.includes(address);
+
+/** A block may hold a table of pointers, and behind it what they point to. */
+function bytesOfTable(memory: DataView, table: number, room: number): number {
+  let end = Math.min(table + room, memory.byteLength);
+  for (let at = table; at + 4 <= end; at += 4) {
+    const to = memory.getUint32(at, true);
+    if (to > at && to < end) end = to;
+  }
+  return end - table;
+}
 
 function isHeadOfHeap({ name, type }: Variable): boolean {
   const pointer = name === "first" ? type() : undefined;

@@ -69,6 +69,18 @@ test("a pointer past the end of a block omits nothing of the next one", () => {
   expect(dumpAfter("count behind")).not.toBe(dumpAfter());
 });
 
+test("a table of pointers ends where its own items begin", () => {
+  const host = webassembly({ code, omit: ["client.seen"] });
+  const dumpAfter = (...timers: string[]): string => Object(host.run(after("make table", ...timers))).dump;
+  expect(dumpAfter("see client")).toBe(dumpAfter());
+  expect(dumpAfter("retry")).not.toBe(dumpAfter());
+});
+
+test("a field that a base class has too is refused", () => {
+  const files = [new URL("fixtures/omitted/derived.cpp", import.meta.url)];
+  expect(webassembly({ code: { files }, omit: ["Server.retries"] }).prepare).toThrow(/a base class/);
+});
+
 test("a node keeps what its dump omits", () => {
   const host = webassembly({ code, omit: ["wakes"] });
   expect(host.run(after("wakes", "wakes", "tell"))).toMatchObject({ effects: [{ result: 2 }] });
