@@ -2,8 +2,11 @@
 
 import type { DebugInfo } from "../debug/debug-info.ts";
 import { Halt } from "../trap.ts";
+import { ByteReader } from "../wasm/byte-reader.ts";
+import { OP } from "../wasm/instructions.ts";
 import { EXPORTED, NULL_BYTES } from "../wasm/instrument.ts";
 import type { Outline } from "../wasm/outline.ts";
+import { SECTION } from "../wasm/wasm-sections.ts";
 
 /** The addresses of the stack, which grows down from `top`. */
 export interface Stack {
@@ -47,6 +50,26 @@ export function refuseNull({ bottom, top }: Stack): void {
 }
 
 export const NO_STACK: Stack = { bottom: 0, top: 0 };
+
+export const namesPointer = ({ exports, outline }: Omit<LoadedModule, "debug">): boolean =>
+  POINTER in exports || outline.mutableGlobals.some(({ name }) => name === POINTER);
+
+/** Whether some code begins a frame as LLVM does: it subtracts a multiple of 16 from the first global, and keeps the result. */
+export function makesFrames(module: Uint8Array, { sections }: Outline): boolean {
+  const code = sections.find(({ id }) => id === SECTION.code);
+  for (let at = code?.start ?? 0; at < (code?.end ?? 0); at++) {
+    if (module[at] !== OP.globalGet) continue;
+    const reader = new ByteReader(module, at + 1, code!.end);
+    const isFrame =
+      reader.unsigned() === 0 &&
+      reader.u8() === OP.i32Const &&
+      reader.signed() % 16 === 0 &&
+      reader.u8() === OP.i32Subtract &&
+      reader.u8() === OP.localTee;
+    if (isFrame) return true;
+  }
+  return false;
+}
 
 function pointerOf({ exports, outline, debug }: LoadedModule): number | undefined {
   if (POINTER in exports) return numberOf(exports[POINTER]);

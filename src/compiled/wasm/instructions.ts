@@ -11,6 +11,7 @@ export const OP = {
   callIndirect: 0x11,
   drop: 0x1a,
   localGet: 0x20,
+  localTee: 0x22,
   globalGet: 0x23,
   globalSet: 0x24,
   firstLoad: 0x28,

@@ -2,7 +2,14 @@
 
 import { codeStart, type DebugInfo, debugInfoOf } from "../../../compiled/debug/debug-info.ts";
 import { PAGE } from "../../../compiled/memory/heap.ts";
-import { NO_STACK, refuseNull, type Stack, stackOf } from "../../../compiled/memory/stack.ts";
+import {
+  makesFrames,
+  NO_STACK,
+  namesPointer,
+  refuseNull,
+  type Stack,
+  stackOf,
+} from "../../../compiled/memory/stack.ts";
 import { TRACED_FRAMES, trapOf, withLinesOfChecks } from "../../../compiled/trap.ts";
 import {
   EVENT,
@@ -80,11 +87,21 @@ export class Sandbox {
   /** Empty if the module does not tell where its stack ends. Variables that begin as zeros may lie right below it, unnamed. */
   #certainStack(): Stack {
     const [{ exports }, outline] = [this.#current, this.#outline];
+    if (!this.#namesStack && !makesFrames(this.#original, outline)) return NO_STACK;
     if ("__data_end" in exports) return stackOf({ exports, outline, debug: undefined });
     const stack = stackOf({ exports, outline, debug: this.debugInfo() });
     // A module that was initialised in advance has data on both sides.
     const isFirst = outline.dataEnds.length > 0 && outline.dataEnds.every((end) => end > stack.top);
     return isFirst ? stack : NO_STACK;
+  }
+
+  /** Whether it has a stack, which is known only by how its code uses the first global. */
+  get isStackGuessed(): boolean {
+    return this.#stack.top > 0 && !this.#namesStack;
+  }
+
+  get #namesStack(): boolean {
+    return namesPointer({ exports: this.#current.exports, outline: this.#outline });
   }
 
   /** It is detached when the memory grows. */

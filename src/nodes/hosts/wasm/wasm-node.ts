@@ -36,9 +36,11 @@ const OTHER_IMPORTS: { readonly [from: string]: Imports } = {
 };
 
 const NO_STALE_COPIES =
-  "a pointer that leads to omitted fields has no tag, and is not to a field of another struct, nor past the end of their array, nor to the head of a circular list, nor copied once they are freed, their memory never holds data of another type, and they are given back with `free`, not to a pool";
+  "a pointer that leads to omitted fields has no tag, and is not to a field of another struct, nor past the end of their array, nor to the head of a circular list, nor copied once they are freed, their memory never holds data of another type, nor does a block with a table of such pointers, and they are given back with `free`, not to a pool";
 const NO_CONSTRUCTORS =
   "it does not matter whether constructors of static variables run once, never, or before each handler (link with --export=__wasm_call_ctors to run them once)";
+const FIRST_GLOBAL_IS_STACK =
+  "the module's first global is its stack pointer, as LLVM's linker makes it (keep the names, or export __stack_pointer)";
 const ONE_CLOCK =
   "a node's clock moves only when the harness advances it, and it does not matter that all clocks of all nodes, monotonic or not, begin with the same reading, in the year 2000";
 const CLOCK_STARTS_OVER =
@@ -88,6 +90,7 @@ export class WasmNode {
       sandbox.imports("clock_time_get") && ONE_CLOCK,
       sandbox.imports("clock_time_get") && sandbox.imports("advance_clock") && CLOCK_STARTS_OVER,
       "other random numbers and seeds of hash maps lead to no other behaviour, nor do equal ones: C's `rand` gives each node its own numbers, whatever its seed",
+      sandbox.isStackGuessed && FIRST_GLOBAL_IS_STACK,
       this.#mayMissConstructors && NO_CONSTRUCTORS,
     ].filter((assumption) => assumption !== false);
   }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { built } from "../../../../compiled/test/fixtures/cases/cases.ts";
-import { HostError, type Input } from "../../host.ts";
+import { type Host, HostError, type Input } from "../../host.ts";
 import { KnownStates } from "../known-states.ts";
 import { MemoryImage } from "../memory-image.ts";
 import type { WasmState } from "../wasm-node.ts";
@@ -17,57 +17,71 @@ test.for([
   expect(prepare).toThrow(message);
 });
 
-/** A module with a stack of 7 KB above its variables. Its constructor sets one of them, and its timer traps if that is set. */
-function smallModule(isInitialised: boolean): Uint8Array {
-  const sized = (bytes: Iterable<number>): number[] => [[...bytes].length, ...bytes];
-  const section = (id: number, ...items: number[][]): number[] => [
-    id,
-    ...sized([items.length, ...items.flat()]),
-  ];
-  const named = (name: string, kind: number, index: number): number[] => [
-    ...sized(Buffer.from(name)),
-    kind,
-    index,
-  ];
-  const body = (...code: number[]): number[] => sized([0, ...code, 0x0b]);
-  const [variable, top, one] = [
-    [0x41, 0x80, 0x08],
-    [0x41, 0x80, 0xc0, 0x00],
-    [0x41, 1],
-  ];
-  const [load, store, trapIfSet] = [
-    [0x28, 2, 0],
-    [0x36, 2, 0],
-    [0x04, 0x40, 0x00, 0x0b],
-  ];
+const sized = (bytes: Iterable<number>): number[] => [[...bytes].length, ...bytes];
+const section = (id: number, ...items: number[][]): number[] => [
+  id,
+  ...sized([items.length, ...items.flat()]),
+];
+const named = (name: string, kind: number, index: number): number[] => [
+  ...sized(Buffer.from(name)),
+  kind,
+  index,
+];
+const body = (...code: number[]): number[] => sized([1, 1, 0x7f, ...code, 0x0b]);
+const [ONE, AT_512, VARIABLE, TOP] = [
+  [0x41, 1],
+  [0x41, 0x80, 0x04],
+  [0x41, 0x80, 0x08],
+  [0x41, 0x80, 0xc0, 0x00],
+];
+const [LOAD, STORE, TRAP_IF_SET] = [
+  [0x28, 2, 0],
+  [0x36, 2, 0],
+  [0x04, 0x40, 0x00, 0x0b],
+];
+
+/** A module whose first global is 8192, and its second 512. Its constructor sets a variable between these, and its timer traps if that is set. */
+function smallModule(exported: number[], { isInitialised = false, start = [] as number[] } = {}): Host {
   const functions = ["__wasm_call_ctors", "muchado_on_start", "muchado_on_timer"];
-  return Uint8Array.from([
+  const code = Uint8Array.from([
     ...Buffer.from("\0asm\x01\0\0\0"),
     ...section(1, [0x60, 0, 0]),
     ...section(3, [0], [0], [0]),
     ...section(5, [0, 1]),
-    ...section(6, [0x7f, 1, ...top, 0x0b]),
+    ...section(6, [0x7f, 1, ...TOP, 0x0b], [0x7f, 0, ...AT_512, 0x0b]),
+    ...section(7, named("memory", 2, 0), exported, ...functions.map((name, i) => named(name, 0, i))),
     ...section(
-      7,
-      named("memory", 2, 0),
-      named("__stack_pointer", 3, 0),
-      ...functions.map((name, i) => named(name, 0, i)),
+      10,
+      body(...VARIABLE, ...ONE, ...STORE),
+      body(...start),
+      body(...VARIABLE, ...LOAD, ...TRAP_IF_SET),
     ),
-    ...section(10, body(...variable, ...one, ...store), body(), body(...variable, ...load, ...trapIfSet)),
-    ...section(11, ...(isInitialised ? [variable, top] : []).map((at) => [0, ...at, 0x0b, ...sized([0])])),
+    ...section(11, ...(isInitialised ? [VARIABLE, TOP] : []).map((at) => [0, ...at, 0x0b, ...sized([0])])),
   ]);
+  return webassembly({ code });
 }
+
+const TICK: Input[] = [
+  { kind: "start", node: 0, nodes: 1, stored: {}, settings: {} },
+  { kind: "timer", name: "tick" },
+];
 
 test.for([false, true])(
   "a module has its constructors run, and keeps the variables below a small stack (data above it: %s)",
   (isInitialised) => {
-    const outcome = webassembly({ code: smallModule(isInitialised) }).run([
-      { kind: "start", node: 0, nodes: 1, stored: {}, settings: {} },
-      { kind: "timer", name: "tick" },
-    ]);
-    expect(outcome).toHaveProperty("failure");
+    expect(smallModule(named("__stack_pointer", 3, 0), { isInitialised }).run(TICK)).toHaveProperty(
+      "failure",
+    );
   },
 );
+
+test("a first global without a name is the stack pointer only if the code makes frames with it, and that is assumed", () => {
+  const frame = [0x23, 0, 0x41, 16, 0x6b, 0x22, 0, 0x1a];
+  const [plain, framing] = [[], frame].map((start) => smallModule(named("__data_end", 3, 1), { start }));
+  expect(plain!.run(TICK)).toHaveProperty("failure");
+  expect(plain!.prepare!().assumptions.join()).not.toContain("first global");
+  expect(framing!.prepare!().assumptions.join()).toContain("first global");
+});
 
 describe("an image of memory", () => {
   const image = new MemoryImage(new Uint8Array(8192).fill(1).buffer, { bottom: 6, top: 64 });
