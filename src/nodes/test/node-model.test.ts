@@ -141,6 +141,15 @@ describe("a wrong harness ends the run with a failure", () => {
     );
   });
 
+  test("if its dump leaves out how often two nodes have answered each other", async () => {
+    const step = (got: string[], input: Input, effects: Effect[]): void => {
+      if (input.kind === "message" && got.push("retry") > 20) throw new Error("too many retries");
+      effects.push({ kind: "send", to: input.kind === "message" ? input.from : 1, message: "again" });
+    };
+    const model = relay(() => true, { node: { step, observe: () => ({}), dump: () => "" } });
+    expect(await failureOf(model)).toMatch(/the dump leaves out state that matters: .* ×20\]/);
+  });
+
   test("if its dump merges histories, even when that shows a false violation", async () => {
     const observe = (got: string[]) => ({ got: got.length > 1 ? got.join() : "" }) as object;
     const node = { observe, dump: (got: string[]) => String(got.length) };

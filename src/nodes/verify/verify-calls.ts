@@ -14,6 +14,8 @@ const IDLE_TIMES = [3, 1, 2];
 /** Go lists a small map in an unusual order one time in eight. So many runs miss that one time in 5000. */
 const REPEATS = 64;
 const WALK_LENGTH = 30;
+/** No bound limits how often two nodes answer each other, and a library may give up after so many tries. */
+const ECHOES = 33;
 
 /** The most real calls for each further test. */
 const RUNS = {
@@ -34,9 +36,11 @@ export function* verifyCalls(calls: Calls, all: readonly Call[], mostTimes: numb
   const isFew = all.length <= FEW_CALLS;
   const { idling, walking, repeating } = isFew ? RUNS.few : RUNS.many;
   const times = Math.max(mostTimes, ...IDLE_TIMES);
+  const idle = all.filter(isIdle);
   const suites = [
     graph.afterOtherHistories(isFew ? IDLE_TIMES : IDLE_TIMES.slice(0, 1)),
-    graph.idling(times, idling),
+    graph.idling(idle, times, idling),
+    graph.idling(echoesAmong(idle), ECHOES, idling / 2),
     graph.walking(times, Math.min(walking, WALK_LENGTH * all.length)),
     graph.repeating(calls.nodes.host.isDeterministic ? 0 : repeating),
   ];
@@ -87,8 +91,8 @@ class CallGraph {
   }
 
   /** Idle calls many times in a row. Each is checked, since a counter may act once and begin again. */
-  *idling(times: number, runs: number): Generator<Test> {
-    for (const call of this.#spread(this.#all.filter(isIdle), 1, runs / times)) {
+  *idling(idle: readonly Call[], times: number, runs: number): Generator<Test> {
+    for (const call of this.#spread(idle, 1, runs / times)) {
       const history = this.#calls.historyOf(call.local);
       for (let left = times; left > 0; left--) {
         yield [history, call];
@@ -156,6 +160,13 @@ class CallGraph {
 }
 
 const isIdle = ({ local, next }: Call): boolean => next === local;
+
+/** The idle calls that send a message which another one answers with their own input. */
+function echoesAmong(idle: readonly Call[]): Call[] {
+  const sentBy = ({ effects }: Call): number[] => effects.filter((one) => typeof one === "number");
+  const answers = new Set(idle.flatMap((call) => sentBy(call).map((sent) => `${call.input} ${sent}`)));
+  return idle.filter((call) => sentBy(call).some((sent) => answers.has(`${sent} ${call.input}`)));
+}
 
 /** The names of a message's fields, and the value of one that tells its type. */
 function skeletonOf(message: Json): string {
