@@ -128,7 +128,7 @@ export class TypedMemory {
         if (type.name !== "" && seen.has(type.name)) continue;
         seen.add(type.name);
       }
-      const inner = this.#partsOf(part);
+      const inner = isEmptySlice(memory, part) ? undefined : this.#partsOf(part);
       for (const one of inner ?? []) parts.push(one);
       if (inner === undefined) leaves.push(part);
       if (isOmitted || !isPointer(type) || isStale(part, stale)) continue;
@@ -168,6 +168,13 @@ const isPointer = (type: CType): type is CType & { readonly target: () => CType 
 
 const isStale = ({ address, type, isOmitted }: Part, stale: readonly number[]): boolean =>
   !isOmitted && isPointer(type) && stale.includes(address);
+
+/** The pointer of such a slice of Rust leads to no item, and perhaps to the next block. */
+function isEmptySlice(memory: DataView, { address, type }: Part): boolean {
+  if (type.kind !== "struct" || type.fields.map(({ name }) => name).join() !== "data_ptr,length")
+    return false;
+  return memory.getUint32(address + type.fields[1]!.offset, true) === 0;
+}
 
 /** A block may hold a table of pointers, and behind it what they point to. */
 function bytesOfTable(memory: DataView, table: number, room: number): number {

@@ -29,14 +29,21 @@ const HANDLERS: { readonly [kind: string]: string } = { job: "work", sendFailed:
 /** A call into the host takes far longer than a round of a loop, so these calls have a limit of their own. */
 const ROUNDS_PER_HOST_CALL = 100;
 
-/** What a module may import besides WASI. Its one thread never ends, so the destructor of a `thread_local` never runs. */
+/** What a module may import besides WASI. */
 const OTHER_IMPORTS: { readonly [from: string]: Imports } = {
   muchado: HARNESS_IMPORTS,
-  env: { __cxa_thread_atexit: () => 0 },
+  env: {
+    // The one thread never ends, so the destructor of a `thread_local` never runs.
+    __cxa_thread_atexit: () => 0,
+    // AssemblyScript fails in this way.
+    abort() {
+      throw new Halt("a call of abort");
+    },
+  },
 };
 
-const NO_STALE_COPIES =
-  "a pointer that leads to omitted fields has no tag, and is not to a field of another struct, nor past the end of their array, nor to the head of a circular list, nor copied once they are freed, their memory never holds data of another type, nor does a block with a table of such pointers, and they are given back with `free`, not to a pool";
+const POINTERS_ARE_TYPED =
+  "a pointer that leads to omitted fields points to a whole, live value of its declared type: it has no tag, and is not to a field of another struct, nor past the end of their array, nor to the head of a circular list, nor copied once they are freed, their memory never holds data of another type, nor does a block with a table of such pointers, and they are given back with `free`, not to a pool";
 const NO_CONSTRUCTORS =
   "it does not matter whether constructors of static variables run once, never, or before each handler (link with --export=__wasm_call_ctors to run them once)";
 const FIRST_GLOBAL_IS_STACK =
@@ -85,12 +92,13 @@ export class WasmNode {
         "the fingerprint includes the node's clock",
       this.#omit.length > 0 && `the omitted fields hold no state of a node: ${this.#omit.join(", ")}`,
       this.#omit.length > 0 &&
-        "an omitted name means all variables and structs of that name, in any file or function",
-      this.#omit.length > 0 && NO_STALE_COPIES,
+        "an omitted name means all variables and structs of that name, in any file or function, and a typedef means its struct under every name",
+      this.#omit.length > 0 && POINTERS_ARE_TYPED,
       sandbox.imports("clock_time_get") && ONE_CLOCK,
       sandbox.imports("clock_time_get") && sandbox.imports("advance_clock") && CLOCK_STARTS_OVER,
       "other random numbers and seeds of hash maps lead to no other behaviour, nor do equal ones: C's `rand` gives each node its own numbers, whatever its seed",
       sandbox.isStackGuessed && FIRST_GLOBAL_IS_STACK,
+      sandbox.exports("_start") && "nothing depends on `_start` or `main`, which do not run",
       this.#mayMissConstructors && NO_CONSTRUCTORS,
     ].filter((assumption) => assumption !== false);
   }

@@ -76,6 +76,12 @@ test("a table of pointers ends where its own items begin", () => {
   expect(dumpAfter("retry")).not.toBe(dumpAfter());
 });
 
+test("an empty slice omits nothing of what its pointer leads to", () => {
+  const host = webassembly({ code, omit: ["client.seen"] });
+  const dumpAfter = (...timers: string[]): string => Object(host.run(after("make slice", ...timers))).dump;
+  expect(dumpAfter("count behind")).not.toBe(dumpAfter());
+});
+
 test("a field that a base class has too is refused", () => {
   const files = [new URL("fixtures/omitted/derived.cpp", import.meta.url)];
   expect(webassembly({ code: { files }, omit: ["Server.retries"] }).prepare).toThrow(/a base class/);

@@ -83,6 +83,10 @@ test("a first global without a name is the stack pointer only if the code makes 
   expect(framing!.prepare!().assumptions.join()).toContain("first global");
 });
 
+test("a module is assumed to need no `_start`", () => {
+  expect(smallModule(named("_start", 0, 0)).prepare!().assumptions.join()).toContain("`_start`");
+});
+
 describe("an image of memory", () => {
   const image = new MemoryImage(new Uint8Array(8192).fill(1).buffer, { bottom: 6, top: 64 });
 
