@@ -92,7 +92,7 @@ export class TypedMemory {
     return (this.#partsOf(whole, name) ?? [whole]).flatMap(inPiece);
   }
 
-  /** The fields or items; `undefined` for a leaf, which an array of numbers is. */
+  /** The fields or items; `undefined` for a leaf, which an array of numbers is, and an enum of Rust: a struct with no fields. */
   #partsOf({ path, address, type, isOmitted }: Part, variable?: string): Part[] | undefined {
     if (type.kind === "array" && !isCNumber(type.item))
       return Array.from({ length: type.length }, (_, i) => ({
@@ -101,7 +101,7 @@ export class TypedMemory {
         type: type.item,
         isOmitted,
       }));
-    if (type.kind !== "struct") return undefined;
+    if (type.kind !== "struct" || (type.fields.length === 0 && type.size > 0)) return undefined;
     const omits = (field: string): boolean =>
       this.#omissions.hasField(type.name, field) ||
       (variable !== undefined && this.#omissions.hasVariable(variable, field));
