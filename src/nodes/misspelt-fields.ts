@@ -1,6 +1,6 @@
 /** Finds the names in a model's own properties that look like misspelt fields. They read as `undefined`, so such a property may hold in vain. */
 
-import { sourceOf } from "../schema/plain/function-source.ts";
+import { destructuredIn, sourceOf } from "../schema/plain/function-source.ts";
 import { didYouMean } from "../schema/plain/suggestion.ts";
 import type { Local } from "./calls/values.ts";
 import { functionsOf } from "./fields-read.ts";
@@ -14,10 +14,14 @@ const OTHER_FIELDS = "nodes network used spent requests request after results le
 
 /** A remark for each that no observation has, if one has a similar field. It does not look into the helpers that a property calls. */
 export function misspeltFields(properties: Properties, reached: readonly Local[]): string[] {
-  const sources = Object.values(properties)
-    .flatMap(functionsOf)
-    .map((code) => sourceOf(code));
-  const named = new Set(sources.flatMap((source) => Array.from(source.matchAll(FIELD), ([, name]) => name!)));
+  const named = new Set(
+    Object.values(properties)
+      .flatMap(functionsOf)
+      .flatMap((code) => [
+        ...Array.from(sourceOf(code).matchAll(FIELD), ([, name]) => name!),
+        ...destructuredIn(code),
+      ]),
+  );
   const observed = named.size === 0 ? new Set<string>() : keysIn(reached);
   return [...named].flatMap((name) => {
     const advice = observed.has(name) || OTHER_FIELDS.includes(name) ? undefined : didYouMean(name, observed);

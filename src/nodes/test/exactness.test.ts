@@ -58,10 +58,12 @@ test("the verdict names a field that a property has misspelt", async () => {
   const { remarks } = await run(hostOf({ observe: () => ({ term: 1, status: { role: "leader" } }) }), {
     properties: ({ always }) => ({
       calm: always((s) => s.nodes.values().every((one) => Object(one).status?.Role !== "leader")),
+      early: always((s) => (s.nodes.values() as { trem?: number }[]).every(({ trem }) => trem !== 1)),
     }),
   });
   expect(remarks?.filter((remark) => remark.includes("no observation has"))).toEqual([
     "the model's own properties read `Role`, which no observation has: did you mean `role`?",
+    "the model's own properties read `trem`, which no observation has: did you mean `term`?",
   ]);
 });
 

@@ -64,6 +64,16 @@ export function hasBlockBody(code: AnyFunction): boolean {
   return !source.endsWith("[native code] }") && syntaxOf(source)?.expression !== true;
 }
 
+/** The names that the object patterns of a function take, as `term` in `({ term }) => …`. It loads the parser too. */
+export function destructuredIn(code: AnyFunction): string[] {
+  const syntax = syntaxOf(sourceOf(code));
+  return (syntax ? nodesIn(syntax as AnyNode) : [])
+    .flatMap((node) => (node.type === "ObjectPattern" ? node.properties : []))
+    .flatMap((one) =>
+      one.type === "Property" && !one.computed && one.key.type === "Identifier" ? one.key.name : [],
+    );
+}
+
 function syntaxOf(source: string): FunctionNode | undefined {
   const { parseExpressionAt } = createRequire(import.meta.url)("acorn") as typeof import("acorn");
   // A method is an expression only within an object.
