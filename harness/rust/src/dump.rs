@@ -1,5 +1,6 @@
 //! The state of a node as text. `Debug` is the only view that Rust gives of the private fields of a foreign type.
 
+use std::cell::Cell;
 use std::fmt::{self, Debug, Display};
 use std::str::Chars;
 
@@ -34,11 +35,12 @@ impl Dump {
     }
 
     /// Leaves out the field `name` of all structs, at any depth: a random timeout, say, or statistics.
+    /// A field stays if its text leaves a bracket or a quote open, because its end is then unknown.
     pub fn without(self, name: &str) -> Self {
         let prefix = format!("{name}: ");
         self.edit(&|group| {
             if group.open == '{' && group.is_named {
-                group.items.retain(|item| !item.starts_with(&prefix));
+                group.items.retain(|item| !(item.starts_with(&prefix) && is_paired(item)));
             }
         })
     }
@@ -71,6 +73,7 @@ impl Debug for Dump {
 /// What stands between a pair of brackets, split at its commas.
 struct Group {
     open: char,
+    close: Option<char>,
     /// Whether a name comes before it, which tells a struct from a map.
     is_named: bool,
     items: Vec<String>,
@@ -88,7 +91,7 @@ fn read_items(text: &mut Chars, change: &dyn Fn(&mut Group)) -> (Vec<String>, Op
                 let is_named =
                     item.trim_end().ends_with(|last: char| last.is_alphanumeric() || "_>".contains(last));
                 let (items, close) = read_items(text, change);
-                let mut group = Group { open, is_named, items };
+                let mut group = Group { open, close, is_named, items };
                 change(&mut group);
                 item.push(open);
                 item.push_str(&group.items.join(", "));
@@ -101,6 +104,16 @@ fn read_items(text: &mut Chars, change: &dyn Fn(&mut Group)) -> (Vec<String>, Op
             Some(other) => item.push(other),
         }
     }
+}
+
+fn is_paired(item: &str) -> bool {
+    let is_paired = Cell::new(true);
+    Dump(format!("[{item}]")).edit(&|group| {
+        if !matches!((group.open, group.close), ('(', Some(')')) | ('[', Some(']')) | ('{', Some('}'))) {
+            is_paired.set(false);
+        }
+    });
+    is_paired.get()
 }
 
 /// Whether the text after an apostrophe is a `char`, and no lifetime as in `PhantomData<Cow<'_, str>>`.
@@ -158,6 +171,14 @@ mod tests {
     fn loses_nothing_after_a_lifetime() {
         let text = dump![format_args!("Server {{ stats: PhantomData<Cow<'_>>, retries: 1 }}")];
         assert_eq!(text.without("stats").to_string(), "[Server {retries: 1}]");
+    }
+
+    #[test]
+    fn keeps_a_field_whose_end_is_unknown() {
+        for error in ["expected (", "a disk of 5\""] {
+            let text = dump![format_args!("Server {{ error: {error}, retries: 1 }}")];
+            assert!(text.without("error").to_string().contains("retries: 1"));
+        }
     }
 
     #[test]

@@ -33,6 +33,9 @@ export function rustProgram(options: RustProgramOptions): Host {
 const ASSUMPTION =
   "statics hold no state of a node, nor does what `Debug` leaves out: closures, channels, capacities, which `Rc` share a value, and fields behind `..`";
 
+const ASSUMPTION_OF_EDITS =
+  "no state lies in a field that `without` names, in any struct, nor in the order within any unnamed braces that `sorted` gets; a `Debug` that is not derived pairs its quotes and brackets";
+
 const ASSUMPTION_OF_RELEASE =
   "the code does the same in a release build: no `debug_assert!` or `cfg(debug_assertions)` changes a node";
 
@@ -86,6 +89,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
     assumptions: [
       DUMP_IS_WHOLE,
       ASSUMPTION,
+      ASSUMPTION_OF_EDITS,
       ASSUMPTION_OF_RELEASE,
       ASSUMPTION_OF_JSON,
       ASSUMPTION_OF_PANICS,
