@@ -29,8 +29,10 @@ const COPIES_SUFFICE =
   "copies of the sources, and of the headers that they name in plain #include lines, compile as the originals do; and no other input of the compiler has changed since the last build, checkpoint or certificate";
 const ASSERTIONS_HOLD = "no assertion would fail: NDEBUG is defined, which turns them off whatever its value";
 
-const lacksAssertions = ({ defines = {}, options = [] }: Sources): boolean =>
-  "NDEBUG" in defines || options.some((option) => /^(-D)?NDEBUG\b/.test(option));
+const lacksAssertions = ({ defines = {}, options = [] }: Sources, texts: readonly string[]): boolean =>
+  "NDEBUG" in defines ||
+  options.some((option) => /^(-D)?NDEBUG\b/.test(option)) ||
+  texts.some((text) => /^[ \t]*#[ \t]*define[ \t]+NDEBUG\b/m.test(text));
 
 /** @throws HostError if the file cannot be read, the sources do not compile, or there is no compiler */
 export function loadCode(code: Code): LoadedCode {
@@ -39,13 +41,17 @@ export function loadCode(code: Code): LoadedCode {
   if (typeof code === "string" || "href" in code) return readModule(sourceAt(code));
   try {
     const files = sourceFiles(code);
-    const runtime = runtimeFor(code, files);
+    const texts = [
+      ...files.map((file) => readFileSync(file, "utf8")),
+      ...(code.replace ?? []).map(({ by }) => by),
+    ];
+    const runtime = runtimeFor(code, texts);
     const module = compileModule(code, runtime);
     return {
       module,
       digest: codeDigest(code, runtime),
       files,
-      assumptions: [COPIES_SUFFICE, ...(lacksAssertions(code) ? [ASSERTIONS_HOLD] : [])],
+      assumptions: [COPIES_SUFFICE, ...(lacksAssertions(code, texts) ? [ASSERTIONS_HOLD] : [])],
     };
   } catch (error) {
     throw error instanceof CompileError ? new HostError(error.message) : error;
@@ -74,15 +80,14 @@ const OPTIONS = [
 /** @param file without its folder */
 export const isRuntimeFile = (file: string): boolean => UNITS.includes(file.replace(/\.c(pp)?$/, ""));
 
-/** @param paths of the sources and their headers */
-function runtimeFor({ files, replace = [] }: Sources, paths: readonly string[]): Runtime {
+/** @param texts of the sources, their headers and their replacements */
+function runtimeFor({ files }: Sources, texts: readonly string[]): Runtime {
   const isCpp = (file: string | URL): boolean => /\.(cc|cpp|cxx)$/.test(String(file));
   // One command compiles all files, and an option such as -std=c++20 is an error for a C file.
   const ending = files.every(isCpp) ? "cpp" : "c";
   const read = (file: string): string =>
     readFileSync(new URL(`../../../../../harness/c/${file}`, import.meta.url), "utf8");
   const units = UNITS.map((name) => [`${FOLDER}/${name}.${ending}`, read(`${name}.c`)] as const);
-  const texts = [...paths.map((path) => readFileSync(path, "utf8")), ...replace.map(({ by }) => by)];
   const headers = ["muchado.h", ...(texts.some((text) => text.includes(LATER)) ? [LATER] : [])];
   return {
     texts: Object.fromEntries([...headers.map((name) => [`${FOLDER}/${name}`, read(name)]), ...units]),

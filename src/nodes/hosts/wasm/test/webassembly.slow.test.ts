@@ -204,6 +204,12 @@ describe("preparing", () => {
     ]);
   });
 
+  test("names assertions that the sources turn off", () => {
+    const replace = [{ text: "static int *sum;", by: "#define NDEBUG\nstatic int *sum;" }];
+    const { assumptions } = webassembly({ code: { files: [fixture("sum.c")], replace } }).prepare!();
+    expect(assumptions.at(-1)).toContain("NDEBUG is defined");
+  });
+
   test("passes on what the compiler says", () => {
     const code = { files: [fixture("sum.c")], replace: [{ text: "static int *sum;", by: "" }] };
     expect(webassembly({ code }).prepare).toThrow(/sum\.c:\d+.*undeclared identifier 'sum'/);
