@@ -98,7 +98,10 @@ export class SameClaims {
     withinSteps(MAX_STEPS, () => this.#limits.test(action, after, (claim) => answers.get(claim) === true));
     if (before !== undefined) this.#requireConsequences(action, answers);
     if (before !== undefined && !this.isAssumed) return;
-    if ([...answers.values()].includes(undefined)) return;
+    if ([...answers.values()].includes(undefined)) {
+      withinSteps(MAX_STEPS, () => this.#requireExcluded(all));
+      return;
+    }
     const broken = propertiesNamed(scene.instance, [...scope.conjuncts, ...scope.properties]).find(
       ([, property]) => {
         const result = attempt(() =>
@@ -116,6 +119,16 @@ export class SameClaims {
     const wrong = assumed.find(({ term }) => !scene.world.holds(term));
     if (wrong !== undefined)
       differ(`all claims hold, and a hypothesis about ${wrong.name || "the step"} does not`);
+  }
+
+  /** A claim about the state after a step may presume an error away only if another obligation of that step excludes it. */
+  #requireExcluded(all: readonly Obligation[]): void {
+    const { world } = this.#scene;
+    const error = all
+      .flatMap(({ claim, formula }) => (this.#plain.states.has(claim) ? (formula.presumed ?? []) : []))
+      .find(({ kind, happens }) => kind === "throws" && world.holds(happens));
+    if (error !== undefined && all.every(({ goal }) => world.holds(goal)))
+      this.#scene.differ(error.place, `no obligation excludes this error: ${error.message}`);
   }
 
   /** What follows from the ADO's rules must hold whatever the conjuncts say, which few random states satisfy. */

@@ -186,3 +186,13 @@ test("the check finds a defect in a function that only a list of 100 items choos
   const defect = ["system/vocabulary.js", "isIndex && ", ""] as const;
   expect(provedWith(defect, source).failure?.message).toMatch(/forget takes one argument/);
 });
+
+test("the check finds an error of a property that no obligation excludes", () => {
+  const source = sourceOf({
+    state: "last: option(record({ by: id })), isUsed: flag(), isLost: flag()",
+    parts: `properties: { known: always((s) => !s.isLost && (!s.isUsed || s.last.by >= 0)) }, actions: {
+      use: action({ by: id }, (s, { by }) => void Object.assign(s, { isUsed: true, last: by < 9 ? { by } : null })) }`,
+  });
+  const defect = ["system/obligations.js", 'claim.kind !== "theorem"', "false"] as const;
+  expect(provedWith(defect, source).failure?.message).toMatch(/no obligation excludes this error/);
+});
