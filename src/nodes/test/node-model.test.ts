@@ -144,10 +144,12 @@ describe("a wrong harness ends the run with a failure", () => {
   test("if its dump leaves out how often two nodes have answered each other", async () => {
     const step = (got: string[], input: Input, effects: Effect[]): void => {
       if (input.kind === "message" && got.push("retry") > 20) throw new Error("too many retries");
-      effects.push({ kind: "send", to: input.kind === "message" ? input.from : 1, message: "again" });
+      const [to, last] = input.kind === "message" ? [input.from, Number(input.message)] : [1, 0];
+      effects.push({ kind: "send", to, message: (last + 1) % 4 });
     };
-    const model = relay(() => true, { node: { step, observe: () => ({}), dump: () => "" } });
-    expect(await failureOf(model)).toMatch(/the dump leaves out state that matters: .* ×20\]/);
+    const dump = (got: string[]): string => String(got.length % 2);
+    const model = relay(() => true, { node: { step, observe: () => ({}), dump } });
+    expect(await failureOf(model)).toMatch(/the dump leaves out state that matters: .*too many retries/);
   });
 
   test("if its dump merges histories, even when that shows a false violation", async () => {

@@ -14,8 +14,8 @@ const IDLE_TIMES = [3, 1, 2];
 /** Go lists a small map in an unusual order one time in eight. So many runs miss that one time in 5000. */
 const REPEATS = 64;
 const WALK_LENGTH = 30;
-/** No bound limits how often two nodes answer each other, and a library may give up after so many tries. */
-const ECHOES = 33;
+/** No bound limits how long nodes go on answering each other, and a library may give up after some tries. */
+const EXCHANGE_LENGTH = 100;
 
 /** The most real calls for each further test. */
 const RUNS = {
@@ -36,11 +36,10 @@ export function* verifyCalls(calls: Calls, all: readonly Call[], mostTimes: numb
   const isFew = all.length <= FEW_CALLS;
   const { idling, walking, repeating } = isFew ? RUNS.few : RUNS.many;
   const times = Math.max(mostTimes, ...IDLE_TIMES);
-  const idle = all.filter(isIdle);
   const suites = [
     graph.afterOtherHistories(isFew ? IDLE_TIMES : IDLE_TIMES.slice(0, 1)),
-    graph.idling(idle, times, idling),
-    graph.idling(echoesAmong(idle), ECHOES, idling / 2),
+    graph.idling(times, idling),
+    graph.exchanging(walking),
     graph.walking(times, Math.min(walking, WALK_LENGTH * all.length)),
     graph.repeating(calls.nodes.host.isDeterministic ? 0 : repeating),
   ];
@@ -91,8 +90,8 @@ class CallGraph {
   }
 
   /** Idle calls many times in a row. Each is checked, since a counter may act once and begin again. */
-  *idling(idle: readonly Call[], times: number, runs: number): Generator<Test> {
-    for (const call of this.#spread(idle, 1, runs / times)) {
+  *idling(times: number, runs: number): Generator<Test> {
+    for (const call of this.#spread(this.#all.filter(isIdle), 1, runs / times)) {
       const history = this.#calls.historyOf(call.local);
       for (let left = times; left > 0; left--) {
         yield [history, call];
@@ -116,6 +115,20 @@ class CallGraph {
       history.push(call.input);
       const isLeft = ({ input }: Call): boolean => history.filter((one) => one === input).length < times;
       choices = this.#departures.get(call.next)?.filter(isLeft) ?? [];
+    }
+  }
+
+  /** Long random ways through the calls that can repeat for ever. */
+  *exchanging(runs: number): Generator<Test> {
+    const [below, endless] = [randomBelow(), endlessAmong(this.#all)];
+    for (let call of this.#spread([...endless], 1, runs / EXCHANGE_LENGTH)) {
+      const history = this.#calls.historyOf(call.local);
+      for (let left = EXCHANGE_LENGTH; left > 0; left--) {
+        yield [history, call];
+        history.push(call.input);
+        const choices = this.#departures.get(call.next)!.filter((one) => endless.has(one));
+        call = choices[below(choices.length)]!;
+      }
     }
   }
 
@@ -161,11 +174,20 @@ class CallGraph {
 
 const isIdle = ({ local, next }: Call): boolean => next === local;
 
-/** The idle calls that send a message which another one answers with their own input. */
-function echoesAmong(idle: readonly Call[]): Call[] {
-  const sentBy = ({ effects }: Call): number[] => effects.filter((one) => typeof one === "number");
-  const answers = new Set(idle.flatMap((call) => sentBy(call).map((sent) => `${call.input} ${sent}`)));
-  return idle.filter((call) => sentBy(call).some((sent) => answers.has(`${sent} ${call.input}`)));
+/** The calls that need no timer and no request: each can follow one of them and be followed by one, and one of them sends its input. */
+function endlessAmong(all: readonly Call[]): Set<Call> {
+  for (let calls = all; ; ) {
+    const sent = new Set(calls.flatMap(({ effects }) => effects));
+    const [left, reached] = [
+      new Set(calls.map(({ local }) => local)),
+      new Set(calls.map(({ next }) => next)),
+    ];
+    const kept = calls.filter(
+      ({ local, input, next }) => sent.has(input) && reached.has(local) && left.has(next),
+    );
+    if (kept.length === calls.length) return new Set(kept);
+    calls = kept;
+  }
 }
 
 /** The names of a message's fields, and the value of one that tells its type. */
