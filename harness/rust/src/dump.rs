@@ -35,12 +35,12 @@ impl Dump {
     }
 
     /// Leaves out the field `name` of all structs, at any depth: a random timeout, say, or statistics.
-    /// A field stays if its text leaves a bracket or a quote open, because its end is then unknown.
+    /// A field stays if its end is unknown: its text leaves a bracket or a quote open, or another field follows without a comma.
     pub fn without(self, name: &str) -> Self {
         let prefix = format!("{name}: ");
         self.edit(&|group| {
             if group.open == '{' && group.is_named {
-                group.items.retain(|item| !(item.starts_with(&prefix) && is_paired(item)));
+                group.items.retain(|item| !item.strip_prefix(&prefix).is_some_and(is_one_value));
             }
         })
     }
@@ -106,14 +106,24 @@ fn read_items(text: &mut Chars, change: &dyn Fn(&mut Group)) -> (Vec<String>, Op
     }
 }
 
-fn is_paired(item: &str) -> bool {
+fn is_one_value(text: &str) -> bool {
     let is_paired = Cell::new(true);
-    Dump(format!("[{item}]")).edit(&|group| {
+    let empty = |group: &mut Group| {
         if !matches!((group.open, group.close), ('(', Some(')')) | ('[', Some(']')) | ('{', Some('}'))) {
             is_paired.set(false);
         }
-    });
-    is_paired.get()
+        group.items.clear();
+    };
+    let (items, close) = read_items(&mut format!("{text}]").chars(), &empty);
+    let mut rest = items[0].chars();
+    if items[0].starts_with('"') {
+        copy_quoted(rest.next().unwrap(), &mut rest, &mut String::new());
+    }
+    // The crate `protobuf` writes `term: 1 index: 2 context {}`.
+    let words: Vec<&str> = rest.as_str().split(' ').skip(1).collect();
+    let is_followed =
+        words.iter().any(|word| word.ends_with(':')) || words.iter().skip(1).any(|word| *word == "{}");
+    is_paired.get() && close == Some(']') && !is_followed
 }
 
 /// Whether the text after an apostrophe is a `char`, and no lifetime as in `PhantomData<Cow<'_, str>>`.
@@ -175,10 +185,13 @@ mod tests {
 
     #[test]
     fn keeps_a_field_whose_end_is_unknown() {
-        for error in ["expected (", "a disk of 5\""] {
-            let text = dump![format_args!("Server {{ error: {error}, retries: 1 }}")];
-            assert!(text.without("error").to_string().contains("retries: 1"));
+        for rest in ["(, retries: 1", "5\", retries: 1", "7 retries: 1", "\"a\" peer {retries: 1}"] {
+            let text = dump![format_args!("Server {{ error: {rest} }}")];
+            assert!(text.without("error").to_string().contains("retries: 1"), "{rest}");
         }
+        let text =
+            dump![format_args!("Server {{ at: 2000-01-01 0:00:00, at: Time {{ s: 1 }}, at: \"a b: c\" }}")];
+        assert_eq!(text.without("at").to_string(), "[Server {}]");
     }
 
     #[test]
