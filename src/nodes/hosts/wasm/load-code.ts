@@ -27,12 +27,13 @@ const IS_AS_LINKED =
 
 const COPIES_SUFFICE =
   "copies of the sources, and of the headers that they name in plain #include lines, compile as the originals do; and no other input of the compiler has changed since the last build, checkpoint or certificate";
-const ASSERTIONS_HOLD = "no assertion would fail: NDEBUG is defined, which turns them off whatever its value";
+const ASSERTIONS_HOLD =
+  "no assertion would fail: the code or its options have a definition of NDEBUG, which turns them off whatever its value";
 
 const lacksAssertions = ({ defines = {}, options = [] }: Sources, texts: readonly string[]): boolean =>
   "NDEBUG" in defines ||
   options.some((option) => /^(-D)?NDEBUG\b/.test(option)) ||
-  texts.some((text) => /^[ \t]*#[ \t]*define[ \t]+NDEBUG\b/m.test(text));
+  texts.some((text) => /^[\ufeff \t]*#[ \t]*define[ \t]+NDEBUG\b/m.test(text));
 
 /** @throws HostError if the file cannot be read, the sources do not compile, or there is no compiler */
 export function loadCode(code: Code): LoadedCode {

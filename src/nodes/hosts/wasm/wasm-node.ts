@@ -30,20 +30,22 @@ const HANDLERS: { readonly [kind: string]: string } = { job: "work", sendFailed:
 const ROUNDS_PER_HOST_CALL = 100;
 
 /** What a module may import besides WASI. */
-const OTHER_IMPORTS: { readonly [from: string]: Imports } = {
-  muchado: HARNESS_IMPORTS,
-  env: {
-    // The one thread never ends, so the destructor of a `thread_local` never runs.
-    __cxa_thread_atexit: () => 0,
-    // AssemblyScript fails in this way.
-    abort() {
-      throw new Halt("a call of abort");
-    },
-  },
-};
+const OTHER_IMPORTS = new Map<string, Imports[string]>([
+  ...Object.entries(HARNESS_IMPORTS).map(([name, code]) => [`muchado.${name}`, code] as const),
+  // The one thread never ends, so the destructor of a `thread_local` never runs.
+  ["env.__cxa_thread_atexit", () => 0],
+  // AssemblyScript fails in this way.
+  ["env.abort", abort],
+]);
+
+function abort(): never {
+  throw new Halt("a call of abort");
+}
 
 const POINTERS_ARE_TYPED =
   "a pointer that leads to omitted fields points to a whole, live value of its declared type: it has no tag, and is not to a field of another struct, nor past the end of their array, nor to the head of a circular list, nor copied once they are freed, their memory never holds data of another type, nor does a block with a table of such pointers, and they are given back with `free`, not to a pool";
+const BLOCKS_ARE_ARRAYS =
+  "for a struct that is omitted with [], every block of malloc to whose start a pointer of that type leads is an array of it up to the last byte: no flexible array, derived class or other data follows";
 const NO_CONSTRUCTORS =
   "it does not matter whether constructors of static variables run once, never, or before each handler (link with --export=__wasm_call_ctors to run them once)";
 const FIRST_GLOBAL_IS_STACK =
@@ -94,6 +96,7 @@ export class WasmNode {
       this.#omit.length > 0 &&
         "an omitted name means all variables and structs of that name, in any file or function, and a typedef means its struct under every name",
       this.#omit.length > 0 && POINTERS_ARE_TYPED,
+      this.#omit.some((name) => name.includes("[]")) && BLOCKS_ARE_ARRAYS,
       sandbox.imports("clock_time_get") && ONE_CLOCK,
       sandbox.imports("clock_time_get") && sandbox.imports("advance_clock") && CLOCK_STARTS_OVER,
       "other random numbers and seeds of hash maps lead to no other behaviour, nor do equal ones: C's `rand` gives each node its own numbers, whatever its seed",
@@ -203,7 +206,7 @@ export class WasmNode {
   /** A missing function is an error only when it is called: libraries have code for sockets and files that a harness avoids. */
   #link(from: string, name: string): WasmFunction {
     const isSystem = from === "wasi_snapshot_preview1";
-    const provided = isSystem ? systemImport(name) : OTHER_IMPORTS[from]?.[name];
+    const provided = isSystem ? systemImport(name) : OTHER_IMPORTS.get(`${from}.${name}`);
     const advice = isSystem
       ? "a node has no files or sockets, and cannot sleep"
       : "add the file that defines it, or define it in the harness";

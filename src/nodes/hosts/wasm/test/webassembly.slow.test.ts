@@ -207,7 +207,7 @@ describe("preparing", () => {
   test("names assertions that the sources turn off", () => {
     const replace = [{ text: "static int *sum;", by: "#define NDEBUG\nstatic int *sum;" }];
     const { assumptions } = webassembly({ code: { files: [fixture("sum.c")], replace } }).prepare!();
-    expect(assumptions.at(-1)).toContain("NDEBUG is defined");
+    expect(assumptions.at(-1)).toContain("a definition of NDEBUG");
   });
 
   test("passes on what the compiler says", () => {
