@@ -106,6 +106,7 @@ fn read_items(text: &mut Chars, change: &dyn Fn(&mut Group)) -> (Vec<String>, Op
     }
 }
 
+/// Whether the text after the name of a field pairs its quotes and brackets, and has no further field.
 fn is_one_value(text: &str) -> bool {
     let is_paired = Cell::new(true);
     let empty = |group: &mut Group| {
