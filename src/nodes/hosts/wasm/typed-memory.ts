@@ -137,7 +137,8 @@ export class TypedMemory {
       const room = sizes.get(to) ?? (ends.has(to) ? 0 : item.size);
       if (to === 0 || item.size === 0 || room < item.size) continue;
       const bytes = isPointer(item) ? bytesOfTable(memory, to, room) : room;
-      const length = item.kind !== "struct" || isArray(item.name) ? Math.floor(bytes / item.size) : 1;
+      const element = elementOf(item);
+      const length = element.kind !== "struct" || isArray(element.name) ? Math.floor(bytes / item.size) : 1;
       const target: CType = length > 1 ? { kind: "array", item, length, size: length * item.size } : item;
       parts.push({
         path: length > 1 || item.kind === "struct" ? path : `${path}[0]`,
@@ -165,6 +166,8 @@ export class TypedMemory {
 
 const isPointer = (type: CType): type is CType & { readonly target: () => CType } =>
   type.kind === "other" && type.target !== undefined;
+
+const elementOf = (type: CType): CType => (type.kind === "array" ? elementOf(type.item) : type);
 
 const isStale = ({ address, type, isOmitted }: Part, stale: readonly number[]): boolean =>
   !isOmitted && isPointer(type) && stale.includes(address);

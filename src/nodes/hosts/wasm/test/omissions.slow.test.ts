@@ -76,9 +76,12 @@ test("a table of pointers ends where its own items begin", () => {
   expect(dumpAfter("retry")).not.toBe(dumpAfter());
 });
 
-test("an empty slice omits nothing of what its pointer leads to", () => {
+test.for([
+  ["an empty slice", "make slice"],
+  ["a pointer to an array", "make pair"],
+] as const)("%s omits nothing behind its items", ([, deed]) => {
   const host = webassembly({ code, omit: ["client.seen"] });
-  const dumpAfter = (...timers: string[]): string => Object(host.run(after("make slice", ...timers))).dump;
+  const dumpAfter = (...timers: string[]): string => Object(host.run(after(deed, ...timers))).dump;
   expect(dumpAfter("count behind")).not.toBe(dumpAfter());
 });
 
