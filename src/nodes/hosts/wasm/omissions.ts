@@ -13,7 +13,7 @@ export class Omissions {
   constructor(debug: DebugInfo | undefined, given: readonly string[]) {
     if (given.length === 0) return;
     if (debug === undefined)
-      throw new HostError("omit needs the module's debug information: build it with -g");
+      throw new HostError("omit needs the module's debug information: build it with -g, as DWARF 4");
     const { reachable, ambiguous } = namesIn(debug);
     for (const omission of given) {
       const [, isStruct, owner, isArray, field] = /^(struct )?(\w*)(\[\])?(.*)$/s.exec(omission)!;
@@ -31,23 +31,19 @@ export class Omissions {
     }
   }
 
-  /** Whether a static variable is left out, or else that field of it. */
-  hasVariable(name: string, field?: string): boolean {
-    return this.#has(name, field);
+  /** Whether a static variable or a `struct tag` is left out, or else that field of it. */
+  has(owner: string, field?: string): boolean {
+    return this.#names.has(owner) || (field !== undefined && this.#names.has(`${owner}.${field}`));
   }
 
   /** Whether a field is left out wherever its struct is. */
   hasField(tag: string, field: string): boolean {
-    return tag !== "" && this.#has(ofStruct(tag), field);
+    return tag !== "" && this.has(ofStruct(tag), field);
   }
 
   /** Whether the harness says that a block with this struct is an array of it. */
   isArray(struct: string): boolean {
     return this.#arrays.has(struct);
-  }
-
-  #has(owner: string, field: string | undefined): boolean {
-    return this.#names.has(owner) || (field !== undefined && this.#names.has(`${owner}.${field}`));
   }
 }
 

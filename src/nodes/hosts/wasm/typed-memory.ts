@@ -82,7 +82,7 @@ export class TypedMemory {
       path: name,
       address: address - offset,
       type: type(),
-      isOmitted: this.#omissions.hasVariable(name),
+      isOmitted: this.#omissions.has(name),
     };
     const inPiece = (part: Part): Part[] => {
       if (part.address + part.type.size <= address || part.address >= address + size) return [];
@@ -104,7 +104,7 @@ export class TypedMemory {
     if (type.kind !== "struct" || (type.fields.length === 0 && type.size > 0)) return undefined;
     const omits = (field: string): boolean =>
       this.#omissions.hasField(type.name, field) ||
-      (variable !== undefined && this.#omissions.hasVariable(variable, field));
+      (variable !== undefined && this.#omissions.has(variable, field));
     return type.fields.map(({ name, offset, type: inner }) => ({
       path: `${path}.${name}`,
       address: address + offset,
@@ -174,9 +174,10 @@ const isStale = ({ address, type, isOmitted }: Part, stale: readonly number[]): 
 
 /** The pointer of such a slice of Rust leads to no item, and perhaps to the next block. */
 function isEmptySlice(memory: DataView, { address, type }: Part): boolean {
-  if (type.kind !== "struct" || type.fields.map(({ name }) => name).join() !== "data_ptr,length")
-    return false;
-  return memory.getUint32(address + type.fields[1]!.offset, true) === 0;
+  if (type.kind !== "struct" || type.fields.length !== 2) return false;
+  const [items, length] = type.fields;
+  const isSlice = items!.name === "data_ptr" && length!.name === "length";
+  return isSlice && memory.getUint32(address + length!.offset, true) === 0;
 }
 
 /** A block may hold a table of pointers, and behind it what they point to. */

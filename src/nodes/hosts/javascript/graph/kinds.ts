@@ -59,7 +59,7 @@ export class Kinds {
       // Generated classes can have one text, to which their names then add something.
       name: name?.startsWith(textName(owner)) ? name : textName(owner),
       classes: inherited.classes,
-      needsInspector: inherited.needsInspector || hidesPrivates(source),
+      needsInspector: inherited.needsInspector || PRIVATE_FIELD.test(source),
       opaque: isOpaque ? nameOf(owner) : inherited.opaque,
     };
   }
