@@ -17,6 +17,14 @@ export function viewOf(instance: Instance, property: Refinement, state: object):
   return known.get(state);
 }
 
+/** That view as lines. A specification may print it as one text. */
+export function linesOfView(instance: Instance, property: Refinement, state: object): readonly string[] {
+  const printed = property.specification.print(viewOf(instance, property, state)) as
+    | readonly string[]
+    | string;
+  return typeof printed === "string" ? printed.split("\n") : printed;
+}
+
 /** The events that explain a step; empty for a stutter and for a step that the specification rejects. */
 export function eventsOf(
   instance: Instance,

@@ -8,7 +8,7 @@ import { initialStates } from "../model/plain.ts";
 import type { Property } from "../model/property.ts";
 import { diff } from "../schema/diff.ts";
 import { fieldLine, printedFields } from "../schema/fields.ts";
-import { eventsOf, viewOf } from "./abstraction.ts";
+import { eventsOf, linesOfView } from "./abstraction.ts";
 import { objectionIn } from "./objections.ts";
 import type { Trace, TraceStep } from "./trace.ts";
 
@@ -25,7 +25,7 @@ export function* describing(
 ): Interruptible<Trace> {
   const refines = property?.kind === "refines" ? property : undefined;
   const print = (state: object): readonly string[] | null =>
-    refines?.specification.print(viewOf(instance, refines, state)) ?? null;
+    refines ? linesOfView(instance, refines, state) : null;
   let before = path.first;
   const first = { state: before, view: print(before), chosen: chosenIn(instance, before) };
   const steps: TraceStep[] = [];

@@ -24,7 +24,7 @@ import { typesIn } from "../schema/parts.ts";
 import { without } from "../schema/plain/without.ts";
 import { SetPlace } from "../schema/types/set.ts";
 import { WideType } from "../schema/types/wide.ts";
-import { eventsOf, viewOf } from "./abstraction.ts";
+import { eventsOf, linesOfView, viewOf } from "./abstraction.ts";
 import { propertyNamed } from "./document-trace.ts";
 import { withoutReasons } from "./objections.ts";
 import type { DocumentedState, DocumentedStep } from "./trace.ts";
@@ -329,8 +329,7 @@ class RecordedStates {
   /** Lines of the abstract state that are only in the trace, or only now. */
   #seenOtherwise(view: readonly string[] | null, now: object): string[] {
     if (view === null || this.#property.kind !== "refines") return [];
-    const lines = this.#property.specification.print(viewOf(this.#instance, this.#property, now));
-    return only("abstract", view, lines);
+    return only("abstract", view, linesOfView(this.#instance, this.#property, now));
   }
 
   differences(changed: readonly PrintedField[], now: object): string[] {

@@ -48,3 +48,38 @@ test("judging and documenting a counterexample computes the view of each state o
   // The audit of the counterexample asks about its last two states, on drafts of its own.
   expect(viewed.toSorted()).toEqual([0, 1, 2, 2, 3, 3]);
 });
+
+test("a specification may print a view as one text", () => {
+  const specification = {
+    initial: () => undefined,
+    explain: () => ({ why: "it must not change" }),
+    events: [],
+    print: (view: number) => `count\n${view}` as never,
+  };
+  const counter = model({
+    name: "counter",
+    about: "",
+    bounds: {},
+    system: () =>
+      system({ count: range(0, 1) }, ({ action, refines }) => ({
+        actions: {
+          set: action({}, (s) => {
+            s.count = 1;
+          }),
+        },
+        properties: { still: refines(specification, (s) => s.count) },
+      })),
+  });
+  const instance = instantiate(counter, {});
+  const origin = { tool: { name: "muchado", version: "0" }, target: "counter", repeat: "" };
+  const run = judge(instance, explore(instance, { maxBytes: 2 ** 24 }), {
+    ...origin,
+    workers: 1,
+    seconds: 0,
+    properties: ["still"],
+  });
+
+  const { trace } = documentTrace(instance, findingsOf(run.properties)[0]!, origin);
+
+  expect(trace.steps.map(({ view }) => view)).toEqual([["count", "1"]]);
+});
