@@ -69,7 +69,13 @@ export function withLearnersChecked(observed: Observed): Observed {
 const valuesIn = (entries: readonly Entry[]): Method[] =>
   entries.flatMap(({ value = null }) => (value === null ? [] : [value]));
 
-const showValues = (values: readonly Method[]): string => `[${values.map(showMethod).join(", ")}]`;
+/** A text has no quotes, unless it could be taken for another value. */
+const showValue = (value: Method): string =>
+  typeof value === "string" && /^(?:$|[-\d"[{]|(?:true|false|null)$)|, /.test(value)
+    ? JSON.stringify(value)
+    : showMethod(value);
+
+const showValues = (values: readonly Method[]): string => `[${values.map(showValue).join(", ")}]`;
 
 /** The first index at which both lists have an item and these differ; −1 if one is a prefix of the other. */
 function firstDifference<T>(a: readonly T[], b: readonly T[]): number {

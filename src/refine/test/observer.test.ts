@@ -76,6 +76,12 @@ describe("the observer", () => {
       /has applied \[b\]/,
     ],
     [
+      "applied texts that look like other values",
+      { log: log("1:a"), committed: 1, applied: ["1", 1, ""] },
+      "agreement",
+      /has applied \["1", 1, ""\]/,
+    ],
+    [
       "a value applied twice",
       { log: log("1:a"), committed: 1, applied: ["a", "a"] },
       "agreement",
