@@ -79,7 +79,7 @@ const ASSUMPTIONS_OF_GOROUTINES = [
   "the timers of one Fire expire one by one, the shortest delay first, as if all were set at once, or in any one order after IgnoreDelays; no other order matters, nor a delay that only a timer keeps, nor an input or a new timer between two of them",
   "it is no defect by itself if a method ends by runtime.Goexit, or if any goroutine but that of an input blocks for ever, even that of a `Respond`",
 ];
-const ASSUMPTION_OF_DUMP = `${DUMP_IS_WHOLE}, also where an omission matches several types of one name, from any package or function; no \`sync.Map\` is copied, and no string or pointer that is made with \`unsafe\` shares memory with other data or reaches beyond its type`;
+const ASSUMPTION_OF_DUMP = `${DUMP_IS_WHOLE}, also where an omission matches several types of one name, from any package or function, or both a field and a type; no \`sync.Map\` is copied, and no string or pointer that is made with \`unsafe\` shares memory with other data or reaches beyond its type`;
 const ASSUMPTION_OF_JSON =
   "it does no harm that values travel and are compared as JSON, in which 1 equals 1.0, no two pointers lead to one object, and no escape, spelling of a number, sign of zero or repeated key is kept, nor the order of keys in an observed value";
 const ASSUMPTION_OF_RUNTIME =
