@@ -48,7 +48,7 @@ const REASON = /^__clang_trap_msg\$[^$]*\$/;
 /** Adds a line for each of clang's checks. The line table has none, so a trap would get the line of the preceding code. */
 export function withLinesOfChecks(debug: DebugInfo): DebugInfo {
   const checks = debug.functions.flatMap(({ name, low, calledAt }) =>
-    REASON.test(name) && calledAt ? [{ address: low, ...calledAt, isInLibrary: false }] : [],
+    REASON.test(name) && calledAt ? [{ address: low, ...calledAt }] : [],
   );
   return { ...debug, lines: [...debug.lines, ...checks].sort((a, b) => a.address - b.address) };
 }
@@ -90,8 +90,21 @@ export function trapOf(error: unknown, { debug, placeOf, rounds }: TrapSite): un
   const line = known === undefined ? undefined : lineAt(known);
   const where = [own, line && `${line.file}:${line.line}`].filter(Boolean).join(", ");
   const text = what(error, rounds, reason);
-  return new Trap(where ? `${text} in ${where}` : text.replace(/,$/, ""));
+  const caller = line?.isInLibrary
+    ? places
+        .flatMap((place) => [lineAt(place), ...inlinedAt(debug!, place)])
+        .find((one) => one?.isInLibrary === false)
+    : undefined;
+  const from = caller ? `, called from ${caller.file}:${caller.line}` : "";
+  return new Trap(where ? `${text} in ${where}${from}` : text.replace(/,$/, ""));
 }
+
+/** The calls that the compiler has inlined at a place, the innermost first. */
+const inlinedAt = ({ functions }: DebugInfo, place: number) =>
+  functions
+    .filter(({ low, high }) => place >= low && place < high)
+    .map(({ calledAt }) => calledAt)
+    .reverse();
 
 function what(error: Error, rounds: number, reason: string | undefined): string {
   if (error instanceof FailedAssertion) return `a failed assertion, ${error.message},`;

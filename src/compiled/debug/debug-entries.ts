@@ -2,6 +2,9 @@
 
 import { ByteReader } from "../wasm/byte-reader.ts";
 
+/** Debug information in another version of DWARF. */
+export class OtherDwarf extends TypeError {}
+
 export const TAG = {
   arrayType: 0x01,
   enumerationType: 0x04,
@@ -88,7 +91,7 @@ export function entriesOf({ info, abbreviations, texts }: DebugSections): Entrie
     const end = reader.u32() + reader.at;
     const version = reader.u16();
     if (version !== 4)
-      throw new TypeError(`its debug information is DWARF ${version}: compile it with -gdwarf-4`);
+      throw new OtherDwarf(`its debug information is DWARF ${version}: compile it with -gdwarf-4`);
     const known = abbreviationsAt(abbreviations, reader.u32());
     reader.skip(1); // the size of an address, which is 4
     const readAll = (): Entry[] => {
@@ -183,7 +186,7 @@ function readValue(
     case 0x19:
       return 1;
   }
-  throw new TypeError(
+  throw new OtherDwarf(
     `its debug information has a form ${form} that is not in DWARF 4: compile it with -gdwarf-4`,
   );
 }

@@ -4,7 +4,7 @@ import { ByteReader } from "../wasm/byte-reader.ts";
 import { SECTION, type Section, sectionsOf } from "../wasm/wasm-sections.ts";
 import type { CStruct, CType } from "./c-type.ts";
 import { AT, type Entries, type Entry, entriesOf, TAG } from "./debug-entries.ts";
-import { type Line, lineTableOf } from "./debug-lines.ts";
+import { type Line, lineTableOf, type SourceLine } from "./debug-lines.ts";
 import { type NamedType, Types } from "./debug-types.ts";
 
 /** The code of a function, from `low` up to but excluding `high`. Both are offsets in the code section. */
@@ -13,7 +13,7 @@ export interface CodeRange {
   readonly low: number;
   readonly high: number;
   /** Where an inlined function was called. */
-  readonly calledAt?: { readonly file: string; readonly line: number };
+  readonly calledAt?: SourceLine;
 }
 
 export interface Variable {
@@ -65,10 +65,10 @@ export function debugInfoOf(module: Uint8Array): DebugInfo | undefined {
   });
   const ranges = contents(".debug_ranges");
   const { lines, files } = lineTableOf(contents(".debug_line"));
-  const fileOf = ({ unit, values }: Entry, attribute: number): string | undefined =>
+  const fileOf = ({ unit, values }: Entry, attribute: number) =>
     files.get(entries.units[unit]!.values.get(AT.stmtList))?.[Number(values.get(attribute))];
   const types = new Types(entries, (entry) => {
-    const file = fileOf(entry, AT.declFile);
+    const file = fileOf(entry, AT.declFile)?.file;
     return file && `${file}:${entry.values.get(AT.declLine)}`;
   });
   const all = entries.units.flatMap(withDescendants);
@@ -87,7 +87,7 @@ export function debugInfoOf(module: Uint8Array): DebugInfo | undefined {
       name: nameOf(entries, entry),
       low,
       high,
-      ...(file && line > 0 && { calledAt: { file, line } }),
+      ...(file?.file && line > 0 && { calledAt: { ...file, line } }),
     }));
   });
   const structs = structsOf(tagged(TAG.structureType, TAG.typedef), types);

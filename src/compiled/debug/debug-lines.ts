@@ -2,29 +2,38 @@
 
 import { ByteReader } from "../wasm/byte-reader.ts";
 
-export interface Line {
-  /** Where its code begins, counted from the contents of the code section. */
-  readonly address: number;
+interface SourceFile {
   /** The file's name, without its folder. */
   readonly file: string;
-  readonly line: number;
-  /** Whether the file belongs to the standard library of Rust. */
+  /** Whether it belongs to the standard library of Rust or C++. */
   readonly isInLibrary: boolean;
 }
 
-const RUST_LIBRARY = /(?:^|[\\/])library[\\/](?:core|alloc|std)[\\/]src[\\/]/;
+export interface SourceLine extends SourceFile {
+  readonly line: number;
+}
+
+export interface Line extends SourceLine {
+  /** Where its code begins, counted from the contents of the code section. */
+  readonly address: number;
+}
+
+const NO_FILE: SourceFile = { file: "", isInLibrary: false };
+
+const LIBRARY =
+  /(?:^|[\\/])(?:library[\\/](?:core|alloc|std)[\\/]src|c\+\+[\\/]v1|libcxx(?:abi)?[\\/]src)[\\/]/;
 
 export interface LineTable {
   /** In the order of their addresses. */
   readonly lines: readonly Line[];
   /** The files of each unit, by the offset of its program. */
-  readonly files: ReadonlyMap<unknown, readonly string[]>;
+  readonly files: ReadonlyMap<unknown, readonly SourceFile[]>;
 }
 
 export function lineTableOf(section: Uint8Array): LineTable {
   const reader = new ByteReader(section);
   const lines: Line[] = [];
-  const files = new Map<unknown, string[]>();
+  const files = new Map<unknown, SourceFile[]>();
   while (!reader.isAtEnd) {
     const start = reader.at;
     const end = reader.u32() + reader.at;
@@ -36,7 +45,7 @@ export function lineTableOf(section: Uint8Array): LineTable {
 }
 
 /** Adds the lines of a unit, and returns its files. */
-function readUnit(reader: ByteReader, end: number, lines: Line[]): string[] {
+function readUnit(reader: ByteReader, end: number, lines: Line[]): SourceFile[] {
   const program = reader.u32() + reader.at;
   const least = reader.u8();
   reader.skip(2); // operations of an instruction, and whether lines are statements at first
@@ -46,10 +55,10 @@ function readUnit(reader: ByteReader, end: number, lines: Line[]): string[] {
   const operands = Array.from({ length: firstSpecial - 1 }, () => reader.u8());
   const folders = [""];
   for (let name = reader.text(); name !== ""; name = reader.text()) folders.push(name);
-  const [files, areInLibrary] = [[""], [false]];
+  const files = [NO_FILE];
   for (let name = reader.text(); name !== ""; name = reader.text()) {
-    files.push(name.replace(/^.*[\\/]/, ""));
-    areInLibrary.push(RUST_LIBRARY.test(`${folders[reader.unsigned()]}/${name}`));
+    const isInLibrary = LIBRARY.test(`${folders[reader.unsigned()]}/${name}`);
+    files.push({ file: name.replace(/^.*[\\/]/, ""), isInLibrary });
     for (let i = 0; i < 2; i++) reader.unsigned();
   }
   reader.at = program;
@@ -57,8 +66,7 @@ function readUnit(reader: ByteReader, end: number, lines: Line[]): string[] {
   let [address, file, line] = [0, 1, 1];
   // The linker gives removed code an address of 2^31 or more.
   const add = (): void => {
-    if (address < 2 ** 31)
-      lines.push({ address, file: files[file] ?? "", line, isInLibrary: areInLibrary[file] ?? false });
+    if (address < 2 ** 31) lines.push({ address, ...(files[file] ?? NO_FILE), line });
   };
   while (reader.at < end) {
     const code = reader.u8();

@@ -1,5 +1,6 @@
 /** Runs the functions of a module from any snapshot of its memory. */
 
+import { OtherDwarf } from "../../../compiled/debug/debug-entries.ts";
 import { codeStart, type DebugInfo, debugInfoOf } from "../../../compiled/debug/debug-info.ts";
 import { PAGE } from "../../../compiled/memory/heap.ts";
 import {
@@ -167,10 +168,7 @@ export class Sandbox {
   }
 
   debugInfo(): DebugInfo | undefined {
-    if (this.#debug === undefined) {
-      const info = debugInfoOf(this.#original);
-      this.#debug = { info: info && withLinesOfChecks(info) };
-    }
+    this.#debug ??= { info: readableDebugInfo(this.#original) };
     return this.#debug.info;
   }
 
@@ -201,5 +199,16 @@ function tryToGrow(memory: WebAssembly.Memory, more: number): number {
     return memory.buffer.byteLength / PAGE + more > MAX_PAGES ? -1 : memory.grow(more);
   } catch {
     return -1;
+  }
+}
+
+/** A module whose debug information is not DWARF 4 runs like one that has none. */
+function readableDebugInfo(module: Uint8Array): DebugInfo | undefined {
+  try {
+    const info = debugInfoOf(module);
+    return info && withLinesOfChecks(info);
+  } catch (error) {
+    if (error instanceof OtherDwarf) return undefined;
+    throw error;
   }
 }

@@ -161,6 +161,28 @@ test.for([
   expect(outcomeOf(name).failure).toMatch(new RegExp(`^${what}.* in muchado_on_timer, corners.c:${line}$`));
 });
 
+test("a failure within the library of C++ names the line that has called it", () => {
+  const lines = readFileSync(fixture("sum.cpp"), "utf8").split("\n");
+  const line = lines.findIndex((text) => text.includes('"overrun"')) + 1;
+  expect(Object(cpp.run([START, timer("overrun")])).failure).toContain(`sum.cpp:${line}`);
+});
+
+test("a failure in a module with DWARF 5 is reported without its line", () => {
+  const host = webassembly({ code: { files: [fixture("corners/corners.c")], options: ["-gdwarf-5"] } });
+  expect(host.run([START, timer("abort")])).toHaveProperty("failure", "a call of abort");
+});
+
+test("a missing function may be named like a method of all objects", () => {
+  const replace = [
+    {
+      text: "static int *sum;",
+      by: "static int *sum; void toString(void);\n__attribute__((constructor)) static void early(void) { toString(); }",
+    },
+  ];
+  const host = webassembly({ code: { files: [fixture("sum.c")], replace } });
+  expect(() => host.run([START])).toThrow("calls toString: add the file");
+});
+
 test.for(["recurse", "flood", "hoard"])("a node that fails by %s leaves nothing behind", (name) => {
   const { dump } = outcomeOf("churn");
   expect(outcomeOf(name).failure).toMatch(/corners\.c:\d+$/);
