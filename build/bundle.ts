@@ -34,6 +34,7 @@ const ALONE = [
   "explore/calls/follow-call.js",
   "nodes/hosts/javascript/watchdog-worker.js",
   "compiled/clang-package.js",
+  "prove/solver/z3-worker.js",
   "nodes/hosts/process/broker-process.js",
   "nodes/hosts/process/relay-worker.js",
   "embed/vitest.js",
