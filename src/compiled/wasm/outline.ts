@@ -27,7 +27,7 @@ export interface Outline {
 const IMPORT_KINDS = ["function", "table", "memory", "global", "tag"];
 const NAMES = { functions: 1, globals: 7 };
 
-/** @throws TypeError where the bytes are no module, or it imports anything but functions */
+/** @throws TypeError where the bytes are no module, it imports anything but functions, or it has several memories */
 export function outlineOf(module: Uint8Array): Outline {
   if (new TextDecoder().decode(module.subarray(0, 4)) !== "\0asm")
     throw new TypeError("the bytes under `code` are no WebAssembly module: compile the code for wasm32");
@@ -36,6 +36,8 @@ export function outlineOf(module: Uint8Array): Outline {
     const found = sections.find(({ id, name }) => (name || id) === key);
     return found ? new ByteReader(module, found.start, found.end) : new ByteReader(Uint8Array.of(0), 0, 0);
   };
+  if (readerOf(SECTION.memory).unsigned() > 1)
+    throw new TypeError("the module has several memories: join them with `wasm-opt --multi-memory-lowering`");
   const globalNames = namesOf(readerOf("name"), NAMES.globals);
   const globals = itemsOf(readerOf(SECTION.global), isMutableNumber);
   return {

@@ -16,6 +16,7 @@ export const SECTION = {
   type: 1,
   import: 2,
   table: 4,
+  memory: 5,
   global: 6,
   export: 7,
   start: 8,

@@ -83,6 +83,11 @@ test("a first global without a name is the stack pointer only if the code makes 
   expect(framing!.prepare!().assumptions.join()).toContain("first global");
 });
 
+test("a module with a second memory is refused, since no snapshot would hold it", () => {
+  const code = Uint8Array.from([...Buffer.from("\0asm\x01\0\0\0"), ...section(5, [0, 1], [0, 1])]);
+  expect(webassembly({ code }).prepare).toThrow("several memories");
+});
+
 test("a module is assumed to need no `_start`", () => {
   expect(smallModule(named("_start", 0, 0)).prepare!().assumptions.join()).toContain("`_start`");
 });
