@@ -16,6 +16,9 @@ macro_rules! dump {
     ($($part:expr),* $(,)?) => { $crate::Dump::of(&[$(&$part),*]) };
 }
 
+/// These print all that they hold as one field, `data` or `value`, which nobody means to leave out.
+const WRAPPERS: [&str; 6] = ["Cell", "ManuallyDrop", "Mutex", "ReentrantLock", "RefCell", "RwLock"];
+
 /// The `Debug` texts of some values. Its methods expect texts such as `#[derive(Debug)]` writes.
 pub struct Dump(String);
 
@@ -28,7 +31,7 @@ impl Dump {
     /// Sorts all maps and sets, at any depth. That is sound only if their order changes no effect.
     pub fn sorted(self) -> Self {
         self.edit(&|group| {
-            if group.open == '{' && !group.is_named {
+            if group.open == '{' && group.name.is_empty() {
                 group.items.sort();
             }
         })
@@ -39,7 +42,7 @@ impl Dump {
     pub fn without(self, name: &str) -> Self {
         let prefix = format!("{name}: ");
         self.edit(&|group| {
-            if group.open == '{' && group.is_named {
+            if group.open == '{' && !group.name.is_empty() && !WRAPPERS.contains(&group.name.as_str()) {
                 group.items.retain(|item| !item.strip_prefix(&prefix).is_some_and(is_one_value));
             }
         })
@@ -74,8 +77,8 @@ impl Debug for Dump {
 struct Group {
     open: char,
     close: Option<char>,
-    /// Whether a name comes before it, which tells a struct from a map.
-    is_named: bool,
+    /// The word before it. A struct has one, and a map has none.
+    name: String,
     items: Vec<String>,
 }
 
@@ -88,10 +91,11 @@ fn read_items(text: &mut Chars, change: &dyn Fn(&mut Group)) -> (Vec<String>, Op
             Some('"') => copy_quoted('"', text, &mut item),
             Some('\'') if is_character(text.clone()) => copy_quoted('\'', text, &mut item),
             Some(open @ ('(' | '[' | '{')) => {
-                let is_named =
-                    item.trim_end().ends_with(|last: char| last.is_alphanumeric() || "_>".contains(last));
+                let mut words =
+                    item.trim_end().rsplit(|one: char| !one.is_alphanumeric() && !"_>".contains(one));
+                let name = words.next().unwrap_or_default().to_owned();
                 let (items, close) = read_items(text, change);
-                let mut group = Group { open, close, is_named, items };
+                let mut group = Group { open, close, name, items };
                 change(&mut group);
                 item.push(open);
                 item.push_str(&group.items.join(", "));
@@ -176,6 +180,13 @@ mod tests {
             dump![[peer("timeout: 1")]].without("timeout").without("acks").to_string(),
             r#"[[Peer {name: "timeout: 1", queue: [2, 1]}]]"#
         );
+    }
+
+    #[test]
+    fn keeps_what_a_lock_or_a_cell_holds() {
+        let text = dump![std::sync::Mutex::new(41), std::cell::RefCell::new(42)];
+        let text = text.without("data").without("value").to_string();
+        assert!(text.contains("41") && text.contains("42"), "{text}");
     }
 
     #[test]
