@@ -241,6 +241,7 @@ function worldOf(
       return choices;
     }),
     canCrash: (run.budgets.crash ?? 0) > 0,
+    copies: (run.budgets.duplicate ?? 0) + (run.budgets.resend ?? 0),
     deviations,
     inputs: run.inputs,
     script,

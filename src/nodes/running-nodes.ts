@@ -123,7 +123,9 @@ export class RunningNodes implements BlackBox {
       const asymmetry = yield* findAsymmetry(calls, all, rules);
       if (asymmetry !== undefined) return !this.forgoSymmetry(asymmetry);
     }
-    yield* verifyCalls(calls, all, Math.max(0, ...budgets.map(([, most]) => most)));
+    const { copies, network } = this.#world;
+    const mostTimes = Math.max(1 + copies, ...budgets.map(([, most]) => most));
+    yield* verifyCalls(calls, all, { mostTimes, keepsMessages: network === "messages" });
     return true;
   }
 

@@ -34,6 +34,8 @@ export interface World extends ObserverRules {
   readonly requests: readonly (readonly Json[])[];
   readonly isSymmetric: boolean;
   readonly canCrash: boolean;
+  /** How often the faults `duplicate` and `resend` can repeat a message. */
+  readonly copies: number;
   /** How often a run may depart from the calm schedule of `deviations.ts`; 0 if it need not keep to that. */
   readonly deviations: number;
   /** How many inputs with a budget a run may have in all; 0 for any number. */

@@ -152,6 +152,21 @@ describe("a wrong harness ends the run with a failure", () => {
     expect(await failureOf(model)).toMatch(/the dump leaves out state that matters: .*too many retries/);
   });
 
+  test.for([
+    ["the network has kept a message", { network: "messages" }],
+    ["a message was duplicated", { faults: { duplicate: 7 } }],
+    ["a job has followed a job", { queues: ["disk"] }],
+  ] as const)("if its dump leaves out how often %s", async ([, options]) => {
+    const step = (got: string[], input: Input, effects: Effect[]): void => {
+      if (input.kind === "timer") effects.push({ kind: "send", to: 1, message: "try" });
+      else if (got.push("try") > 7) throw new Error("too many tries");
+      else if ("queues" in options) effects.push({ kind: "job", queue: "disk", job: got.length % 2 });
+    };
+    const dump = (got: string[]): string => String("queues" in options && got.length % 2);
+    const model = relay(() => true, { ...options, node: { step, observe: () => ({}), dump } });
+    expect(await failureOf(model)).toMatch(/the dump leaves out state that matters: .*too many tries/);
+  });
+
   test("if its dump merges histories, even when that shows a false violation", async () => {
     const observe = (got: string[]) => ({ got: got.length > 1 ? got.join() : "" }) as object;
     const node = { observe, dump: (got: string[]) => String(got.length) };

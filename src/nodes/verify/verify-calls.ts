@@ -26,12 +26,22 @@ const RUNS = {
 /** A call, and a history after which it must have its outcome. */
 type Test = readonly [history: readonly number[], call: Call];
 
+interface Repeats {
+  /** How often the bounds let a run give one input. */
+  readonly mostTimes: number;
+  /** Whether the network can deliver a message again and again. */
+  readonly keepsMessages: boolean;
+}
+
 /**
  * @param all the calls of the search
- * @param mostTimes how often a run can give one input
  * @throws HostError if a call has another outcome
  */
-export function* verifyCalls(calls: Calls, all: readonly Call[], mostTimes: number): Generator<void, void> {
+export function* verifyCalls(
+  calls: Calls,
+  all: readonly Call[],
+  { mostTimes, keepsMessages }: Repeats,
+): Generator<void, void> {
   const graph = new CallGraph(calls, all);
   const isFew = all.length <= FEW_CALLS;
   const { idling, walking, repeating } = isFew ? RUNS.few : RUNS.many;
@@ -39,7 +49,7 @@ export function* verifyCalls(calls: Calls, all: readonly Call[], mostTimes: numb
   const suites = [
     graph.afterOtherHistories(isFew ? IDLE_TIMES : IDLE_TIMES.slice(0, 1)),
     graph.idling(times, idling),
-    graph.exchanging(walking),
+    graph.exchanging(walking, keepsMessages),
     graph.walking(times, Math.min(walking, WALK_LENGTH * all.length)),
     graph.repeating(calls.nodes.host.isDeterministic ? 0 : repeating),
   ];
@@ -119,8 +129,13 @@ class CallGraph {
   }
 
   /** Long random ways through the calls that can repeat for ever. */
-  *exchanging(runs: number): Generator<Test> {
-    const [below, endless] = [randomBelow(), endlessAmong(this.#all)];
+  *exchanging(runs: number, keepsMessages: boolean): Generator<Test> {
+    // A job waits in the local state, so a circle that takes one also makes one.
+    const isAtHand = (input: number): boolean => {
+      const { kind } = this.#calls.nodes.inputs.decode(input);
+      return kind === "job" || (kind === "message" && keepsMessages);
+    };
+    const [below, endless] = [randomBelow(), endlessAmong(this.#all, isAtHand)];
     for (let call of this.#spread([...endless], 1, runs / EXCHANGE_LENGTH)) {
       const history = this.#calls.historyOf(call.local);
       for (let left = EXCHANGE_LENGTH; left > 0; left--) {
@@ -174,8 +189,8 @@ class CallGraph {
 
 const isIdle = ({ local, next }: Call): boolean => next === local;
 
-/** The calls that need no timer and no request: each can follow one of them and be followed by one, and one of them sends its input. */
-function endlessAmong(all: readonly Call[]): Set<Call> {
+/** The calls that need no timer and no request: each can follow one of them and be followed by one, and its input is at hand or sent by one. */
+function endlessAmong(all: readonly Call[], isAtHand: (input: number) => boolean): Set<Call> {
   for (let calls = all; ; ) {
     const sent = new Set(calls.flatMap(({ effects }) => effects));
     const [left, reached] = [
@@ -183,7 +198,8 @@ function endlessAmong(all: readonly Call[]): Set<Call> {
       new Set(calls.map(({ next }) => next)),
     ];
     const kept = calls.filter(
-      ({ local, input, next }) => sent.has(input) && reached.has(local) && left.has(next),
+      ({ local, input, next }) =>
+        reached.has(local) && left.has(next) && (sent.has(input) || isAtHand(input)),
     );
     if (kept.length === calls.length) return new Set(kept);
     calls = kept;
