@@ -25,6 +25,8 @@ export const PRIVATE_FIELD = /\.#[\w$]/;
 export const hidesPrivates = (source: string): boolean =>
   PRIVATE_FIELD.test(source) && !hasInsertions(source);
 
+const isNative = (source: string): boolean => source.endsWith("{ [native code] }");
+
 export class Kinds {
   readonly #constants: Constants;
   readonly #known = new Map<object, Kind>();
@@ -45,7 +47,10 @@ export class Kinds {
     const own = (key: PropertyKey): unknown => Object.getOwnPropertyDescriptor(prototype, key)?.value;
     const owner = originalOf(own("constructor"));
     if (typeof owner !== "function" || owner.prototype !== prototype) {
-      const tag = String(own(Symbol.toStringTag));
+      // What `Iterator.from` returns has no tag.
+      const next = own("next");
+      const isIterator = typeof next === "function" && isNative(sourceOf(next));
+      const tag = String(own(Symbol.toStringTag) ?? (isIterator && "Iterator"));
       const opaque = /(Iterator|Generator|Helper)$/.test(tag) ? tag : inherited.opaque;
       return { ...inherited, name: this.#constants.nameOf(prototype), opaque };
     }
@@ -53,8 +58,7 @@ export class Kinds {
     const name = this.#constants.nameOf(owner);
     if (hasInsertions(source)) return { ...inherited, name, classes: [...inherited.classes, owner] };
     // An event holds the real time at which it was made.
-    const isOpaque =
-      owner === Event || (source.endsWith("{ [native code] }") && !READABLE.test(nameOf(owner)));
+    const isOpaque = owner === Event || (isNative(source) && !READABLE.test(nameOf(owner)));
     return {
       // Generated classes can have one text, to which their names then add something.
       name: name?.startsWith(textName(owner)) ? name : textName(owner),
