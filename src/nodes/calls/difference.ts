@@ -33,7 +33,10 @@ export function contrast(path: string, one = "missing", other = "missing"): stri
   while (same < one.length && one[same] === other[same]) same++;
   const from = same < MAX_CHARACTERS - SHOWN_AROUND ? 0 : same - SHOWN_AROUND;
   const [first, second] = [one, other].map(
-    (text) => (from > 0 ? "…" : "") + text.slice(from, from + MAX_CHARACTERS),
+    (text) =>
+      (from > 0 ? "…" : "") +
+      text.slice(from, from + MAX_CHARACTERS) +
+      (text.length > from + MAX_CHARACTERS ? "…" : ""),
   );
   return `${path} is ${first} one time and ${second} the other`;
 }
