@@ -102,5 +102,6 @@ function ofInternedOrder(instance: Instance): Set<string> {
 function ofSymmetry(instance: Instance, group: IdGroup): string {
   const where = group.sites ? ` in ${group.sites.join(", ")}` : "";
   const mixes = group.sites ? "ids kept elsewhere" : "values of another type";
-  return `${namesOf(instance, group).join(", ")} are interchangeable${where}: no action or property names one of them, computes with them, mixes them with ${mixes}, or breaks a tie by their order`;
+  const forgets = instance.root.isVolatile ? "; no `forget` resets a field to the first of them" : "";
+  return `${namesOf(instance, group).join(", ")} are interchangeable${where}: no action or property names one of them, computes with them, mixes them with ${mixes}, or breaks a tie by their order${forgets}`;
 }

@@ -43,7 +43,7 @@ function abort(): never {
 }
 
 const POINTERS_ARE_TYPED =
-  "a pointer that leads to omitted fields points to a whole, live value of its declared type: it has no tag, and is not to a field of another struct, nor past the end of their array, nor to the head of a circular list, nor copied once they are freed, their memory never holds data of another type, nor does a block with a table of such pointers, and they are given back with `free`, not to a pool";
+  "a pointer that leads to omitted fields points to a whole, live value of its declared type: it has no tag, and is not to a field of another struct, nor past the end of their array, nor to the head of a circular list, nor copied once they are freed, their memory never holds data of another type, nor does a block with a table of such pointers, and they are given back with `free`, not to a pool; a struct that a file only declares is the one of that name that another file defines, and no other class or union";
 const BLOCKS_ARE_ARRAYS =
   "for a struct that is omitted with [], every block of malloc to whose start a pointer of that type leads is an array of it up to the last byte: no flexible array, derived class or other data follows";
 const NO_CONSTRUCTORS =

@@ -232,6 +232,11 @@ describe("preparing", () => {
     expect(assumptions.at(-1)).toContain("a definition of NDEBUG");
   });
 
+  test("names assertions that an option of the preprocessor turns off", () => {
+    const code = { files: [fixture("sum.c")], options: ["-Wp,-DNDEBUG"] };
+    expect(webassembly({ code }).prepare!().assumptions.at(-1)).toContain("a definition of NDEBUG");
+  });
+
   test("passes on what the compiler says", () => {
     const code = { files: [fixture("sum.c")], replace: [{ text: "static int *sum;", by: "" }] };
     expect(webassembly({ code }).prepare).toThrow(/sum\.c:\d+.*undeclared identifier 'sum'/);
