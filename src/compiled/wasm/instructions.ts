@@ -80,7 +80,9 @@ function operandsAfter(reader: ByteReader, code: number): number {
     case 0xfe: // atomic.fence has one number, the others a place
       return reader.unsigned() === 3 ? 1 : placeOperands(reader);
   }
-  if (code >= 0x06 && code <= 0x09)
+  if (code === 0xfb)
+    throw new TypeError("the module uses the garbage collector of WebAssembly, whose objects cannot be read");
+  if ((code >= 0x06 && code <= 0x0a) || code === 0x1f)
     throw new TypeError("the module uses exceptions, which cannot be followed: compile it without them");
   return 0;
 }

@@ -37,7 +37,9 @@ export function outlineOf(module: Uint8Array): Outline {
     return found ? new ByteReader(module, found.start, found.end) : new ByteReader(Uint8Array.of(0), 0, 0);
   };
   if (readerOf(SECTION.memory).unsigned() > 1)
-    throw new TypeError("the module has several memories: join them with `wasm-opt --multi-memory-lowering`");
+    throw new TypeError(
+      "the module has several memories: export only the first, and join them with `wasm-opt --multi-memory-lowering`",
+    );
   const globalNames = namesOf(readerOf("name"), NAMES.globals);
   const globals = itemsOf(readerOf(SECTION.global), isMutableNumber);
   return {

@@ -32,7 +32,7 @@ const ASSERTIONS_HOLD =
 
 const lacksAssertions = ({ defines = {}, options = [] }: Sources, texts: readonly string[]): boolean =>
   "NDEBUG" in defines ||
-  options.some((option) => /(^|-D|[,=])NDEBUG\b/.test(option)) ||
+  options.some((option) => /(^|-D|[\s,=])NDEBUG\b/.test(option)) ||
   texts.some((text) => /^[\ufeff \t]*#[ \t]*define[ \t]+NDEBUG\b/m.test(text));
 
 /** @throws HostError if the file cannot be read, the sources do not compile, or there is no compiler */

@@ -56,13 +56,14 @@ const MAX_INSTANCES = 8;
 export class Sandbox {
   /** The module before any of its code has run. */
   readonly first: Snapshot;
+  /** What snapshots leave out. */
+  readonly stack: Stack = NO_STACK;
   readonly #original: Uint8Array;
   readonly #outline: Outline;
   readonly #instrumented: InstrumentedCode;
   readonly #module: WebAssembly.Module;
   readonly #imports: { [module: string]: { [name: string]: WasmFunction } } = {};
   readonly #image: MemoryImage;
-  readonly #stack: Stack = NO_STACK;
   readonly #watcher: HeapWatcher | undefined;
   /** A memory cannot shrink, and an access behind its end must trap. So a snapshot needs an instance of its own size. */
   #instances: Instance[] = [];
@@ -80,8 +81,8 @@ export class Sandbox {
     for (const { module: from, name } of WebAssembly.Module.imports(this.#module))
       this.#imports[from] = { ...this.#imports[from], [name]: link(from, name) };
     this.#current = this.#instantiate();
-    this.#stack = this.#certainStack();
-    this.#image = new MemoryImage(this.memory, this.#stack);
+    this.stack = this.#certainStack();
+    this.#image = new MemoryImage(this.memory, this.stack);
     this.first = this.snapshot();
   }
 
@@ -89,7 +90,13 @@ export class Sandbox {
   #certainStack(): Stack {
     const [{ exports }, outline] = [this.#current, this.#outline];
     if (!this.#namesStack && !makesFrames(this.#original, outline)) return NO_STACK;
-    if ("__data_end" in exports) return stackOf({ exports, outline, debug: undefined });
+    // Asyncify suspends functions between inputs, and their frames stay on the stack.
+    if ("asyncify_start_unwind" in exports) return NO_STACK;
+    if ("__data_end" in exports) {
+      const stack = stackOf({ exports, outline, debug: undefined });
+      // The export can be that of another module, which was merged with this one. And a stack can be empty.
+      return outline.dataEnds.some((end) => end > stack.bottom && end <= stack.top) ? NO_STACK : stack;
+    }
     const stack = stackOf({ exports, outline, debug: this.debugInfo() });
     // A module that was initialised in advance has data on both sides.
     const isFirst = outline.dataEnds.length > 0 && outline.dataEnds.every((end) => end > stack.top);
@@ -98,7 +105,7 @@ export class Sandbox {
 
   /** Whether it has a stack, which is known only by how its code uses the first global. */
   get isStackGuessed(): boolean {
-    return this.#stack.top > 0 && !this.#namesStack;
+    return this.stack.top > 0 && !this.#namesStack;
   }
 
   get #namesStack(): boolean {
@@ -182,7 +189,7 @@ export class Sandbox {
       if (event === EVENT.grow) return tryToGrow(memory, first >>> 0);
       if (event === EVENT.freeing) this.#watcher!.freeing(first);
       else if (event > EVENT.storing) this.#watcher!.storing(first + offset, event - EVENT.storing);
-      else refuseNull(this.#stack);
+      else refuseNull(this.stack);
       return first;
     });
     const global = (name: string) => exports[name] as WebAssembly.Global;

@@ -85,6 +85,16 @@ export class WasmNode {
     this.#typed = new TypedMemory(this.#sandbox.debugInfo(), omit);
   }
 
+  /** What a snapshot holds. */
+  get assumptionOfState(): string {
+    const { bottom, top } = this.#sandbox.stack;
+    const stack =
+      top > bottom
+        ? `, nor at the addresses from ${bottom} up to ${top}, which are taken for the stack and reset after each call`
+        : "";
+    return `between inputs, a node's whole state lies in its memory and in the numbers of its globals: none in a table, a segment, a global of a vector or reference, or the bits of a NaN${stack}`;
+  }
+
   get assumptions(): string[] {
     const sandbox = this.#sandbox;
     return [

@@ -35,7 +35,7 @@ const ASSUMPTION_OF_SYSTEM =
   "the code does the same where files open, threads start, memory grows beyond 256 MB, a wait blocks, and a held lock blocks or refuses; here none of them does";
 
 const ASSUMPTION_OF_MEMORY =
-  "the code uses no memory that is unset, freed, of a function that has returned, beyond its block or the size of its container, or at NULL, writes to no constant, gives `memcpy` no ranges that overlap, keeps no `muchado_value` beyond its handler, relies on no spacing, escape, spelling of a number or repeated key in JSON, nor on the order of keys in an observed value, and defines each `extern` variable; no table, segment, or global of a vector or reference changes, nor do the bits of a NaN in a global matter";
+  "the code uses no memory that is unset, freed, of a function that has returned, beyond its block or the size of its container, or at NULL, writes to no constant, gives `memcpy` no ranges that overlap, keeps no `muchado_value` beyond its handler, relies on no spacing, escape, spelling of a number or repeated key in JSON, nor on the order of keys in an observed value, and defines each `extern` variable";
 
 /** Rust's `HashMap` has one fixed order here, without asking the host for random numbers. */
 const ASSUMPTION_OF_TARGET =
@@ -64,6 +64,7 @@ export function webassembly(options: WebAssemblyOptions): Host {
       ...node.assumptions,
       ASSUMPTION_OF_SYSTEM,
       ASSUMPTION_OF_MEMORY,
+      node.assumptionOfState,
       ASSUMPTION_OF_TARGET,
       ...assumptionsOfRust(module),
       ...ofCode,

@@ -213,6 +213,7 @@ describe("preparing", () => {
       expect.stringMatching(/random/),
       expect.stringMatching(/threads start/),
       expect.stringMatching(/memory/),
+      expect.stringMatching(/whole state.*taken for the stack/),
       expect.stringMatching(/hash maps in any order/),
       expect.stringMatching(/^copies of the sources/),
     ]);
@@ -221,6 +222,7 @@ describe("preparing", () => {
       expect.stringMatching(/random/),
       expect.stringMatching(/threads start/),
       expect.stringMatching(/memory/),
+      expect.stringMatching(/whole state.*taken for the stack/),
       expect.stringMatching(/as you ship it.*of your system/),
       expect.stringMatching(/^copies of the sources/),
     ]);

@@ -41,7 +41,7 @@ const [LOAD, STORE, TRAP_IF_SET] = [
 ];
 
 /** A module whose first global is 8192, and its second 512. Its constructor sets a variable between these, and its timer traps if that is set. */
-function smallModule(exported: number[], { isInitialised = false, start = [] as number[] } = {}): Host {
+function smallModule(exported: number[][], { isInitialised = false, start = [] as number[] } = {}): Host {
   const functions = ["__wasm_call_ctors", "muchado_on_start", "muchado_on_timer"];
   const code = Uint8Array.from([
     ...Buffer.from("\0asm\x01\0\0\0"),
@@ -49,7 +49,7 @@ function smallModule(exported: number[], { isInitialised = false, start = [] as 
     ...section(3, [0], [0], [0]),
     ...section(5, [0, 1]),
     ...section(6, [0x7f, 1, ...TOP, 0x0b], [0x7f, 0, ...AT_512, 0x0b]),
-    ...section(7, named("memory", 2, 0), exported, ...functions.map((name, i) => named(name, 0, i))),
+    ...section(7, named("memory", 2, 0), ...exported, ...functions.map((name, i) => named(name, 0, i))),
     ...section(
       10,
       body(...VARIABLE, ...ONE, ...STORE),
@@ -69,7 +69,7 @@ const TICK: Input[] = [
 test.for([false, true])(
   "a module has its constructors run, and keeps the variables below a small stack (data above it: %s)",
   (isInitialised) => {
-    expect(smallModule(named("__stack_pointer", 3, 0), { isInitialised }).run(TICK)).toHaveProperty(
+    expect(smallModule([named("__stack_pointer", 3, 0)], { isInitialised }).run(TICK)).toHaveProperty(
       "failure",
     );
   },
@@ -77,10 +77,24 @@ test.for([false, true])(
 
 test("a first global without a name is the stack pointer only if the code makes frames with it, and that is assumed", () => {
   const frame = [0x23, 0, 0x41, 16, 0x6b, 0x22, 0, 0x1a];
-  const [plain, framing] = [[], frame].map((start) => smallModule(named("__data_end", 3, 1), { start }));
+  const [plain, framing] = [[], frame].map((start) => smallModule([named("__data_end", 3, 1)], { start }));
   expect(plain!.run(TICK)).toHaveProperty("failure");
   expect(plain!.prepare!().assumptions.join()).not.toContain("first global");
   expect(framing!.prepare!().assumptions.join()).toContain("first global");
+});
+
+test.for([
+  ["Asyncify may have left frames on it", [named("asyncify_start_unwind", 0, 1)], false],
+  ["data lies within it", [], true],
+] as const)("what seems to be the stack is state if %s", ([, more, isInitialised]) => {
+  const bounds = [named("__stack_pointer", 3, 0), named("__data_end", 3, 1)];
+  expect(smallModule(bounds).prepare!().assumptions.join()).toContain("from 512 up to 8192");
+  expect(smallModule([...bounds, ...more], { isInitialised }).run(TICK)).toHaveProperty("failure");
+});
+
+test("a module with objects of the garbage collector is refused", () => {
+  const newStruct = [0xfb, 1, 0, 0x1a];
+  expect(smallModule([], { start: newStruct }).prepare).toThrow("garbage collector");
 });
 
 test("a module with a second memory is refused, since no snapshot would hold it", () => {
@@ -89,7 +103,7 @@ test("a module with a second memory is refused, since no snapshot would hold it"
 });
 
 test("a module is assumed to need no `_start`", () => {
-  expect(smallModule(named("_start", 0, 0)).prepare!().assumptions.join()).toContain("`_start`");
+  expect(smallModule([named("_start", 0, 0)]).prepare!().assumptions.join()).toContain("`_start`");
 });
 
 describe("an image of memory", () => {
