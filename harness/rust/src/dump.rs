@@ -16,8 +16,8 @@ macro_rules! dump {
     ($($part:expr),* $(,)?) => { $crate::Dump::of(&[$(&$part),*]) };
 }
 
-/// These print all that they hold as one field, `data` or `value`, which nobody means to leave out.
-const WRAPPERS: [&str; 6] = ["Cell", "ManuallyDrop", "Mutex", "ReentrantLock", "RefCell", "RwLock"];
+/// Types whose names end like this print all that they hold as one field, which nobody means to leave out.
+const WRAPPERS: [&str; 5] = ["CachePadded", "Cell", "Lock", "ManuallyDrop", "Mutex"];
 
 /// The `Debug` texts of some values. Its methods expect texts such as `#[derive(Debug)]` writes.
 pub struct Dump(String);
@@ -42,7 +42,9 @@ impl Dump {
     pub fn without(self, name: &str) -> Self {
         let prefix = format!("{name}: ");
         self.edit(&|group| {
-            if group.open == '{' && !group.name.is_empty() && !WRAPPERS.contains(&group.name.as_str()) {
+            let is_content =
+                ["data", "value"].contains(&name) && WRAPPERS.iter().any(|end| group.name.ends_with(end));
+            if group.open == '{' && !group.name.is_empty() && !is_content {
                 group.items.retain(|item| !item.strip_prefix(&prefix).is_some_and(is_one_value));
             }
         })
