@@ -103,7 +103,7 @@ export class Wire {
   #encode(value: unknown, at: Position): Json {
     if (value === null || typeof value === "string" || typeof value === "boolean") return value;
     if (Object.is(value, -0)) this.lost.add("the sign of zero");
-    if (typeof value === "bigint" && at.isForDisplay && !OBSERVED.includes(String(at.keys.at(-1))))
+    if (typeof value === "bigint" && at.isForDisplay && !isNumberOfObservation(at.keys))
       this.lost.add("that a number is a bigint");
     if (typeof value === "number") return Number.isFinite(value) ? value : { $Number: String(value) };
     if (value === undefined) return at.isForDisplay ? null : { $undefined: null };
@@ -191,6 +191,10 @@ export class Wire {
   }
 }
 
+/** Such a number is only compared with its like, so it may be a bigint. */
+const isNumberOfObservation = (keys: Position["keys"]): boolean =>
+  OBSERVED.includes(String(keys.at(-1))) && (keys.length === 1 || (keys.length === 3 && keys[0] === "log"));
+
 /** Converts the fields that are not `undefined`. */
 function mapFields<V>(object: object, convert: (item: unknown, key: string) => V): { [key: string]: V } {
   let fields: { [key: string]: V } = {};
@@ -257,6 +261,8 @@ function lostProperties(value: object, keys: readonly PropertyKey[], isForDispla
     ];
   }
   if (types.isTypedArray(value)) return keys.slice(value.length).map(String);
+  if (isForDisplay && types.isSet(value) && value.has(undefined))
+    return [...keys.map(String), "(undefined items)"];
   if (types.isMap(value) || types.isSet(value) || types.isDate(value) || types.isArrayBuffer(value))
     return keys.map(String);
   const kept =
@@ -281,7 +287,9 @@ function isPlainData(value: object, keys: readonly PropertyKey[]): boolean {
 
 /** Iterators, `Headers` and the like keep theirs in no property. */
 const hasInnerContents = (value: object): boolean =>
-  types.isBoxedPrimitive(value) || (Symbol.iterator in value && Object.keys(value).length === 0);
+  types.isBoxedPrimitive(value) ||
+  value instanceof WeakRef ||
+  (Symbol.iterator in value && Object.keys(value).length === 0);
 
 /** Getters, and the fields of an object that `Object.create` has taken. Those of a class are the same for all its instances. */
 function inheritedBy(value: object): string[] {
