@@ -6,8 +6,10 @@ import { type IdGroup, leavesIn, namesOf } from "../explore/reduce/symmetry.ts";
 import { ASSUMED, foreignAssumptionsIn } from "../model/foreign-code.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { isProgram } from "../model/packed-steps.ts";
-import { internedIn } from "../schema/parts.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
+import { internedIn, typesIn } from "../schema/parts.ts";
 import { SetPlace } from "../schema/types/set.ts";
+import { SubsetType } from "../schema/types/subset.ts";
 import { type PropertyResult, REDUCTIONS, type Reduction, type Run } from "./run.ts";
 
 type Reduced = Pick<Exploration, "groups" | "dead" | "order">;
@@ -89,10 +91,11 @@ export function assumptionsOf(
   ];
 }
 
-/** Such values are listed in the order in which the search has met them, and a reduction changes that. */
-function ofInternedOrder(instance: Instance): Set<string> {
-  const sets = leavesIn(instance).filter(
-    ({ type }) => type instanceof SetPlace && internedIn(type).length > 0,
+/** Such values are listed in the order in which the search has met them, and preparing a reduction changes that. */
+export function ofInternedOrder(instance: Instance): Set<string> {
+  const isSet = (type: AnyType): boolean => type instanceof SetPlace || type instanceof SubsetType;
+  const sets = leavesIn(instance).filter(({ type }) =>
+    typesIn(type).some((part) => isSet(part) && internedIn(part).length > 0),
   );
   return new Set(
     sets.map(({ pattern }) => `no code depends on the order of the interned values in ${pattern}`),
@@ -103,5 +106,7 @@ function ofSymmetry(instance: Instance, group: IdGroup): string {
   const where = group.sites ? ` in ${group.sites.join(", ")}` : "";
   const mixes = group.sites ? "ids kept elsewhere" : "values of another type";
   const forgets = instance.root.isVolatile ? "; no `forget` resets a field to the first of them" : "";
-  return `${namesOf(instance, group).join(", ")} are interchangeable${where}: no action or property names one of them, computes with them, mixes them with ${mixes}, or breaks a tie by their order${forgets}`;
+  const hasRenames = internedIn(instance.root).some(({ ids }) => ids !== undefined);
+  const renames = hasRenames ? "; each `rename` of a type replaces every id in its values" : "";
+  return `${namesOf(instance, group).join(", ")} are interchangeable${where}: no action or property names one of them, computes with them, mixes them with ${mixes}, or breaks a tie by their order${forgets}${renames}`;
 }

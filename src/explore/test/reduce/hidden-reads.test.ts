@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { instantiate } from "../../../model/instance.ts";
 import { type Model, model, system } from "../../../model/model.ts";
 import { received } from "../../../schema/received.ts";
-import { array, bags, flag, interned, node, range, record, set } from "../../../schema/schema.ts";
+import { array, bags, flag, interned, node, range, record, set, subset } from "../../../schema/schema.ts";
 import { findDeadValues } from "../../dead/find-dead-values.ts";
 import { explore } from "../../explore.ts";
 import { findIndependence } from "../../order.ts";
@@ -96,6 +96,21 @@ test("a reduction assumes that the order of interned elements does not matter", 
     system({ seen: set(interned<string>("none"), { capacity: 2 }) }, ({ action, always }) => ({
       actions: { see: action({}, (s) => void s.seen.add("a")) },
       properties: { first: always((s) => s.seen.values()[0] !== "b") },
+    })),
+  );
+  const { assumptions } = runOf(instance, explore(instance, { order: findIndependence(instance) }));
+  expect(assumptions).toEqual([expect.stringMatching(/interned values in seen$/)]);
+});
+
+test("so it does for a subset of interned values", () => {
+  const instance = instanceOf(
+    system({ seen: subset(interned<string>("none", { capacity: 2 })) }, ({ action, always }) => ({
+      actions: {
+        see: action({}, (s) => {
+          s.seen = ["a"];
+        }),
+      },
+      properties: { first: always((s) => s.seen[0] !== "b") },
     })),
   );
   const { assumptions } = runOf(instance, explore(instance, { order: findIndependence(instance) }));
