@@ -31,7 +31,7 @@ export function rustProgram(options: RustProgramOptions): Host {
 }
 
 const ASSUMPTION =
-  "statics hold no state of a node, nor does what `Debug` leaves out: closures, channels, capacities, which `Rc` share a value, what a `Weak` points to, the module and parameters of a type, and fields behind `..`";
+  "statics, the environment and files hold no state of a node, nor does what `Debug` leaves out: closures, channels, buffers, capacities, where a `VecDeque` wraps, which `Rc` share a value, what a `Weak` points to, the module and parameters of a type, and fields behind `..`";
 
 const ASSUMPTION_OF_EDITS =
   "no state lies in a field that `without` names, in any struct, nor in the order within any unnamed braces that `sorted` gets; a `Debug` that is not derived pairs its quotes and its ( [ {, and has a comma after each field or entry but the last, and no other outside of those";

@@ -39,6 +39,8 @@ export function requireCommand(given: unknown, option: string): void {
     throw new TypeError(`${option} must list a program and its arguments, such as ["python3", "node.py"]`);
 }
 
+const SHARES_PROCESS =
+  "global variables, the environment and files hold no state of a node, not even what its first start sets: all nodes and their restarts share one process";
 const REPLIES_LAST = "a call has done all its work when the program replies, and nothing of it fails later";
 const AS_JSON =
   "it does no harm that no escape, spelling of a number or repeated key of its JSON is kept, and that observed values are compared whatever the order of their keys";
@@ -62,6 +64,7 @@ function built({ command, build, assumptions = [], ...options }: ProgramOptions)
   const assumed = [
     DUMP_IS_WHOLE,
     IS_CURRENT,
+    SHARES_PROCESS,
     REPLIES_LAST,
     AS_JSON,
     ...(build === undefined ? [] : [BUILD_STAYS]),

@@ -54,6 +54,7 @@ describe("a program", () => {
     expect(assumptions).toEqual([
       DUMP_IS_WHOLE,
       IS_CURRENT,
+      expect.stringMatching(/^global variables/),
       expect.stringMatching(/^a call has done/),
       expect.stringMatching(/of its JSON is kept/),
       "the disk works",
