@@ -45,6 +45,19 @@ test.for([
     expect(host.run([start(), message("ask")])).toMatchObject({ effects: [{ message: 1 }] });
 });
 
+test.for([
+  ["is named like a parameter of the inserted code", "let $value = 0;", "++$value"],
+  [
+    "a symbol of globalThis leads to",
+    'globalThis[Symbol.for("next")] = ((count) => () => ++count)(0);',
+    'globalThis[Symbol.for("next")]()',
+  ],
+] as const)("each node has its own variable that %s", ([, head, next]) => {
+  const host = hostOf({ "harness.js": harnessOf(head, `next: () => ${next}`) });
+  for (let node = 0; node < 2; node++)
+    expect(host.run([start(), message("next")])).toMatchObject({ effects: [{ message: 1 }] });
+});
+
 test("a failed call leaves no scheduler waiting for its immediate", () => {
   const scheduler = `const flag = { isSet: false };
     exports.later = () => !flag.isSet && (flag.isSet = Boolean(setImmediate(() => { flag.isSet = false; })));`;

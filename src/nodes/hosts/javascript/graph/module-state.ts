@@ -37,8 +37,10 @@ export class ModuleState {
     this.#ofNode.update();
     this.#reachHidden(walk);
     for (const exported of modules.exported) this.#reach(exported, exported[1]);
-    for (const [name, { value, enumerable }] of Object.entries(Object.getOwnPropertyDescriptors(globalThis)))
-      if (enumerable) this.#reach([name, value]);
+    for (const key of Reflect.ownKeys(globalThis)) {
+      const { value, enumerable } = Object.getOwnPropertyDescriptor(globalThis, key)!;
+      if (enumerable) this.#reach([String(key), value]);
+    }
     this.#isLate = true;
     modules.onExport = (exported) => {
       if (modules.loading.length === 0)

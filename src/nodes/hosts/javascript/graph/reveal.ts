@@ -112,8 +112,10 @@ class Plan {
   }
 }
 
-const accessorOf = ({ name, isAssigned }: Variable): string =>
-  `[()=>${name}${isAssigned ? `,$value=>${name}=$value` : ""}]`;
+function accessorOf({ name, isAssigned }: Variable): string {
+  const given = name === "$value" ? "$given" : "$value";
+  return `[()=>${name}${isAssigned ? `,${given}=>${name}=${given}` : ""}]`;
+}
 
 const isEval = (node: AnyNode): boolean =>
   node.type === "CallExpression" && node.callee.type === "Identifier" && node.callee.name === "eval";
