@@ -58,6 +58,18 @@ test.for([
     expect(host.run([start(), message("next")])).toMatchObject({ effects: [{ message: 1 }] });
 });
 
+test("a class that a node makes without inserted code hides state", () => {
+  const host = hostOf({
+    "harness.js": `import make from "counter";
+      export const node = { start: make, receive: (counter) => counter.add(), observe: () => ({}) };`,
+    "node_modules/counter/index.js": `module.exports = () => {
+      let count = 0;
+      return new (class Counter { add() { eval("count++"); } })();
+    };`,
+  });
+  expect(host.run([start(), message("add")])).toEqual({ effects: [], observed: {} });
+});
+
 test("a failed call leaves no scheduler waiting for its immediate", () => {
   const scheduler = `const flag = { isSet: false };
     exports.later = () => !flag.isSet && (flag.isSet = Boolean(setImmediate(() => { flag.isSet = false; })));`;

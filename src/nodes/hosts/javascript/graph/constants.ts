@@ -16,6 +16,8 @@ const { toString: functionText } = Function.prototype;
 
 export const sourceOf = (code: object): string => functionText.call(code);
 
+export const isNative = (source: string): boolean => source.endsWith("{ [native code] }");
+
 /** The name of a function. No getter runs. */
 export const nameOf = (code: object): string =>
   String(Object.getOwnPropertyDescriptor(code, "name")?.value ?? "");

@@ -3,7 +3,7 @@
 import { Writable } from "node:stream";
 import { types } from "node:util";
 import { isContext } from "node:vm";
-import { type Constants, nameOf, type Origins, sourceOf } from "./constants.ts";
+import { type Constants, isNative, nameOf, type Origins, sourceOf } from "./constants.ts";
 import { innerValues } from "./inspect.ts";
 import type { Kinds } from "./kinds.ts";
 import { holdersOf, isRenamed, lastingKeysOf, partsOfBound } from "./notes.ts";
@@ -123,7 +123,7 @@ export class GraphWalk {
     }
     const prototype = Object.getPrototypeOf(object);
     const { name, classes, needsInspector, opaque } = this.#knowledge.kinds.of(prototype);
-    if (opaque !== undefined) this.#hide(`a native object (${opaque})`);
+    if (opaque !== undefined) this.#hide(opaque);
     if (name === undefined) this.#value(prototype, this.#label("__proto__"));
     else this.#text += `${name}:`;
     if (typeof object === "function") this.#function(object);
@@ -192,9 +192,9 @@ export class GraphWalk {
 
   #function(code: object): void {
     const source = sourceOf(code);
-    const isNative = source.endsWith("{ [native code] }");
     // Node binds some functions in a way that leaves no note.
-    const bound = partsOfBound(code) ?? (isNative && nameOf(code).startsWith("bound ") && innerValues(code));
+    const bound =
+      partsOfBound(code) ?? (isNative(source) && nameOf(code).startsWith("bound ") && innerValues(code));
     if (bound) {
       this.#list("bound", bound);
       return;
@@ -202,7 +202,7 @@ export class GraphWalk {
     const site = siteIn(source);
     const captured = site?.hasCaptures ? capturedBy(code) : [];
     if (site === undefined || captured === undefined) {
-      const isResolver = isNative && nameOf(code) === "";
+      const isResolver = isNative(source) && nameOf(code) === "";
       this.#hide(isResolver ? "a function that settles a promise" : "a closure that cannot be read");
     }
     this.#list(

@@ -1,7 +1,10 @@
 /** Tells what the objects with a given prototype hold besides their properties. */
 
+import { isAbsolute } from "node:path";
+import { factsOf, scriptAt } from "../../../../explore/calls/own-inspector.ts";
+import { entry } from "../../../../schema/plain/entry.ts";
 import { originalOf } from "../world/world.ts";
-import { type Constants, nameOf, sourceOf, textName } from "./constants.ts";
+import { type Constants, isNative, nameOf, sourceOf, textName } from "./constants.ts";
 import { hasInsertions } from "./probe.ts";
 
 export interface Kind {
@@ -11,7 +14,7 @@ export interface Kind {
   readonly classes: readonly object[];
   /** Whether another class in the chain has private fields. */
   readonly needsInspector: boolean;
-  /** The native class in the chain whose state cannot be read, if any. */
+  /** What such an object is, if its state cannot be read. */
   readonly opaque: string | undefined;
 }
 
@@ -25,11 +28,11 @@ export const PRIVATE_FIELD = /\.#[\w$]/;
 export const hidesPrivates = (source: string): boolean =>
   PRIVATE_FIELD.test(source) && !hasInsertions(source);
 
-const isNative = (source: string): boolean => source.endsWith("{ [native code] }");
-
 export class Kinds {
   readonly #constants: Constants;
   readonly #known = new Map<object, Kind>();
+  /** By the source of a class. */
+  readonly #isInFile = new Map<string, boolean>();
 
   constructor(constants: Constants) {
     this.#constants = constants;
@@ -51,20 +54,31 @@ export class Kinds {
       const next = own("next");
       const isIterator = typeof next === "function" && isNative(sourceOf(next));
       const tag = String(own(Symbol.toStringTag) ?? (isIterator && "Iterator"));
-      const opaque = /(Iterator|Generator|Helper)$/.test(tag) ? tag : inherited.opaque;
+      const opaque = /(Iterator|Generator|Helper)$/.test(tag) ? `a native object (${tag})` : inherited.opaque;
       return { ...inherited, name: this.#constants.nameOf(prototype), opaque };
     }
     const source = sourceOf(owner);
     const name = this.#constants.nameOf(owner);
     if (hasInsertions(source)) return { ...inherited, name, classes: [...inherited.classes, owner] };
-    // An event holds the real time at which it was made.
-    const isOpaque = owner === Event || (isNative(source) && !READABLE.test(nameOf(owner)));
     return {
       // Generated classes can have one text, to which their names then add something.
       name: name?.startsWith(textName(owner)) ? name : textName(owner),
       classes: inherited.classes,
       needsInspector: inherited.needsInspector || PRIVATE_FIELD.test(source),
-      opaque: isOpaque ? nameOf(owner) : inherited.opaque,
+      opaque: this.#whyOpaque(owner, source) ?? inherited.opaque,
     };
+  }
+
+  /** @param owner a class without inserted code */
+  #whyOpaque(owner: object, source: string): string | undefined {
+    // An event holds the real time at which it was made.
+    if (owner === Event || (isNative(source) && !READABLE.test(nameOf(owner))))
+      return `a native object (${nameOf(owner)})`;
+    if (this.#constants.nameOf(owner) !== undefined) return undefined;
+    // Node loads some of its own classes late. Any other was made by a node, whose variables its methods may capture.
+    const isInFile = (): boolean => isAbsolute(scriptAt(factsOf(owner).start)?.file ?? "");
+    return entry(this.#isInFile, source, isInFile)
+      ? `a class that cannot be read (${nameOf(owner)})`
+      : undefined;
   }
 }
