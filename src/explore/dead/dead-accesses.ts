@@ -1,7 +1,7 @@
 /** Watches one call of a body for accesses to the parts that are dead in its state. */
 
 import { muted, unswallowed } from "../../schema/drafts/alarm.ts";
-import { type Bits, bitsOf, differ } from "../../schema/drafts/bits.ts";
+import { addBits, type Bits, bitsOf, differ, isWithin, meets } from "../../schema/drafts/bits.ts";
 import type { Scalar } from "../../schema/drafts/type.ts";
 import type { SetWatcher, Watcher } from "../../schema/drafts/watcher.ts";
 import { codeMap } from "../../schema/exchange.ts";
@@ -12,7 +12,7 @@ import { offHeap } from "../steps/words.ts";
 import type { AppliedRule } from "./applied-rules.ts";
 import { type Codes, codeIn } from "./cells.ts";
 import type { Fields } from "./rules.ts";
-import { addBits, isWithin, meets, overlap, type StateMap } from "./state-map.ts";
+import { overlap, type StateMap } from "./state-map.ts";
 import { isHarmless, MAX_LOOKS, MAX_TESTED } from "./watched-call.ts";
 
 /** A dead field that a call has read, and whose other values the proof will try. */

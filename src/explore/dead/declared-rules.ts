@@ -4,12 +4,13 @@ import { pack } from "../../model/instance.ts";
 import type { IsDead } from "../../model/model.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { muted } from "../../schema/drafts/alarm.ts";
+import { meets } from "../../schema/drafts/bits.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { View } from "../steps/view.ts";
 import { type Cell, codesOf, countValuations, setCode } from "./cells.ts";
 import { resetsGuard } from "./guess-rules.ts";
 import type { Fields, ResetPart, Rule } from "./rules.ts";
-import { meets, type StateMap } from "./state-map.ts";
+import type { StateMap } from "./state-map.ts";
 
 /** A declaration cannot be made a rule: the message says why. */
 export class WrongDeclaration extends Error {}

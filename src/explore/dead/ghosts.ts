@@ -3,27 +3,23 @@
  * each of them is put back as a *ghost*, and no action may do anything with it.
  */
 
-import { type Bits, bitsOf } from "../../schema/drafts/bits.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { partAt } from "../../schema/received.ts";
 import type { SetPlace } from "../../schema/types/set.ts";
 import type { Sent } from "../../schema/types/set-drafts.ts";
 import { bodyCall, type PlainReruns } from "../steps/body-call.ts";
 import { choiceLoops } from "../steps/choice-loops.ts";
-import { Interner } from "../steps/interner.ts";
 import type { AppliedRule } from "./applied-rules.ts";
 import type { DeadAccesses } from "./dead-accesses.ts";
+import { ProvedStates } from "./proved-states.ts";
 import type { Fields } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 import type { Choice } from "./watched-call.ts";
 
-/** The states in which the ghosts of a rule are known to do nothing, by the bits that have ever mattered for that. */
+/** The ghosts of a rule, and the states in which they do nothing. */
 interface Known {
   readonly ghosts: readonly Fields[];
-  readonly mask: Int32Array;
-  bits: Bits;
-  states: Interner;
-  isProved: boolean[];
+  readonly states: ProvedStates;
 }
 
 export interface GhostOptions {
@@ -41,30 +37,26 @@ export interface GhostOptions {
   ): void;
 }
 
-const MAX_BYTES = 2 ** 24;
-
-function nothingKnown(mask: Int32Array): Pick<Known, "bits" | "states" | "isProved"> {
-  const bits = bitsOf(mask);
-  return { bits, states: new Interner(bits.length), isProved: [] };
-}
-
 export class Ghosts {
   /** The rule whose ghost is in the state. */
   rule: AppliedRule | undefined;
   readonly #options: GhostOptions;
   readonly #known = new Map<AppliedRule, Known>();
   readonly #isReceived: readonly boolean[];
-  readonly #key: Int32Array;
+  /** The states in which no ghost of any rule does anything, and the bits that have mattered for some rule. */
+  readonly #proved: ProvedStates;
+  readonly #touched: Int32Array;
   readonly #state: Int32Array;
   #draft: unknown;
   /** For each of the map's draws, a function that lets its action receive the ghost. */
   #receivers: readonly (() => void)[] = [];
 
   constructor(options: GhostOptions) {
-    const { map, before } = options;
+    const { map, before, guards } = options;
     this.#options = options;
     this.#isReceived = map.leaves.map((_, leaf) => map.draws.some((draw) => draw.leaf === leaf));
-    this.#key = before.slice();
+    this.#proved = new ProvedStates(guards);
+    this.#touched = guards.slice();
     this.#state = before.slice();
   }
 
@@ -97,30 +89,33 @@ export class Ghosts {
     accesses.beginTrial();
   }
 
-  /** Tries the ghosts of a rule whose messages are dead in the state. */
-  try(rule: AppliedRule): void {
+  /** Tries the ghosts of all rules whose messages are dead in the state. */
+  tryAll(): void {
+    const { accesses, before } = this.#options;
+    if (accesses.dead.length === 0 || this.#proved.has(before)) return;
+    let isProved = true;
+    for (const rule of accesses.dead) if (!this.#try(rule)) isProved = false;
+    if (isProved) this.#proved.add(before, this.#touched);
+  }
+
+  /** @returns whether the result stands for the states that agree in the touched bits */
+  #try(rule: AppliedRule): boolean {
     const { map, before, guards } = this.#options;
     const { part } = rule;
-    if (part.kind !== "messages" || !this.#isReceived[part.leaf]) return;
-    const known = entry(this.#known, rule, () => ({
+    if (part.kind !== "messages" || !this.#isReceived[part.leaf]) return true;
+    const { ghosts, states } = entry(this.#known, rule, () => ({
       ghosts: map.messagesIn(part),
-      mask: guards.slice(),
-      ...nothingKnown(guards),
+      states: new ProvedStates(guards),
     }));
-    for (let i = 0; i < known.bits.length; i++)
-      this.#key[i] = before[known.bits[i]!.word]! & known.bits[i]!.mask;
-    const id = known.states.intern(this.#key);
-    if (known.isProved[id] === true) return;
+    if (states.has(before)) return true;
     const { type, address } = map.leaves[part.leaf]!;
     const set = type as SetPlace<Fields, Sent<Fields>>;
     // No twin has more messages than a full set.
-    known.isProved[id] = false;
-    if (set.load(before, address).length === set.capacity) return;
-    const touched = this.#tryEach(rule, known.ghosts);
-    known.isProved[id] = true;
-    if (touched.every((bits, i) => (bits & ~known.mask[i]!) === 0) && known.states.bytes < MAX_BYTES) return;
-    for (const [i, bits] of touched.entries()) known.mask[i]! |= bits;
-    Object.assign(known, nothingKnown(known.mask));
+    if (set.load(before, address).length === set.capacity) return false;
+    const touched = this.#tryEach(rule, ghosts);
+    states.add(before, touched);
+    for (const [i, bits] of touched.entries()) this.#touched[i]! |= bits;
+    return true;
   }
 
   /** @returns the bits on which the outcome depends */

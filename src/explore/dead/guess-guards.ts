@@ -3,12 +3,12 @@
  * part. The part is dead in each valuation from which no observed steps lead to a need for it, unless they overwrite it.
  */
 
-import { type Bits, bitsOf, differ } from "../../schema/drafts/bits.ts";
+import { addBits, type Bits, bitsOf, differ, isWithin } from "../../schema/drafts/bits.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type Cell, codesOf, countValuations, setCode, valuationIn } from "./cells.ts";
 import { concerns, type Needs, needsOf } from "./needs.ts";
 import { type ResetPart, type Rule, revived } from "./rules.ts";
-import { addBits, isWithin, type StateMap } from "./state-map.ts";
+import type { StateMap } from "./state-map.ts";
 import type { Evidence } from "./walks.ts";
 
 export interface Guessed {
@@ -34,12 +34,14 @@ interface GuessOptions {
   readonly mortal?: ReadonlySet<string>;
 }
 
-/** The sample as some cells show it. */
+/** The sample as some cells show it. Their valuations are numbered as they appear. */
 interface Projection {
-  readonly live: ReadonlySet<number>;
-  readonly edges: Rule["edges"];
-  /** How many values of the part the states with each valuation have. */
-  readonly held: ReadonlyMap<number, number>;
+  /** The codes of the cells in each valuation. */
+  readonly codes: readonly (readonly number[])[];
+  readonly live: readonly number[];
+  readonly edges: readonly { readonly from: number; readonly to: number }[];
+  /** How many values of the part the states with a valuation have. */
+  readonly held: readonly { readonly at: number; readonly values: number }[];
 }
 
 interface Candidate extends Guessed {
@@ -63,18 +65,16 @@ export function guessRule(
   if (held.every((count, state) => count === 0 || needed.has(state))) return undefined;
   if (given && countValuations(given) > MAX_VALUATIONS) return undefined;
   const whole = project(evidence, cells, { needed, held, bits: map.bitsOf(part) });
-  const nodes = new Set([...whole.live, ...whole.held.keys(), ...whole.edges.flat()]);
-  const codes = [...nodes].map((valuation) => [valuation, codesOf(valuation, cells)] as const);
   const candidates = (given ? [[...cells.keys()]] : subsets([...cells.keys()], MAX_GUARDS)).flatMap(
     (chosen): Candidate[] => {
       const guards = chosen.map((i) => cells[i]!);
       if (countValuations(guards) > MAX_VALUATIONS) return [];
-      const coarsen = (all: readonly number[]): number =>
-        chosen.reduce((sum, i) => sum * cells[i]!.size + all[i]!, 0);
-      const coarse = new Map(codes.map(([fine, all]) => [fine, coarsen(all)]));
-      const { dead, edges, gain, gainful } = deadUnder(whole, coarse, countValuations(guards));
+      const coarse = whole.codes.map((all) => chosen.reduce((sum, i) => sum * cells[i]!.size + all[i]!, 0));
+      const found = deadUnder(whole, coarse, countValuations(guards));
+      if (found === undefined) return [];
+      const { dead, edges, gain, gainful } = found;
       const rule = { part, guards: guards.map((cell) => map.cells.indexOf(cell)), dead, edges };
-      return gain > 0 ? [{ rule, gain, guards, gainful }] : [];
+      return [{ rule, gain, guards, gainful }];
     },
   );
   const worth = ({ guards, gain }: Candidate): number =>
@@ -132,44 +132,62 @@ function project(
   const live = new Set<number>();
   const held = new Map<number, number>();
   const next = new Map<number, Set<number>>();
+  const numbers = new Map<number, number>();
+  const numberOf = (state: Int32Array): number =>
+    entry(numbers, valuationIn(state, cells), () => numbers.size);
   const masks = new Int32Array(states[0]!.length);
   addBits(masks, cells);
   const bits = bitsOf(masks);
   for (let i = 0; i < states.length; i++) {
     const state = states[i]!;
-    const from = valuationIn(state, cells);
+    const from = numberOf(state);
     if (part.needed.has(i)) live.add(from);
+    if (live.has(from)) continue;
     if (part.held[i]! > 0) held.set(from, (held.get(from) ?? 0) + part.held[i]!);
     for (const { after, overwritten } of steps[i]!)
       if (differ(bits, state, after) && !isWithin(part.bits, overwritten))
-        entry(next, from, () => new Set()).add(valuationIn(after, cells));
+        entry(next, from, () => new Set()).add(numberOf(after));
   }
-  return { live, held, edges: [...next].flatMap(([from, all]) => [...all].map((to) => [from, to] as const)) };
+  // What is live here is live under fewer cells too, so neither its steps nor its values matter.
+  return {
+    codes: [...numbers.keys()].map((valuation) => codesOf(valuation, cells)),
+    live: [...live],
+    edges: [...next].flatMap(([from, all]) => (live.has(from) ? [] : [...all].map((to) => ({ from, to })))),
+    held: [...held].flatMap(([at, values]) => (live.has(at) ? [] : { at, values })),
+  };
 }
 
-/** The dead valuations of some of a projection's cells. `coarse` maps its valuations to theirs, of which there are `count`. */
+/**
+ * The dead valuations of some of a projection's cells; `undefined` if they gain nothing.
+ * @param coarse maps its valuations to theirs, of which there are `count`
+ */
 function deadUnder(
   { live, edges, held }: Projection,
-  coarse: ReadonlyMap<number, number>,
+  coarse: readonly number[],
   count: number,
-): Pick<Rule, "dead" | "edges"> & Pick<Candidate, "gain" | "gainful"> {
-  const needed = new Set([...live].map((fine) => coarse.get(fine)!));
+): (Pick<Rule, "dead" | "edges"> & Pick<Candidate, "gain" | "gainful">) | undefined {
+  const isNeeded = new Array<boolean>(count).fill(false);
+  for (const at of live) isNeeded[coarse[at]!] = true;
+  if (held.every(({ at }) => isNeeded[coarse[at]!])) return undefined;
   const pairs = new Set<number>();
-  if ([...held.keys()].some((fine) => !needed.has(coarse.get(fine)!)))
-    for (const [from, to] of edges) pairs.add(coarse.get(from)! * count + coarse.get(to)!);
+  for (const { from, to } of edges)
+    if (coarse[from] !== coarse[to] && !isNeeded[coarse[from]!])
+      pairs.add(coarse[from]! * count + coarse[to]!);
   const all = {
-    dead: Array.from({ length: count }, (_, valuation) => valuation),
-    edges: [...pairs]
-      .map((pair) => [Math.floor(pair / count), pair % count] as const)
-      .filter(([from, to]) => from !== to),
+    dead: [...isNeeded.keys()],
+    edges: [...pairs].map((pair) => [Math.floor(pair / count), pair % count] as const),
   };
-  const rule = revived(all, needed);
+  const rule = revived(
+    all,
+    all.dead.filter((valuation) => isNeeded[valuation]),
+  );
   const isDead = new Set(rule.dead);
-  const gains = [...held].filter(([fine]) => isDead.has(coarse.get(fine)!));
+  const gains = held.filter(({ at }) => isDead.has(coarse[at]!));
+  if (gains.length === 0) return undefined;
   return {
     ...rule,
-    gain: gains.reduce((sum, [, values]) => sum + values, 0),
-    gainful: new Set(gains.map(([fine]) => coarse.get(fine)!)),
+    gain: gains.reduce((sum, { values }) => sum + values, 0),
+    gainful: new Set(gains.map(({ at }) => coarse[at]!)),
   };
 }
 

@@ -1,12 +1,13 @@
 /** Guesses which parts of a model's states are dead, and when. */
 
+import { meets } from "../../schema/drafts/bits.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { sortOf } from "../../schema/renaming.ts";
 import { type Cell, codeIn, valuationIn } from "./cells.ts";
 import { BETTER, type Guessed, guessRule, subsets } from "./guess-guards.ts";
 import { needsOf } from "./needs.ts";
 import type { Fields, Rule } from "./rules.ts";
-import { meets, type StateMap } from "./state-map.ts";
+import type { StateMap } from "./state-map.ts";
 import type { Evidence } from "./walks.ts";
 
 /** The messages of a set are told apart by at most so many of its first so many simple fields. */

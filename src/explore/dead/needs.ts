@@ -1,8 +1,9 @@
 /** Collects the evidence about one part: where it is needed, and which cells may be its guards. */
 
+import { meets } from "../../schema/drafts/bits.ts";
 import type { Cell } from "./cells.ts";
 import type { ResetPart } from "./rules.ts";
-import { meets, overlap, type StateMap } from "./state-map.ts";
+import { overlap, type StateMap } from "./state-map.ts";
 import type { Evidence } from "./walks.ts";
 
 export interface Needs {

@@ -1,6 +1,7 @@
 /** Takes the steps of real states, and records which parts they need: the evidence from which rules are guessed. */
 
 import { muted, unswallowed } from "../../schema/drafts/alarm.ts";
+import { addBits, meets } from "../../schema/drafts/bits.ts";
 import { bitCount } from "../../schema/drafts/layout.ts";
 import { Unforeseen } from "../../schema/drafts/replaced.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
@@ -13,7 +14,7 @@ import { offHeap } from "../steps/words.ts";
 import { type Codes, codeIn, setCode } from "./cells.ts";
 import { NeedLog } from "./need-log.ts";
 import type { Fields, ResetPart } from "./rules.ts";
-import { addBits, meets, type StateMap } from "./state-map.ts";
+import type { StateMap } from "./state-map.ts";
 import {
   type BodyCall,
   type CallWatcher,

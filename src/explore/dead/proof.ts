@@ -13,7 +13,7 @@
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { labelOf } from "../../model/plain.ts";
 import { takeError } from "../../schema/drafts/alarm.ts";
-import { type Bits, bitsOf, differ } from "../../schema/drafts/bits.ts";
+import { addBits, type Bits, bitsOf, differ, isWithin, meets } from "../../schema/drafts/bits.ts";
 import { Unforeseen } from "../../schema/drafts/replaced.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import type { Activity } from "../steps/activity.ts";
@@ -26,7 +26,7 @@ import { DeadAccesses, type Guess } from "./dead-accesses.ts";
 import { type GhostOptions, Ghosts } from "./ghosts.ts";
 import { compileReset, type Reset } from "./reset.ts";
 import type { DeadValues, Refutation } from "./rules.ts";
-import { addBits, isWithin, meets, type StateMap, stateMapOf } from "./state-map.ts";
+import { type StateMap, stateMapOf } from "./state-map.ts";
 import type { BodyCall, CallWatcher } from "./watched-call.ts";
 
 type Step = Pick<BodyCall, "action" | "choice">;
@@ -118,7 +118,7 @@ export class DeadProof implements CallWatcher {
     try {
       expand();
       this.beforeBody(undefined);
-      for (const rule of accesses.dead) this.ghosts.try(rule);
+      this.ghosts.tryAll();
       return true;
     } catch (error) {
       this.#excuse(error);

@@ -177,20 +177,6 @@ export function overlap(these: Fields, those: Fields): boolean {
   return true;
 }
 
-export function meets(bits: Bits, masks: Int32Array): boolean {
-  for (const { word, mask } of bits) if ((masks[word]! & mask) !== 0) return true;
-  return false;
-}
-
-export function isWithin(bits: Bits, masks: Int32Array): boolean {
-  for (const { word, mask } of bits) if ((~masks[word]! & mask) !== 0) return false;
-  return true;
-}
-
-export function addBits(masks: Int32Array, bits: Bits): void {
-  for (const { word, mask } of bits) masks[word]! |= mask;
-}
-
 function ownersOf(all: readonly Bits[], words: number): Int32Array {
   const owners = new Int32Array(32 * words).fill(-1);
   for (const [owner, bits] of all.entries())

@@ -7,7 +7,7 @@
  */
 
 import type { Instance } from "../../model/instance.ts";
-import { type Bits, bitsOf } from "../../schema/drafts/bits.ts";
+import { type Bits, bitsOf, meets } from "../../schema/drafts/bits.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type Images, mixed } from "./images.ts";
 import { leavesIn } from "./symmetry.ts";
@@ -30,6 +30,7 @@ export class Cases {
   readonly #words: number;
   /** The bits of each field. */
   readonly #fields: readonly Bits[];
+  readonly #singles: readonly Fields[];
   readonly #byId: Fields[] = [];
   readonly #bySet = new Map<bigint, Fields>();
   /** Pairs of a hash and where it leads. A case that another pushes out is only tested again. */
@@ -45,6 +46,7 @@ export class Cases {
     this.#words = instance.words;
     this.#fields = [...masks.values()].map(bitsOf);
     this.#named(0n);
+    this.#singles = this.#fields.map((_, i) => this.#named(1n << BigInt(i)));
   }
 
   /** Whether a state, or a step, is a new case.  @param tree any number that tells the cases of one subject from others */
@@ -85,10 +87,9 @@ export class Cases {
   }
 
   #having(accessed: Int32Array): Fields {
-    let set = 0n;
-    for (let i = 0; i < this.#fields.length; i++)
-      if (this.#fields[i]!.some(({ word, mask }) => (accessed[word]! & mask) !== 0)) set |= 1n << BigInt(i);
-    return this.#named(set);
+    let fields = this.#byId[0]!;
+    for (const one of this.#singles) if (meets(one.bits, accessed)) fields = this.#union(fields, one);
+    return fields;
   }
 
   #union(one: Fields, other: Fields): Fields {

@@ -24,3 +24,17 @@ export function differ(bits: Bits, a: Int32Array, b: Int32Array): boolean {
   for (const { word, mask } of bits) if (((a[word]! ^ b[word]!) & mask) !== 0) return true;
   return false;
 }
+
+export function meets(bits: Bits, masks: Int32Array): boolean {
+  for (const { word, mask } of bits) if ((masks[word]! & mask) !== 0) return true;
+  return false;
+}
+
+export function isWithin(bits: Bits, masks: Int32Array): boolean {
+  for (const { word, mask } of bits) if ((~masks[word]! & mask) !== 0) return false;
+  return true;
+}
+
+export function addBits(masks: Int32Array, bits: Bits): void {
+  for (const { word, mask } of bits) masks[word]! |= mask;
+}
