@@ -62,6 +62,7 @@ export function javascript(file: string | URL, options: JavaScriptOptions = {}):
   return {
     isDeterministic: true,
     prepare: () => host.prepare(),
+    endProcess: () => host.endProcess(),
     describe(inputs, part = "dump") {
       const asked: Describing = { kind: "describe", part };
       const outcome = runOn(host, [...inputs, asked as never]);
@@ -132,7 +133,7 @@ function build(setup: Setup): BuiltHarness {
     ...code,
     assumptions: [
       hasDump ? `${DUMP_IS_WHOLE}, and ${UNSHARED}` : `${UNSHARED}, and ${NONE_UNSEEN}`,
-      "no behaviour depends on when or how often a file loads, or on a module-level variable that changes once the harness has loaded, in a package or in a file that is loaded by a URL, a computed path or `createRequire`: some of those cannot be kept apart for each node",
+      "no behaviour depends on when or how often a file loads, or on a change to a variable that a file makes as it loads, unless that is at the top level of your own ES module, imported by a plain path: some of the others cannot be kept apart for each node",
       "other random numbers, process ids and clock readings than the host's lead to no other behaviour: a node's clock stands still until it first reads it, and neither garbage collection, free memory nor load has a say",
       "ticks, promises, immediates and timers without a delay run before a node's next input, and it does not matter which of these kinds comes first",
       "no time passes between two inputs unless the harness advances the clock, so a short timer fires before a longer one that an earlier input has set",
