@@ -76,7 +76,7 @@ export function assumptionsOf(
     ...groups.map((group) => ofSymmetry(instance, group)),
     ...(order ? stable : []).map(([name]) => `${name} is stable: no step repairs a violation of it`),
     ...(dead?.rules.some(({ part }) => part.kind === "messages") ? [TESTS_CHANGE_NOTHING] : []),
-    ...(reductionsOf({ groups, dead, order }).length > 0 ? ofInternedOrder(instance) : []),
+    ...ofInternedOrder(instance),
   ];
   return [
     ...(isProgram(instance) ? [] : declared),
@@ -91,8 +91,8 @@ export function assumptionsOf(
   ];
 }
 
-/** Such values are listed in the order in which the search has met them, and preparing a reduction changes that. */
-export function ofInternedOrder(instance: Instance): Set<string> {
+/** Such values are listed in the order in which the search has met them, which depends on its workers and on what ran before it. */
+function ofInternedOrder(instance: Instance): Set<string> {
   const isSet = (type: AnyType): boolean => type instanceof SetPlace || type instanceof SubsetType;
   const sets = leavesIn(instance).filter(({ type }) =>
     typesIn(type).some((part) => isSet(part) && internedIn(part).length > 0),

@@ -17,7 +17,6 @@ import { withPlace } from "../../verdict/failure-place.ts";
 import { verdictOn } from "../../verdict/judge.ts";
 import type { Answers } from "../../verdict/judge-properties.ts";
 import { blankProof } from "../../verdict/proof.ts";
-import { ofInternedOrder } from "../../verdict/reductions.ts";
 import type { Limit, Run } from "../../verdict/run.ts";
 import { bareFailure } from "../../verdict/run.ts";
 import { LAST_SEARCH_STATES, PROOF_STATES } from "../plan/defaults.ts";
@@ -146,15 +145,7 @@ async function searchAndJudge(context: RunContext): Promise<Run> {
   const again = await judged(context, await search(context, withoutSymmetry(context.plan, reducers)));
   // If the model fails either way, the symmetry was not the cause.
   if (again.run.failure !== null) return again.run;
-  const { verdict, assumptions: known = [] } = again.run;
-  const assumptions = [
-    ...new Set([...known, ...(verdict === "violated" ? [] : ofInternedOrder(context.plan.instance))]),
-  ];
-  return {
-    ...again.run,
-    ...(assumptions.length > 0 && { assumptions }),
-    reductionAdvice: `searched again without symmetry: ${doubt}`,
-  };
+  return { ...again.run, reductionAdvice: `searched again without symmetry: ${doubt}` };
 }
 
 /** The result of a search, and why it must be repeated without symmetry, if so. */

@@ -4,7 +4,7 @@ import { instantiate } from "../../../model/instance.ts";
 import { type Model, model, type Parts, type State, system, type Vocabulary } from "../../../model/model.ts";
 import { checkInHand } from "../../../runner/check-in-hand.ts";
 import { alarm } from "../../../schema/drafts/alarm.ts";
-import { array, flag, node, option, range, record } from "../../../schema/schema.ts";
+import { array, flag, interned, node, option, range, record, set } from "../../../schema/schema.ts";
 import { findDeadValues } from "../../dead/find-dead-values.ts";
 import { explore } from "../../explore.ts";
 import { findIndependence } from "../../order.ts";
@@ -25,6 +25,16 @@ function counters(parts: (words: Vocabulary<Counters>) => Partial<Parts<Counters
   });
   return model({ name: "counters", about: "three that count", bounds: {}, system: () => made });
 }
+
+test("a search assumes that the order of interned elements does not matter, even without a reduction", () => {
+  const made = system({ jobs: set(interned(""), { capacity: 2 }) }, ({ action }) => ({
+    actions: { add: action({}, (s) => void s.jobs.add("a")) },
+  }));
+  const instance = instantiate(model({ name: "jobs", about: "a set", bounds: {}, system: () => made }));
+  expect(runOf(instance, explore(instance)).assumptions).toEqual([
+    "no code depends on the order of the interned values in jobs",
+  ]);
+});
 
 describe("a reduced search", () => {
   test("names what it has assumed of ids and of stable invariants, and a full one assumes nothing", () => {
