@@ -23,7 +23,12 @@ func (l *layouts) digest(node any) string {
 
 func (l *layouts) dump(node any, words *description) []byte {
 	d := dump{layouts: l, words: words, numbers: make(map[target]int, 64), bytes: make([]byte, 0, 2048)}
+	d.canPostpone = words == nil
 	d.value(reflect.ValueOf(&node).Elem())
+	d.canPostpone = false
+	for _, one := range d.postponed {
+		d.entries(one)
+	}
 	if current != nil {
 		d.waits(current)
 	}
@@ -43,6 +48,9 @@ type dump struct {
 	regions []region
 	// omittedChannels are those in omitted fields.
 	omittedChannels []unsafe.Pointer
+	// postponed are the maps with entries that look alike. Other pointers to those may tell them apart later.
+	postponed   []reflect.Value
+	canPostpone bool
 	// within is the field that is being written, for errors.
 	within string
 	// omitsCapacity is about the slice in that field.
@@ -248,6 +256,13 @@ func (d *dump) entries(v reflect.Value) {
 		all = append(all, entry{key, value, trial.bytes})
 	}
 	slices.SortFunc(all, func(a, b entry) int { return bytes.Compare(a.rank, b.rank) })
+	for i := 1; i < len(all) && d.canPostpone; i++ {
+		if bytes.Equal(all[i-1].rank, all[i].rank) {
+			d.postponed = append(d.postponed, v)
+			d.number(math.MaxUint64) // No map has this length.
+			return
+		}
+	}
 	d.number(uint64(len(all)))
 	d.words.say(" (len)", len(all))
 	for i, one := range all {

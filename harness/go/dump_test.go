@@ -127,6 +127,25 @@ func TestDifferentStatesHaveDifferentDumps(t *testing.T) {
 	}
 }
 
+func TestASetOfEqualPointersHasOneDump(t *testing.T) {
+	of := func(isMember bool, value int) string {
+		first, second := &cell{}, &cell{}
+		set := map[*cell]int{first: value, second: value}
+		if !isMember {
+			first = &cell{}
+		}
+		return dumpOf([]any{set, first})
+	}
+	for range 100 {
+		if of(true, 0) != of(true, 0) {
+			t.Fatal("it depends on the order of the map")
+		}
+	}
+	if of(true, 0) == of(false, 0) || of(true, 0) == of(true, 1) {
+		t.Error("it leaves the set out")
+	}
+}
+
 func TestOmittedFieldsAreLeftOut(t *testing.T) {
 	if dumpOf(ring(1), "cell.value") != dumpOf(ring(2), "cell.value") {
 		t.Error("by name")
