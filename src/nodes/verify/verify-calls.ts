@@ -46,18 +46,29 @@ export function* verifyCalls(
   const isFew = all.length <= FEW_CALLS;
   const { idling, walking, repeating } = isFew ? RUNS.few : RUNS.many;
   const times = Math.max(mostTimes, ...IDLE_TIMES);
+  const { isDeterministic } = calls.nodes.host;
+  const walks = graph.walking(times, Math.min(walking, WALK_LENGTH * all.length));
   const suites = [
     graph.afterOtherHistories(isFew ? IDLE_TIMES : IDLE_TIMES.slice(0, 1)),
     graph.idling(times, idling),
     graph.exchanging(walking, keepsMessages),
-    graph.walking(times, Math.min(walking, WALK_LENGTH * all.length)),
-    graph.repeating(calls.nodes.host.isDeterministic ? 0 : repeating),
+    ...(isDeterministic ? [distinct(walks)] : [walks, graph.repeating(repeating)]),
   ];
   for (const suite of suites)
     for (const [history, call] of suite) {
       yield;
       calls.confirm(history, call);
     }
+}
+
+/** Many walks through a small graph begin alike. */
+function* distinct(tests: Iterable<Test>): Generator<Test> {
+  const made = new Set<string>();
+  for (const [history, call] of tests) {
+    const inputs = [...history, call.input].join();
+    if (!made.has(inputs)) yield [history, call];
+    made.add(inputs);
+  }
 }
 
 /** An input is *idle* in a local state if it leads back to that. A field that the dump leaves out makes inputs look idle. */

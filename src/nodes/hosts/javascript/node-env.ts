@@ -167,7 +167,8 @@ export class NodeEnv {
   /** The objects of `env` by name, split by whether the node has changed them. */
   members(): { readonly [kind in "unchanged" | "changed"]: [name: string, member: unknown][] } {
     const found: ReturnType<NodeEnv["members"]> = { unchanged: [], changed: [] };
-    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(this.env))) {
+    for (const name of Object.getOwnPropertyNames(this.env)) {
+      const { value } = Object.getOwnPropertyDescriptor(this.env, name)!;
       if (Object(value) !== value) continue;
       const isUnchanged =
         typeof value === "function"

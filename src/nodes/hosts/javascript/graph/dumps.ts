@@ -1,6 +1,6 @@
 /** Makes the dumps of nodes from their object graphs. */
 
-import { createHash } from "node:crypto";
+import { hash } from "node:crypto";
 import { Constants, type Origins } from "./constants.ts";
 import { GraphWalk, Hidden, type Knowledge } from "./graph-walk.ts";
 import { Kinds } from "./kinds.ts";
@@ -58,7 +58,7 @@ export class Dumps {
       for (;;) {
         const known = settlements.size;
         const text = new GraphWalk(knowledge).textOf(roots);
-        if (settlements.size === known) return createHash("sha256").update(text).digest("base64");
+        if (settlements.size === known) return hash("sha256", text, "base64");
         // A promise tells its state a microtask later, so the graph is walked again.
         await undefined;
       }
