@@ -1,7 +1,6 @@
 /** Runs the synchronous work of a proof so that a limit or an interrupt can stop it. */
 
-import { once } from "node:events";
-import { setImmediate } from "node:timers/promises";
+import { setImmediate, setTimeout } from "node:timers/promises";
 import { polling } from "../logic/work.ts";
 
 class Stopped extends Error {}
@@ -27,7 +26,8 @@ export class Pace {
       return polling(poll, work);
     } catch (error) {
       if (!(error instanceof Stopped)) throw error;
-      if (!this.#signal.aborted) await once(this.#signal, "abort");
+      // Waiting for the event alone would let an idle thread end before an interrupt arrives.
+      while (!this.#signal.aborted) await setTimeout(1);
       throw this.#signal.reason;
     }
   }

@@ -1,0 +1,15 @@
+import { execFileSync } from "node:child_process";
+import { expect, test } from "vitest";
+
+test("stopped work waits for its signal, even if nothing else keeps the thread alive", () => {
+  const script = `
+    import { tick } from "${new URL("../logic/work.js", import.meta.url)}";
+    import { Pace } from "${new URL("../stages/pace.js", import.meta.url)}";
+    const ending = new AbortController();
+    const work = () => {
+      setTimeout(() => ending.abort("interrupted"), 50).unref();
+      tick();
+    };
+    new Pace(ending.signal, () => true).run(work).catch(console.log);`;
+  expect(String(execFileSync(process.execPath, ["--input-type=module", "-e", script]))).toBe("interrupted\n");
+});
