@@ -23,7 +23,7 @@ import { Strengthening, Stuck } from "./strengthening.ts";
 /** The width of the beams that sample states. */
 const WIDTH = { guess: 50, inference: 100 };
 /** Ten million steps take about a second. */
-const MAX_STEPS = { guess: 25e6, inference: 2e9 };
+const MAX_STEPS = { guess: 25e6, inference: 2e9, farSizes: 1e8 };
 /** Most models need few samples. One that has taken so many steps gets as many again. */
 const STEPS_BEFORE_MORE_SAMPLES = 1.5e8;
 const MAX_GUESS_COST = 6;
@@ -117,7 +117,10 @@ export class Inference {
   }
 
   #violated(): Ending | undefined {
-    const breach = this.#sampling.firstBreach(this.#sampling.reachable);
+    const sampling = this.#sampling;
+    const breach =
+      sampling.firstBreach(sampling.reachable) ??
+      withinSteps(MAX_STEPS.farSizes, () => sampling.farBreach(WIDTH.inference));
     return breach && { kind: "violated", breach };
   }
 

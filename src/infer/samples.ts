@@ -6,11 +6,12 @@ import { isSameState, type PlainStep, steps } from "../model/plain.ts";
 import type { StepProperty } from "../model/property.ts";
 import { violationAt } from "../model/violation.ts";
 import { spend } from "../prove/logic/work.ts";
+import { firstDefined } from "../schema/plain/first-defined.ts";
 import type { ProofScope } from "../verdict/proof.ts";
 import { Signature } from "./language/signature.ts";
 import { beam, type Reached } from "./separate/beam.ts";
 import { Separator } from "./separate/separator.ts";
-import { type Size, sizesFor } from "./separate/sizes.ts";
+import { farSizes, type Size, sizesFor } from "./separate/sizes.ts";
 
 /** A sample that breaks a property or a conjunct of the model, alone or as a step from its parent. */
 export interface Breach {
@@ -65,10 +66,22 @@ export class Sampling {
     return found;
   }
 
+  /** Samples sizes beyond all others, only to look for a violation there. */
+  farBreach(width: number): Breach | undefined {
+    return firstDefined(farSizes(this.sizes[0]!.instance, this.signature), (size) =>
+      this.firstBreach(beam(size, width, this.#random)),
+    );
+  }
+
+  /** A conjunct often breaks a few steps before a property does, but only the property shows that the protocol is wrong. */
   firstBreach(samples: readonly Reached[]): Breach | undefined {
     const { properties, conjuncts } = this.#scope;
+    return this.#breachOf(properties, samples) ?? this.#breachOf(conjuncts, samples);
+  }
+
+  #breachOf(names: readonly string[], samples: readonly Reached[]): Breach | undefined {
     for (const sample of samples)
-      for (const [name, own] of propertiesNamed(sample.size.instance, [...properties, ...conjuncts])) {
+      for (const [name, own] of propertiesNamed(sample.size.instance, names)) {
         spend(STEPS_PER_TEST);
         const property = own as StepProperty<unknown>;
         const why = objectionTo(sample, property);

@@ -163,3 +163,12 @@ export function sizesFor(instance: Instance, signature: Signature): { tried: Siz
     some.filter(isSmall).flatMap((bounds) => sizeAt(instance, signature, bounds) ?? []);
   return { tried: built(tried), larger: built(all.slice(tried.length)) };
 }
+
+/** Each bound by itself beyond the sizes of {@link sizesFor}, at an even and an odd value. */
+export const farSizes = (instance: Instance, signature: Signature): Size[] =>
+  [3, 4].flatMap((by) =>
+    signature.free.flatMap(
+      (name) =>
+        sizeAt(instance, signature, { ...instance.bounds, [name]: instance.bounds[name]! + by }) ?? [],
+    ),
+  );

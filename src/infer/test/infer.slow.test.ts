@@ -66,6 +66,11 @@ describe("inference", () => {
     ]);
   });
 
+  test("looks for a violation at larger sizes before it gives up", async () => {
+    const { violation } = await inferred(evenSteps().replace("+= 2", "+= nodes === 6 ? 1 : 2"));
+    expect(violation).toMatchObject({ name: "even", bounds: { nodes: 6 } });
+  });
+
   test.for([
     ["isEven: (s) => true", "hint isEven needs types and a function"],
     ["isEven: { value: (s, n) => n > 0 }", "a value for each type in of"],
