@@ -112,10 +112,8 @@ export class SameClaims {
     );
     if (broken !== undefined) this.breach(action, `the step breaks ${broken[0]}`);
     if (broken !== undefined || [...answers.values()].includes(false)) return;
-    // The errors of a corollary have no obligation here, so nothing else has compared them.
-    const assumed = all
-      .at(-1)!
-      .hypotheses.filter(({ isMinor, premises }) => !isMinor || premises !== undefined);
+    // A minor hypothesis without a claim is an earlier goal, which may ask for more than is true.
+    const assumed = all.at(-1)!.hypotheses.filter(({ isMinor, claim }) => !isMinor || claim !== undefined);
     const wrong = assumed.find(({ term }) => !scene.world.holds(term));
     if (wrong !== undefined)
       differ(`all claims hold, and a hypothesis about ${wrong.name || "the step"} does not`);

@@ -196,3 +196,13 @@ test("the check finds an error of a property that no obligation excludes", () =>
   const defect = ["system/obligations.js", 'claim.kind !== "theorem"', "false"] as const;
   expect(provedWith(defect, source).failure?.message).toMatch(/no obligation excludes this error/);
 });
+
+test("the check finds a false hypothesis about the errors of a property", () => {
+  const source = sourceOf({
+    state: "owner: id, copy: id",
+    parts: `properties: { same: always((s) => s.owner === s.copy) }, actions: {
+      move: action({ to: id }, (s, { to }) => void (s.owner = s.copy = to)) }`,
+  });
+  const defect = ["system/obligations.js", "seemsDefined(hazards)", "FALSE"] as const;
+  expect(provedWith(defect, source).failure?.message).toMatch(/a hypothesis about same does not/);
+});
