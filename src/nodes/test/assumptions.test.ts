@@ -6,20 +6,9 @@ import { instantiate } from "../../model/instance.ts";
 import { documentTrace } from "../../trace/document-trace.ts";
 import { replay } from "../../trace/replay.ts";
 import { findingsOf } from "../../verdict/run.ts";
-import {
-  type Effect,
-  type Host,
-  type Json,
-  type NodeOptions,
-  nodeModel,
-  type Observation,
-} from "../nodes.ts";
+import type { Effect, Host, Json, NodeOptions, Observation } from "../nodes.ts";
 import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
-
-const modelOf = (host: Host, options: Partial<NodeOptions>) =>
-  nodeModel({ name: "test", about: "", host, nodes: 2, ...options });
-
-const TICKS: Partial<NodeOptions> = { timers: { tick: 3 }, without: ["refines-ado"] };
+import { modelOf, TICKS } from "./fixtures/two-nodes.ts";
 
 describe("a primary that always sends its first command", () => {
   type Logged = { term: number; command: Json };
@@ -144,62 +133,6 @@ describe("the verdict names what observations lack", () => {
     const { verdict, remarks } = await check(modelOf(host, { ...TICKS, nodes: 1, timers: { tick: 1 } }));
     const said = remarks?.find((remark) => remark.includes("observations lack"));
     expect([verdict, said?.split(": ").at(-1)]).toEqual(["holds", names]);
-  });
-});
-
-describe("a counter that the dump leaves out is found", () => {
-  type Counter = { count: number; shown: number };
-
-  async function failureOf(tick: (self: Counter, effects: Effect[]) => unknown, ticks: number) {
-    const host = plainHost<Counter>({
-      start: () => ({ count: 0, shown: 0 }),
-      step: (self, input, effects) => input.kind === "timer" && tick(self, effects),
-      observe: () => ({}),
-      dump: ({ shown }) => String(shown),
-    });
-    return (await check(modelOf(host, { ...TICKS, timers: { tick: ticks } }))).failure?.message;
-  }
-
-  test.for([2, 3, 4, 9])("if it acts at tick %i, with the shortest histories", async (ticks) => {
-    expect(await failureOf((self) => (self.shown = Number(++self.count >= ticks)), ticks)).toMatch(
-      `the same dump after [] and after [tick${ticks > 2 ? ` ×${ticks - 1}` : ""}], but then does different things with tick`,
-    );
-  });
-
-  test("if it acts once and begins again", async () => {
-    const tick = (self: Counter, effects: Effect[]) =>
-      ++self.count % 3 === 0 && effects.push({ kind: "send", to: 0, message: "third" });
-    expect(await failureOf(tick, 3)).toMatch(/leaves out state.*effects\[0\] is missing one time/);
-  });
-
-  test("if it counts the rounds of a circle", async () => {
-    const tick = (self: Counter) => (self.shown = ++self.count === 8 ? 2 : self.count % 2);
-    expect(await failureOf(tick, 8)).toMatch(/leaves out state/);
-  });
-});
-
-describe("a host that leaves room for chance", () => {
-  function sometimes(period: number) {
-    let calls = 0;
-    const { run } = plainHost({
-      start: () => ({ ticks: 0 }),
-      step(self, input, effects) {
-        if (input.kind === "timer" && ++self.ticks === 2)
-          effects.push({ kind: "send", to: 0, message: ++calls % period === 0 ? "b" : "a" });
-      },
-      observe: () => ({}),
-    });
-    return check(modelOf({ run }, { ...TICKS, timers: { tick: 2 } }));
-  }
-
-  test("is caught if one run in fifty of one call differs", async () => {
-    expect((await sometimes(50)).failure?.message).toMatch(
-      /does not do the same twice with tick after \[tick\]: effects\[0\].message is "a" one time and "b"/,
-    );
-  });
-
-  test("has that assumed if none does", async () => {
-    expect((await sometimes(Infinity)).remarks?.[0]).toMatch(/^assumed: a node does the same/);
   });
 });
 

@@ -13,6 +13,7 @@ const IDLE_TIMES = [3, 1, 2];
 
 /** Go lists a small map in an unusual order one time in eight. So many runs miss that one time in 5000. */
 const REPEATS = 64;
+/** After so many steps, a walk only goes on to deeper local states. */
 const WALK_LENGTH = 30;
 /** No bound limits how long nodes go on answering each other, and a library may give up after some tries. */
 const EXCHANGE_LENGTH = 100;
@@ -130,12 +131,13 @@ class CallGraph {
     const starts = this.#all.filter(({ input }) => this.#calls.nodes.inputs.decode(input).kind === "start");
     let [history, choices]: [number[], readonly Call[]] = [[], starts];
     for (let left = runs; left > 0; left--) {
-      if (choices.length === 0 || history.length === WALK_LENGTH) [history, choices] = [[], starts];
+      if (choices.length === 0) [history, choices] = [[], starts];
       const call = choices[below(choices.length)]!;
       yield [history, call];
       history.push(call.input);
       const isLeft = ({ input }: Call): boolean => history.filter((one) => one === input).length < times;
       choices = this.#departures.get(call.next)?.filter(isLeft) ?? [];
+      if (history.length >= WALK_LENGTH) choices = choices.filter((one) => this.#leadsDeeper(one));
     }
   }
 
@@ -165,6 +167,10 @@ class CallGraph {
     );
     for (const call of this.#spread(returning, REPEATS, runs))
       yield [this.#calls.historyOf(call.local), call];
+  }
+
+  #leadsDeeper({ local, next }: Call): boolean {
+    return this.#calls.historyOf(next).length > this.#calls.historyOf(local).length;
   }
 
   #idleInputs(local: number, times: number): number[] {
