@@ -36,7 +36,7 @@ const BEARS_BUNDLING =
 
 const UNSHARED = "nodes change no module-level or global object";
 const NONE_UNSEEN =
-  "keep no state where a dump cannot see it, as in native or generated code, an async context, or which of two equal objects outside them they hold";
+  "keep no state where a dump cannot see it, as in native or generated code, an async context, a function's name, a buffer's greatest size, a weak map keyed by a setting, or which of two equal objects outside them they hold";
 
 /**
  * The host for the harness that a JavaScript or TypeScript file exports as `node`.

@@ -173,7 +173,7 @@ export class NodeEnv {
       const isUnchanged =
         typeof value === "function"
           ? Object.keys(value).length === 0
-          : isDeepStrictEqual(value, Reflect.get(this.#first, name));
+          : isSameInOrder(value, Reflect.get(this.#first, name));
       found[isUnchanged ? "unchanged" : "changed"].push([name, value]);
     }
     return found;
@@ -266,3 +266,7 @@ export class NodeEnv {
     }
   }
 }
+
+/** The order of keys is state too. */
+const isSameInOrder = (one: unknown, other: unknown): boolean =>
+  isDeepStrictEqual(one, other) && JSON.stringify(one) === JSON.stringify(other);

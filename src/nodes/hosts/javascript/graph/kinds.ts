@@ -22,6 +22,8 @@ const NO_PROTOTYPE: Kind = { name: "null", classes: [], needsInspector: false, o
 
 const READABLE =
   /^(Object|\w*Function|\w*Array|\w*Error|(Weak)?(Map|Set)|Date|RegExp|Promise|\w*ArrayBuffer|DataView|Number|String|Boolean|BigInt)$/;
+/** Node cuts these off from their native prototypes. `AbortSignal.any` keeps its signals in the first. */
+const OF_NODE = /^Safe(WeakRef|FinalizationRegistry)$/;
 export const PRIVATE_FIELD = /\.#[\w$]/;
 
 /** Whether the source of a class has private fields, and no inserted code that reads them. */
@@ -71,14 +73,13 @@ export class Kinds {
 
   /** @param owner a class without inserted code */
   #whyOpaque(owner: object, source: string): string | undefined {
+    const name = nameOf(owner);
     // An event holds the real time at which it was made.
-    if (owner === Event || (isNative(source) && !READABLE.test(nameOf(owner))))
-      return `a native object (${nameOf(owner)})`;
+    const isUnreadable = isNative(source) ? !READABLE.test(name) : owner === Event || OF_NODE.test(name);
+    if (isUnreadable) return `a native object (${name})`;
     if (this.#constants.nameOf(owner) !== undefined) return undefined;
     // Node loads some of its own classes late. Any other was made by a node, whose variables its methods may capture.
     const isInFile = (): boolean => isAbsolute(scriptAt(factsOf(owner).start)?.file ?? "");
-    return entry(this.#isInFile, source, isInFile)
-      ? `a class that cannot be read (${nameOf(owner)})`
-      : undefined;
+    return entry(this.#isInFile, source, isInFile) ? `a class that cannot be read (${name})` : undefined;
   }
 }
