@@ -61,7 +61,7 @@ const KIT_OPTIONS = join(KIT, "jvm.options");
 const PATCH = join(packageFolder, "harness", "java-base");
 
 const ASSUMPTIONS = [
-  "static fields, files and what the harness omits hold no state of a node, and no other thread works for it",
+  "static fields, system properties, files and what the harness omits hold no state of a node, and no other thread works for it",
   "the code does not tell equal strings, numbers or records apart by `==`, nor equal constants",
   DUMP_IS_WHOLE,
   "other identity hash codes, orders of `Set.of` and `Map.of`, random numbers and clock readings than the kit's lead to no other behaviour, nor does running without assertions",

@@ -61,12 +61,12 @@ function requireFlags(flags: unknown): void {
 }
 
 const ASSUMPTIONS = [
-  "closures, values of methods and of generic functions, package variables and the omitted fields hold no state of a node",
+  "closures, values of methods and of generic functions, package variables, the environment and the omitted fields hold no state of a node",
   "goroutines, timers, files and the omitted capacities hold no state of a node, nor does which of two equal objects outside it a pointer leads to",
   "a node's goroutines and timers do nothing between its inputs",
 ];
 const ASSUMPTIONS_OF_GOROUTINES = [
-  "closures, values of methods and of generic functions, package variables, files and the omitted fields and capacities hold no state of a node, nor does which of two equal objects outside it a pointer leads to",
+  "closures, values of methods and of generic functions, package variables, the environment, files and the omitted fields and capacities hold no state of a node, nor does which of two equal objects outside it a pointer leads to",
   "the locals of a blocked goroutine hold no state beyond where and for what it waits, and a call that the harness says no longer matters changes nothing",
   "the open calls of a node to one peer fail all together: none gets its reply after a later call or a `TrySend` to that peer has failed",
   "a reply finds its call by the contents of the request, so after a duplicate, a crash or an abandoned call it does not matter that a call may get the reply to an earlier equal one, and not its own",

@@ -43,7 +43,7 @@ function abort(): never {
 }
 
 const POINTERS_ARE_TYPED =
-  "a pointer that leads to omitted fields points to a whole, live value of its declared type: it has no tag, and is not to a field of another struct, nor past the end of their array, nor to the head of a circular list, nor copied once they are freed, their memory never holds data of another type, nor does a block with a table of such pointers, and they are given back with `free`, not to a pool; a struct that a file only declares is the one of that name that another file defines, and no other class or union";
+  "a pointer that leads to omitted fields points to a whole, live value of its declared type, and not of a derived class: it has no tag, and is not to a field of another struct, nor past the end of their array, nor to the head of a circular list, nor copied once they are freed, their memory never holds data of another type, nor does a block with a table of such pointers, and they are given back with `free`, not to a pool; a struct that a file only declares is the one of that name that another file defines, and no other class or union";
 const BLOCKS_ARE_ARRAYS =
   "for a struct that is omitted with [], every block of malloc to whose start a pointer of that type leads is an array of it up to the last byte: no flexible array, derived class or other data follows";
 const NO_CONSTRUCTORS =
@@ -104,7 +104,7 @@ export class WasmNode {
         "the fingerprint includes the node's clock",
       this.#omit.length > 0 && `the omitted fields hold no state of a node: ${this.#omit.join(", ")}`,
       this.#omit.length > 0 &&
-        "an omitted name means all variables and structs of that name, in any file or function, and a typedef means its struct under every name",
+        "an omitted name means all variables and structs of that name, in any file, function, class or namespace, and a typedef means all structs with the tag of its struct, under every name",
       this.#omit.length > 0 && POINTERS_ARE_TYPED,
       this.#omit.some((name) => name.includes("[]")) && BLOCKS_ARE_ARRAYS,
       sandbox.imports("clock_time_get") && ONE_CLOCK,
