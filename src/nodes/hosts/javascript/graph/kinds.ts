@@ -78,6 +78,8 @@ export class Kinds {
     const isUnreadable = isNative(source) ? !READABLE.test(name) : owner === Event || OF_NODE.test(name);
     if (isUnreadable) return `a native object (${name})`;
     if (this.#constants.nameOf(owner) !== undefined) return undefined;
+    // protobufjs makes one for each type of message, and all have one text.
+    if (name === "") return "a generated class without a name";
     // Node loads some of its own classes late. Any other was made by a node, whose variables its methods may capture.
     const isInFile = (): boolean => isAbsolute(scriptAt(factsOf(owner).start)?.file ?? "");
     return entry(this.#isInFile, source, isInFile) ? `a class that cannot be read (${name})` : undefined;
