@@ -30,6 +30,8 @@ const CALL_SECONDS = 5;
 /** A virtual machine or an interpreter may take this long to start. */
 const START_SECONDS = 15;
 const SHOWN_CHARACTERS = 200;
+const SET_UP_ONCE =
+  "All nodes share a process, so register names and make the first use of shared objects as the harness loads";
 
 export class ProgramHost implements Host {
   omissions: readonly string[] = [];
@@ -132,6 +134,7 @@ export class ProgramHost implements Host {
     this.#running = new RunningProgram({ command, folder, env });
     const seconds = Math.max(START_SECONDS, this.#callSeconds);
     const warmUp = warmUpOf(first);
+    let hasStartedNode = false;
     for (const when of ["", " after one reply, but must reply to every line"]) {
       const heard = this.#ask(warmUp, seconds);
       if (heard === undefined) {
@@ -140,6 +143,9 @@ export class ProgramHost implements Host {
       }
       if (typeof heard !== "string") this.#refuse(`${heard.how}${when}${tailOf(heard.stderr)}`);
       const reply = this.#parse(heard);
+      if (hasStartedNode && "failure" in reply)
+        this.#refuse(`starts one node, and fails on the next: ${reply.failure}. ${SET_UP_ONCE}`);
+      hasStartedNode = !("failure" in reply);
       // A library may set something up once in a process, so only a new one fails again.
       if (reply.exits || ("failure" in reply && warmUp === lineOf([first]))) return { ...reply, exits: true };
     }

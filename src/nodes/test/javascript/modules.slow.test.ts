@@ -70,6 +70,15 @@ test("a class that a node makes without inserted code hides state", () => {
   expect(host.run([start(), message("add")])).toEqual({ effects: [], observed: {} });
 });
 
+test("a set-up that fails only for the second node is no failure of that node", () => {
+  const host = hostOf({
+    "harness.js": `import start from "once"; export const node = { start, receive() {}, observe: () => ({}) };`,
+    "node_modules/once/index.js":
+      'const shared = {}; module.exports = () => Object.defineProperty(shared, "field", { get() {} });',
+  });
+  expect(() => host.run([start()])).toThrow(/starts one node, and fails on the next: .*Cannot redefine/);
+});
+
 test("a failed call leaves no scheduler waiting for its immediate", () => {
   const scheduler = `const flag = { isSet: false };
     exports.later = () => !flag.isSet && (flag.isSet = Boolean(setImmediate(() => { flag.isSet = false; })));`;
