@@ -221,7 +221,7 @@ export class RunningNodes implements BlackBox {
     );
     try {
       for (const { at, part } of parts) {
-        if (part !== undefined) this.calls.confirm(histories[at]!, part.call);
+        if (part !== undefined) this.calls.confirmAlone(histories[at]!, part.call);
         histories[at] = part === undefined ? [] : [...histories[at]!, part.call.input];
       }
       return undefined;

@@ -129,6 +129,13 @@ export class Calls {
     throw this.#mismatch(call, history, found);
   }
 
+  /** The same, but a failure must come again in a new process: an earlier node may have caused it, as by a set-up that works once. */
+  confirmAlone(history: readonly number[], call: Call): void {
+    const { host, locals } = this.nodes;
+    if (locals.decode(call.next)._host.failure !== undefined) host.endProcess?.();
+    this.confirm(history, call);
+  }
+
   #downBefore(start: number): number {
     const { node, stored } = this.nodes.inputs.decode(start) as Extract<Delivery, { kind: "start" }>;
     return this.down(node, stored);

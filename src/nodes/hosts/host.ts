@@ -26,7 +26,7 @@ export interface Host {
    * @param part what its dump covers, or also what the dump leaves out, as far as the host can see that
    */
   describe?(inputs: readonly Input[], part?: "dump" | "node"): string | undefined;
-  /** Has the next call run in a new process, so that a message can name a field which differs between processes. */
+  /** Has the next call run in a new process, which shows what depends on the process or on its earlier nodes. */
   endProcess?(): void;
   /** What the harness omits from its dumps, as far as it has said so. The verdict lists it. */
   readonly omissions?: readonly string[];

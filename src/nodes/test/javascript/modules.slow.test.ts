@@ -1,4 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { check } from "../../../embed/check.ts";
+import { modelOf, TICKS } from "../fixtures/two-nodes.ts";
 import { hostOf } from "./fixtures/host-of.ts";
 import { message, start } from "./fixtures/inputs.ts";
 
@@ -70,13 +72,24 @@ test("a class that a node makes without inserted code hides state", () => {
   expect(host.run([start(), message("add")])).toEqual({ effects: [], observed: {} });
 });
 
-test("a set-up that fails only for the second node is no failure of that node", () => {
-  const host = hostOf({
-    "harness.js": `import start from "once"; export const node = { start, receive() {}, observe: () => ({}) };`,
-    "node_modules/once/index.js":
-      'const shared = {}; module.exports = () => Object.defineProperty(shared, "field", { get() {} });',
+describe("a set-up that works once in a process is no failure of a node,", () => {
+  const hostWith = (handlers: string) =>
+    hostOf({
+      "harness.js": `import setUp from "once"; export const node = { ${handlers}, receive() {}, observe: () => ({}) };`,
+      "node_modules/once/index.js":
+        'const shared = {}; module.exports = () => Object.defineProperty(shared, "field", { get() {} });',
+    });
+
+  test("as it starts", () => {
+    expect(() => hostWith("start: setUp").run([start()])).toThrow(
+      /starts one node, and fails on the next: .*Cannot redefine/,
+    );
   });
-  expect(() => host.run([start()])).toThrow(/starts one node, and fails on the next: .*Cannot redefine/);
+
+  test("in a later call", async () => {
+    const { failure } = await check(modelOf(hostWith("start: () => ({}), timers: { tick: setUp }"), TICKS));
+    expect(failure?.message).toMatch(/does not do the same twice.*Cannot redefine.*outlives the node/);
+  });
 });
 
 test("a failed call leaves no scheduler waiting for its immediate", () => {
