@@ -53,7 +53,7 @@ export function* verifyCalls(
     graph.afterOtherHistories(isFew ? IDLE_TIMES : IDLE_TIMES.slice(0, 1)),
     graph.idling(times, idling),
     graph.exchanging(walking, keepsMessages),
-    ...(isDeterministic ? [distinct(walks)] : [walks, graph.repeating(repeating)]),
+    ...(isDeterministic ? [withoutRepeats(walks)] : [walks, graph.repeating(repeating)]),
   ];
   for (const suite of suites)
     for (const [history, call] of suite) {
@@ -63,7 +63,7 @@ export function* verifyCalls(
 }
 
 /** Many walks through a small graph begin alike. */
-function* distinct(tests: Iterable<Test>): Generator<Test> {
+function* withoutRepeats(tests: Iterable<Test>): Generator<Test> {
   const made = new Set<string>();
   for (const [history, call] of tests) {
     const inputs = [...history, call.input].join();

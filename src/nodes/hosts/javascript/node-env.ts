@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { thrownText } from "../../../model/thrown.ts";
 import { show } from "../../../schema/drafts/errors.ts";
+import { isSame } from "../../../schema/plain/same.ts";
 import type { Effect, Input, Json, Stored } from "../host.ts";
 import type { Env, Harness } from "./harness.ts";
 import { Unsendable, type Wire } from "./wire.ts";
@@ -269,4 +270,4 @@ export class NodeEnv {
 
 /** The order of keys is state too. */
 const isSameInOrder = (one: unknown, other: unknown): boolean =>
-  isDeepStrictEqual(one, other) && JSON.stringify(one) === JSON.stringify(other);
+  isDeepStrictEqual(one, other) && isSame(one, other);
