@@ -182,6 +182,18 @@ class Thread {
 }
 
 /**
+ * Evaluates an expression in a thread. No debugger may pause it there: the caller would wait for the answer, and V8 would wait
+ * for the caller to resume the thread.
+ */
+export async function evaluateIn(
+  inspector: Pick<Inspector, "post">,
+  expression: string,
+): Promise<Runtime.RemoteObject | undefined> {
+  const answer = await inspector.post("Runtime.evaluate", { expression, disableBreaks: true });
+  return (answer as Runtime.EvaluateReturnType | undefined)?.result;
+}
+
+/**
  * Posts a request that pauses a thread or sets a breakpoint. V8 aborts the process if either affects a function that a background
  * job is inlining. It waits for all such jobs after each new breakpoint, so a function that nobody calls gets one just before.
  */
@@ -190,8 +202,7 @@ export async function postSafely(
   method: string,
   params?: object,
 ): Promise<void> {
-  const made = await inspector.post("Runtime.evaluate", { expression: "(function () {})" });
-  const objectId = (made as Runtime.EvaluateReturnType | undefined)?.result.objectId;
+  const objectId = (await evaluateIn(inspector, "(function () {})"))?.objectId;
   // A running thread would start new jobs while the first answer is on its way.
   await Promise.all([
     inspector.post("Debugger.setBreakpointOnFunctionCall", { objectId }),

@@ -1,10 +1,11 @@
 /** Finds endless calls of model code in worker threads, whatever the engine called the code for. */
 
-import type { Runtime, Session } from "node:inspector";
+import type { Session } from "node:inspector";
 import { setTimeout as wait } from "node:timers/promises";
 import { isMainThread } from "node:worker_threads";
 import {
   type EndlessCall,
+  evaluateIn,
   type FollowOptions,
   followCall,
   type Inspector,
@@ -59,9 +60,8 @@ async function watchThread(
   }
 }
 
-async function hasLabel({ post }: Inspector, label: string): Promise<boolean> {
-  const answer = await post("Runtime.evaluate", { expression: `globalThis[Symbol.for("${LABEL}")]` });
-  return (answer as Runtime.EvaluateReturnType | undefined)?.result.value === label;
+async function hasLabel(inspector: Inspector, label: string): Promise<boolean> {
+  return (await evaluateIn(inspector, `globalThis[Symbol.for("${LABEL}")]`))?.value === label;
 }
 
 /** Makes the thread that has `label` evaluate `expression`, even in the middle of other code. */
@@ -70,7 +70,7 @@ export async function interruptThread(label: string, expression: string): Promis
   return new Promise((resolve) => {
     const detach = attachToWorkers(session, async (inspector) => {
       if (!(await hasLabel(inspector, label))) return;
-      await inspector.post("Runtime.evaluate", { expression });
+      await evaluateIn(inspector, expression);
       detach();
       resolve();
     });
