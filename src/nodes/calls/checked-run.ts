@@ -104,16 +104,19 @@ const KEYS_OF_EFFECTS = ["to", "message", "text", "canFail", "queue", "job", "va
 
 /** A typed language may give every effect the keys of all kinds, and leave those of other kinds without content. */
 const droppedKeys = (given: Effect, read: Effect): string[] =>
-  Object.entries(given).flatMap(([key, value]) =>
-    key in read || (!value && KEYS_OF_EFFECTS.includes(key))
-      ? []
-      : [`the unknown key ${JSON.stringify(key)} of an effect`],
-  );
+  Object.keys(given)
+    .filter((key) => !(key in read) && (given[key as keyof Effect] || !KEYS_OF_EFFECTS.includes(key)))
+    .map((key) => `the unknown key ${JSON.stringify(key)} of an effect`);
 
 /** Hash maps of other languages list their keys in any order. */
 function sortedKeys<V extends Json>(value: V): V {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(sortedKeys) as Json as V;
-  const names = Object.keys(value).sort();
-  return Object.fromEntries(names.map((name) => [name, sortedKeys(value[name as never] as Json)])) as V;
+  let sorted: { [name: string]: Json } = {};
+  for (const name of Object.keys(value).sort()) {
+    const field = sortedKeys(value[name as never] as Json);
+    if (name === "__proto__") sorted = { ...sorted, [name]: field };
+    else sorted[name] = field;
+  }
+  return sorted as V;
 }
