@@ -119,10 +119,10 @@ export function explore(instance: Instance, options: ExploreHereOptions = {}): E
 
 /** The form of {@link explore} that yields now and then. */
 export function* exploring(instance: Instance, options: ExploreHereOptions): Interruptible<Exploration> {
-  const { until = Infinity, auditWork } = options;
+  const { until = Infinity, auditWork, trustsSymmetry } = options;
   for (let attempt = options, patience = PATIENCE_MILLISECONDS; ; ) {
     const setting = prepare(instance, attempt, 1);
-    const search = new Search(instance, { ...setting, worker: 0, until, auditWork });
+    const search = new Search(instance, { ...setting, worker: 0, until, auditWork, trustsSymmetry });
     let found: SearchReport;
     try {
       found = unite(instance, [yield* search.runInSlices(setting.dead?.rules.length ? patience : Infinity)]);

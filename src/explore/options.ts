@@ -34,6 +34,8 @@ export interface ExploreHereOptions extends ExploreOptions {
   readonly until?: number;
   /** @internal All states are audited if that takes at most this much work. */
   readonly auditWork?: number;
+  /** @internal Leaves out the tests of symmetry. Only a search that gives no verdict may do that. */
+  readonly trustsSymmetry?: boolean;
 }
 
 /** Options of a search on worker threads. */

@@ -86,6 +86,7 @@ export function findIndependence(
     groups,
     order: stubborn.order,
     auditWork: 0,
+    trustsSymmetry: true,
     maxStates: statesTried,
     maxBytes: BYTES_TRIED,
     until: performance.now() + MAX_MILLISECONDS,

@@ -24,6 +24,8 @@ export interface SearchOptions extends Merging {
   readonly order: Independence | undefined;
   /** All states are audited if that takes at most this much work; see `model/audit/audit.ts`. */
   readonly auditWork?: number | undefined;
+  /** Leaves out the tests of symmetry. */
+  readonly trustsSymmetry?: boolean | undefined;
   /** Set if this machine keeps only a partition of the states. */
   readonly router?: PartitionRouter | undefined;
 }

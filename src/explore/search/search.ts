@@ -114,7 +114,8 @@ export class Search implements Listener {
       this.#activity.takeStepsOf(state);
     });
     // After the audit, which resets the probes.
-    if (groups.length > 0) this.#symmetry = new SymmetryWatch(instance, options, this.#kernel);
+    if (groups.length > 0 && !options.trustsSymmetry)
+      this.#symmetry = new SymmetryWatch(instance, options, this.#kernel);
     this.#queue = new BlockQueue(memory, worker);
     this.#barrier = new Barrier({ memory, worker, limits, dropsFrom, activity: this.#activity, router });
     this.#checks = new Checks(

@@ -2,7 +2,9 @@
 
 import { explore } from "../../explore/explore.ts";
 import { findIndependence, NoOrder } from "../../explore/order.ts";
+import { hasBlackBoxes } from "../../model/black-box.ts";
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
+import { isProgram } from "../../model/packed-steps.ts";
 import { allowedReducers, type Reducers, type RunAnalysis } from "./reductions.ts";
 
 /** What else the run does, which some reductions rule out. */
@@ -26,9 +28,8 @@ export function payingReducers(
 ): Reducers {
   const found = allowedReducers(instance, properties, hasMachines ? ["roles"] : ["roles", "dead"], { run });
   const merging = found.dead?.rules.length ? found : { ...found, dead: undefined };
-  // Every step that refines a specification changes what its view reads, so partial order saves next to nothing.
-  const refines = propertiesNamed(instance, properties).some(([, { kind }]) => kind === "refines");
-  if (hasCheckpoints || hasMachines || refines || instance.dead !== undefined) return merging;
+  if (hasCheckpoints || hasMachines || instance.dead !== undefined || !mayCommute(instance, properties))
+    return merging;
   const choose = (): Reducers =>
     orderPays(instance, properties, merging)
       ? { groups: merging.groups, order: findIndependence(instance, properties, merging.groups) }
@@ -36,10 +37,26 @@ export function payingReducers(
   return run ? run("what partial order saves", choose) : choose();
 }
 
+/**
+ * Whether partial order is worth a trial. Libraries refuse it. It saves next to nothing for a program, or where every step
+ * changes what the view of a refinement reads.
+ */
+const mayCommute = (instance: Instance, properties: readonly string[]): boolean =>
+  !isProgram(instance) &&
+  !hasBlackBoxes(instance) &&
+  propertiesNamed(instance, properties).every(([, { kind }]) => kind !== "refines");
+
 /** Compares the first levels of two searches: with partial order, and with dead values in its place. */
 function orderPays(instance: Instance, properties: readonly string[], merging: Reducers): boolean {
   const { groups } = merging;
-  const trial = { properties, groups, auditWork: 0, maxBytes: BYTES_TRIED, maxStates: STATES_TRIED };
+  const trial = {
+    properties,
+    groups,
+    auditWork: 0,
+    trustsSymmetry: true,
+    maxBytes: BYTES_TRIED,
+    maxStates: STATES_TRIED,
+  };
   const { ending, depth } = explore(instance, { ...trial, ...merging });
   if (ending !== "states") return false;
   // The last level is incomplete, and its size depends on when the search has stopped.
