@@ -94,7 +94,7 @@ const surroundings: Plugin = {
 /** Where there are only CommonJS modules, as in jest, what is imported is required. */
 const BANNER = `const engineUrl = require("node:url").pathToFileURL(__filename).href;
 const importFrom = module.import ?? (async (name) => require(name));
-const later = (name) => new Proxy({}, { get: (_, key) => require(name)[key] });
+const later = (name) => new Proxy({}, { get: (kept, key) => (kept.exports ??= require(name))[key] });
 `;
 
 /** Parts of Node that take long to load, and that most commands never use. */
