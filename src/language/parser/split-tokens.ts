@@ -8,7 +8,7 @@ export interface Piece {
   /** The word that it begins with, or would begin with if that were not misspelt; none if nobody knows what it is. */
   readonly kind: string | undefined;
   readonly tokens: readonly Token[];
-  /** Closing braces without which it can be. */
+  /** The closing braces that it has too many of. */
   readonly superfluous: readonly Token[];
 }
 
@@ -17,55 +17,72 @@ const memberStarts: ReadonlySet<string> = new Set(["shared", "method", "proc"]);
 
 export const hasMembers = (kind: string | undefined): boolean => kind === "ADO" || kind === "DApp";
 
-/** The tokens cut into declarations, without the closing braces that are too many. A declaration begins at one of its words,
- *  misspelt or not; what follows the end of one and begins no other is a piece by itself. */
-export function splitDeclarations(tokens: readonly Token[]): Piece[] {
-  /** `records` counts the braces that are open of records in the head of a DApp. */
-  type Open = Piece & { tokens: Token[]; superfluous: Token[]; depth: number; records: number };
-  const pieces: Open[] = [];
-  let isOver = true;
-  for (const [i, token] of tokens.entries()) {
-    let piece = pieces.at(-1);
-    const kind: string | undefined = isLocal(token, piece)
-      ? undefined
-      : kindOf(token, isOver ? tokens[i + 1] : undefined);
-    const isMember = memberStarts.has(token.kind) || token.kind === "var";
-    if (piece !== undefined && kind === undefined && isMember && hasMembers(piece.kind)) {
-      // At depth 0, either the brace before is one too many, or the first one is missing.
-      if (isOver) piece.superfluous.push(piece.tokens.pop()!);
-      if (piece.depth === 0) piece.depth = 1;
-      piece.records = 0;
-    } else if (piece !== undefined && kind === undefined && isOver && token.kind === "}") {
-      if (piece.kind !== undefined) piece.superfluous.push(token);
-      continue;
-    } else if (piece === undefined || kind !== undefined || (isOver && piece.kind !== undefined)) {
-      piece = { kind, tokens: [], superfluous: [], depth: 0, records: 0 };
-      pieces.push(piece);
-    }
-    piece.tokens.push(kind === "import" ? as(kind, token) : token);
-    const isInHead = piece.kind === "DApp" && piece.depth === 0;
-    if (isInHead && (piece.records > 0 || (token.kind === "{" && beginsRecord(tokens, i)))) {
-      if (token.kind === "{") piece.records++;
-      if (token.kind === "}") piece.records--;
-      continue;
-    }
-    if (token.kind === "{") piece.depth++;
-    if (token.kind === "}") piece.depth = Math.max(0, piece.depth - 1);
-    isOver = piece.depth === 0 && endsOf(piece.kind).includes(token.kind);
+/** A piece that is being read. */
+class OpenPiece implements Piece {
+  readonly kind: string | undefined;
+  tokens: Token[] = [];
+  readonly superfluous: Token[] = [];
+  /** How many of its braces are open. */
+  depth = 0;
+  /** Whether its latest token ends it. */
+  isOver = false;
+  /** The open braces of records in the head of a DApp, which `depth` leaves out. */
+  #records = 0;
+
+  constructor(kind: string | undefined) {
+    this.kind = kind;
   }
-  // Where no other brace closes the declaration, the members behind it are what is wrong, and the rest is whole.
+
+  add(token: Token, opensRecord: boolean): void {
+    this.tokens.push(token);
+    const change = Number(token.kind === "{") - Number(token.kind === "}");
+    if (this.kind === "DApp" && this.depth === 0 && (this.#records > 0 || opensRecord)) {
+      this.#records += change;
+      return;
+    }
+    this.depth = Math.max(0, this.depth + change);
+    this.isOver = this.depth === 0 && endsOf(this.kind).includes(token.kind);
+  }
+
+  /** At depth 0, either the brace before the member is one too many, or the first one is missing. */
+  beginMember(): void {
+    if (this.isOver) this.superfluous.push(this.tokens.pop()!);
+    this.depth = Math.max(1, this.depth);
+    this.#records = 0;
+  }
+}
+
+/**
+ * Cuts the tokens into declarations, and sets superfluous closing braces aside. A declaration begins at its keyword, even a
+ * misspelt one. Tokens between two declarations are a piece by themselves.
+ */
+export function splitDeclarations(tokens: readonly Token[]): Piece[] {
+  const pieces: OpenPiece[] = [];
+  for (const [i, token] of tokens.entries()) {
+    const last = pieces.at(-1);
+    const next = (last?.isOver ?? true) ? tokens[i + 1] : undefined;
+    const kind = isLocal(token, last) ? undefined : kindOf(token, next);
+    const isMember = memberStarts.has(token.kind) || token.kind === "var";
+    if (last === undefined || kind !== undefined) pieces.push(new OpenPiece(kind));
+    else if (isMember && hasMembers(last.kind)) last.beginMember();
+    else if (last.isOver && token.kind === "}") {
+      if (last.kind !== undefined) last.superfluous.push(token);
+      continue;
+    } else if (last.isOver && last.kind !== undefined) pieces.push(new OpenPiece(undefined));
+    pieces.at(-1)!.add(kind === "import" ? as(kind, token) : token, beginsRecord(tokens, i));
+  }
+  // If no other brace closes a declaration, the mistake is in the members behind its end.
   for (const piece of pieces) if (piece.depth > 0) piece.tokens = piece.tokens.concat(piece.superfluous);
   return pieces;
 }
 
 /** Whether the token opens the fields of a record, `{ ts: 1 }`, and not a body. */
 function beginsRecord(tokens: readonly Token[], at: number): boolean {
-  const [before, brace, field, sign] = tokens.slice(at - 1, at + 3).map(({ kind }) => kind);
-  return before === "name" && brace === "{" && field === "name" && sign === ":";
+  return ["name", "{", "name", ":"].every((kind, i) => tokens[at - 1 + i]?.kind === kind);
 }
 
 /** Whether `const` declares a local, as in other languages: it stands in a body, and further to the right than the declaration. */
-function isLocal({ kind, span }: Token, piece: (Piece & { readonly depth: number }) | undefined): boolean {
+function isLocal({ kind, span }: Token, piece: OpenPiece | undefined): boolean {
   return kind === "const" && (piece?.depth ?? 0) > 1 && span.column > piece!.tokens[0]!.span.column;
 }
 

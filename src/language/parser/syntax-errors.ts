@@ -23,47 +23,66 @@ export function complaint(
 
 const opensMember: ReadonlySet<string> = new Set([...declarationWords, "method", "proc", "shared"]);
 
-/** The usual cause of what was found, most telling first. */
-function hintFor(
-  rule: string,
-  expected: readonly string[],
-  { kind, text, span }: Token,
-  before: Token,
-): string | undefined {
-  const misses = (what: string) => expected.includes(what);
-  if (text === "")
-    return misses("`;`") ? "statements end with `;`" : "something opened before is never closed";
-  const isOnly = expected.length === 1 && misses("`;`");
-  if (isOnly && span.line > before.span.line) return "statements end with `;`";
-  if (isOnly && kind === ",") return "a statement assigns one thing: `x := 1; y := 2;`";
-  if (isOnly && kind === "{") return "only `if`, `while` and `for` have a body: `if (…) { … }`";
+const END_STATEMENTS = "statements end with `;`";
+
+/** The usual cause of what was found. The most specific one comes first. */
+function hintFor(rule: string, expected: readonly string[], found: Token, before: Token): string | undefined {
+  const mayEnd = expected.includes("`;`");
+  if (found.text === "") return mayEnd ? END_STATEMENTS : "something opened before is never closed";
+  return (
+    (mayEnd && expected.length === 1 ? hintAfterStatement(found, before) : undefined) ??
+    hintOnOperator(found, before) ??
+    hintOnBrackets(rule, expected, found) ??
+    hintOnWord(rule, expected, found, before) ??
+    usualForms.get(rule) ??
+    (mayEnd ? END_STATEMENTS : undefined)
+  );
+}
+
+function hintAfterStatement({ kind, span }: Token, before: Token): string | undefined {
+  if (span.line > before.span.line) return END_STATEMENTS;
+  if (kind === ",") return "a statement assigns one thing: `x := 1; y := 2;`";
+  if (kind === "{") return "only `if`, `while` and `for` have a body: `if (…) { … }`";
+  return undefined;
+}
+
+function hintOnOperator({ kind, text }: Token, before: Token): string | undefined {
   if (kind === "*" && before.kind === "*") return "a power is written out: `x * x`";
   if (kind === "in" || text === "not")
     return "look at one entry, `xs[k]`, or go through all: `for x in xs { … }`";
-  if (misses("an expression") && kind === "{") {
-    return "an empty list or map is `[]`, and a record is written `Name { field: value }`";
-  }
-  if (misses("`}`") && opensMember.has(kind)) return "a `}` is missing before it";
-  if (misses("`}`") && kind === "}") return "there is one `}` too many";
-  if (kind === "else") return "`else` follows the `}` of an `if`";
   if (kind === "|") return "or is written `||`";
   if (kind === "/=") return "not equal is written `!=`";
+  return undefined;
+}
+
+function hintOnBrackets(rule: string, expected: readonly string[], { kind }: Token): string | undefined {
+  if (expected.includes("an expression") && kind === "{")
+    return "an empty list or map is `[]`, and a record is written `Name { field: value }`";
+  if (expected.includes("`}`") && opensMember.has(kind)) return "a `}` is missing before it";
+  if (expected.includes("`}`") && kind === "}") return "there is one `}` too many";
+  if (kind === "else") return "`else` follows the `}` of an `if`";
   if (rule === "list" && kind === ":")
     return "a list has the keys 0, 1, …; a method writes entries with others: `this.xs[key] := value;`";
-  if (rule === "block" && misses("`{`")) return "a body stands in braces: `{ … }`";
-  if (misses("a name") && words.has(kind)) {
+  if (rule === "block" && expected.includes("`{`")) return "a body stands in braces: `{ … }`";
+  return undefined;
+}
+
+function hintOnWord(
+  rule: string,
+  expected: readonly string[],
+  found: Token,
+  before: Token,
+): string | undefined {
+  const { kind, text, span } = found;
+  if (expected.includes("a name") && words.has(kind))
     return `\`${text}\` is a word of the language: choose another name`;
-  }
   if (before.kind === "number" && before.span.end === span.start) {
     if (kind === ".") return "numbers are whole";
     if (kind === "name") return "a name begins with a letter, and a number has digits only";
   }
-  if (misses("`;`") && foreignWords.has(before.text)) return foreignWords.get(before.text);
-  if (kind === "name") {
-    const near = didYouMean(text, alternativesTo(rule, expected)) ?? foreignWords.get(text);
-    if (near !== undefined) return near;
-  }
-  return usualForms.get(rule) ?? (misses("`;`") ? "statements end with `;`" : undefined);
+  if (expected.includes("`;`") && foreignWords.has(before.text)) return foreignWords.get(before.text);
+  if (kind !== "name") return undefined;
+  return didYouMean(text, alternativesTo(rule, expected)) ?? foreignWords.get(text);
 }
 
 /** The words that could have stood there. */

@@ -41,26 +41,24 @@ function between(before: Token | undefined, after: Token, gap: string, open: rea
   const parts = gap.match(/\/\/[^\r\n]*|\/\*[\s\S]*?\*\/|\r\n|\r|\n|[^\S\r\n]+/g) ?? [];
   const isComment = (part: string): boolean => part.startsWith("/");
   if (!parts.some((part) => isComment(part) || /[\r\n]/.test(part))) return blankBetween(before, after, gap);
-  const isLast = after.kind === "stop";
+  // A comment before a closing brace is indented like the block.
+  const within = CLOSING.has(after.kind) ? [...open, "{"] : open;
+  const isAtBeginning = before === undefined || before.kind === "{";
   let text = "";
   let breaks = before === undefined ? 1 : 0;
   for (const [i, part] of parts.entries()) {
     if (/^[\r\n]/.test(part)) {
       breaks++;
-      // Neither at the beginning nor after a brace that opens stands an empty line.
-      const isAtBeginning = text.trim() === "" && (before === undefined || before.kind === "{");
-      const isFull = breaks > (isAtBeginning ? 1 : 2);
-      if (!isFull) text += "\n";
+      // No empty line begins a file or a block.
+      if (breaks <= (isAtBeginning && text.trim() === "" ? 1 : 2)) text += "\n";
     } else if (isComment(part)) {
-      // A comment before a brace that closes is within it.
-      const within = CLOSING.has(after.kind) ? [...open, "{"] : open;
       if (breaks > 0) text += indentOf(before, within, parts[i - 1]);
       else if (before !== undefined) text += parts[i - 1]?.trim() === "" ? parts[i - 1] : " ";
       text += part.trimEnd();
       breaks = 0;
     }
   }
-  if (isLast) return text;
+  if (after.kind === "stop") return text;
   if (breaks > 0) return text + indentOf(before, open, parts.at(-1), after);
   return `${text} `;
 }
