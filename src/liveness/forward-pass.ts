@@ -24,17 +24,20 @@ export function* rulesOutViolation(graph: StateGraph, pattern: ViolationPattern)
       if (!isInside(state) || (reached[index] === 0 && !isStart(state))) continue;
       const rests = isAccepting?.(state) !== false;
       graph.expand(index);
-      const { count, targets, constraints } = graph;
-      let isMoved = false;
-      for (let i = 0; i < count; i++) {
-        const target = targets[i]!;
+      for (let i = 0; i < graph.count; i++) {
+        const target = graph.targets[i]!;
         if (target < next && isInside(graph.look(target))) return false;
         reached[target] = 1;
-        if (constraints[i]! >= 0) isMoved = true;
       }
-      if (rests && !isMoved) return false;
+      if (rests && !hasFairStep(graph)) return false;
       if (++expanded % SLICE === 0) yield;
     }
   }
   return true;
+}
+
+/** Whether fairness makes a run leave the state that was expanded last. */
+function hasFairStep({ count, constraints }: StateGraph): boolean {
+  for (let i = 0; i < count; i++) if (constraints[i]! >= 0) return true;
+  return false;
 }

@@ -63,13 +63,16 @@ interface Region {
   /** The search succeeds when it explains more events than this. */
   readonly goal: number;
   /** The most steps to fill in, not counting those of `usual`. */
-  readonly most: number;
+  readonly maxFilled: number;
   readonly places: number;
   /** Places reached by steps that were filled in earlier. The search repeats each such step at the same cut. */
   readonly usual: readonly SearchNode[];
   /** Whether to try omitting those steps too, which can be slow if there are many. */
   readonly isWithout?: boolean;
 }
+
+/** The places to go on from, one that reaches the goal, or that there are too many. */
+type Expansion = SearchNode[] | SearchNode | "limit";
 
 export class Search {
   readonly #known: KnownSteps;
@@ -119,12 +122,12 @@ export class Search {
     this.#usual = usual.map(({ step }) => kindOf(step!.label));
     // Most often, a single step is missing right here.
     this.#older = undefined;
-    const near = yield* this.#from([stuck], { goal, most: Math.min(fill, 1), places, usual: [] });
+    const near = yield* this.#from([stuck], { goal, maxFilled: Math.min(fill, 1), places, usual: [] });
     if (typeof near === "object") return near;
     this.#older = isWhole ? undefined : base.state;
     const detour = yield* this.#detour(way, Math.min(fill, 1));
     if (detour !== undefined) return detour;
-    const few = yield* this.#from([stuck], { goal, most: Math.min(fill, FEW), places, usual: [] });
+    const few = yield* this.#from([stuck], { goal, maxFilled: Math.min(fill, FEW), places, usual: [] });
     if (typeof few === "object") return few;
     const longer = fill < FEW ? undefined : yield* this.#detour(way, FEW);
     if (longer !== undefined) return longer;
@@ -145,7 +148,7 @@ export class Search {
     const way = [...wayBack(stuck)];
     const first = way.at(-1)!;
     const usual = way.filter(isFilledIn);
-    const region = { goal: stuck.count, most: 0, places: Math.ceil(this.#limits.places / 20), usual };
+    const region = { goal: stuck.count, maxFilled: 0, places: Math.ceil(this.#limits.places / 20), usual };
     const found = yield* this.#from(first.step === undefined ? starts : [first], region);
     return found === "limit" ? undefined : found;
   }
@@ -160,14 +163,14 @@ export class Search {
   ): Interruptible<SearchNode | DeadEnd> {
     const { fill, places } = this.#limits;
     const goal = stuck.count;
-    const far = yield* this.#from(from, { goal, most: Math.min(fill, 1), places, usual });
+    const far = yield* this.#from(from, { goal, maxFilled: Math.min(fill, 1), places, usual });
     if (typeof far === "object") return far;
-    const more = yield* this.#from([stuck], { goal, most: fill, places, usual: [] });
+    const more = yield* this.#from([stuck], { goal, maxFilled: fill, places, usual: [] });
     if (typeof more === "object") return more;
     // In a short log or a small model, every combination can be tried.
     const all = yield* this.#from(from, {
       goal,
-      most: fill,
+      maxFilled: fill,
       places: isShort ? places : Math.ceil(places / 20),
       usual,
       isWithout: true,
@@ -179,16 +182,16 @@ export class Search {
   }
 
   /**
-   * Replays the path with one change: another choice, another event first, or up to `most` filled-in steps, each of
+   * Replays the path with one change: another choice, another event first, or up to `maxFilled` filled-in steps, each of
    * which enables the next. It tries the latest changes first, and skips those that could equally be made later.
    */
-  *#detour(way: readonly SearchNode[], most: number): Interruptible<SearchNode | undefined> {
+  *#detour(way: readonly SearchNode[], maxFilled: number): Interruptible<SearchNode | undefined> {
     const goal = way[0]!.count;
     const seen = new SeenPlaces();
     for (const [i, place] of way.entries()) {
       if (i === 0 || way[i - 1]!.state === place.state) continue;
       const rest = way.slice(0, i).reverse();
-      for (const end of this.#detoursFrom(place, rest, most)) {
+      for (const end of this.#detoursFrom(place, rest, maxFilled)) {
         if (end === undefined || !seen.add(end)) continue;
         for (const beyond of this.onwards(end)) if (beyond.count > goal) return beyond;
       }
@@ -201,7 +204,7 @@ export class Search {
   *#detoursFrom(
     place: SearchNode,
     rest: readonly SearchNode[],
-    most: number,
+    maxFilled: number,
   ): Generator<SearchNode | undefined> {
     const [taken, ...later] = rest as [SearchNode, ...SearchNode[]];
     if (taken.event === undefined) {
@@ -209,7 +212,7 @@ export class Search {
       yield this.#follow(place, later);
       for (const other of this.#hidden(place)) yield this.#follow(other, later);
     }
-    for (const other of this.#others(place, taken, most)) yield this.#follow(other, rest);
+    for (const other of this.#others(place, taken, maxFilled)) yield this.#follow(other, rest);
   }
 
   /** The successors by steps that the log does not show, with recently used kinds of step first. */
@@ -228,7 +231,7 @@ export class Search {
   }
 
   /** The successors of `place` other than `taken`, except those whose steps commute with the step to `taken`. */
-  *#others(place: SearchNode, taken: SearchNode, most: number): Generator<SearchNode> {
+  *#others(place: SearchNode, taken: SearchNode, maxFilled: number): Generator<SearchNode> {
     const isOther = (other: SearchNode, ...labels: readonly StepLabel[]): boolean => {
       if (isSameState(other.state, taken.state)) return false;
       const later = labels.reduce<object | undefined>(
@@ -239,10 +242,10 @@ export class Search {
       return sooner === undefined || !isSameState(later!, sooner);
     };
     for (const other of this.onwards(place)) if (isOther(other, other.step!.label)) yield other;
-    if (most === 0) return;
+    if (maxFilled === 0) return;
     const possible = this.#hidden(place);
     for (const other of possible) if (isOther(other, other.step!.label)) yield other;
-    if (most === 1) return;
+    if (maxFilled === 1) return;
     const isPossible = ({ step }: SearchNode): boolean =>
       possible.some((other) => isSameStep(other.step!.label, step!.label));
     for (const first of possible)
@@ -270,41 +273,56 @@ export class Search {
   }
 
   /** Visits the places reachable from `from`, fewest filled-in steps first, until one explains more than `goal` events. */
-  *#from(
-    from: readonly SearchNode[],
-    { goal, most, places, usual, isWithout = false }: Region,
-  ): Interruptible<SearchNode | "limit" | undefined> {
+  *#from(from: readonly SearchNode[], region: Region): Interruptible<SearchNode | "limit" | undefined> {
     const seen = new SeenPlaces();
-    let level: SearchNode[] = from.filter((place) => seen.add(place));
+    let level = from.filter((place) => seen.add(place));
     for (let filled = 0; ; filled++) {
-      // Follow events as far as they lead without filling in another step.
-      const open = [...level].sort((a, b) => a.count - b.count);
-      while (open.length > 0) {
-        const place = open.pop()!;
-        const again = this.#again(usual, place);
-        const reached = again === undefined || isWithout ? [...this.onwards(place)] : [];
-        if (again !== undefined) reached.push(again);
-        yield;
-        for (const next of reached.reverse()) {
-          if (next.count > goal) return next;
-          if (!this.#isLate(next) || !seen.add(next)) continue;
-          level.push(next);
-          open.push(next);
-        }
-        if (seen.size > places) return "limit";
-      }
-      if (filled === most) return undefined;
-      const nextLevel: SearchNode[] = [];
-      for (const place of level.sort((a, b) => b.count - a.count)) {
-        for (const next of this.#hidden(place)) {
-          for (const beyond of this.onwards(next)) if (beyond.count > goal) return beyond;
-          if (seen.add(next)) nextLevel.push(next);
-        }
-        yield;
-        if (seen.size > places) return "limit";
-      }
-      level = nextLevel;
+      const followed = yield* this.#followEvents(level, region, seen);
+      if (!Array.isArray(followed)) return followed;
+      if (filled === region.maxFilled) return undefined;
+      const next = yield* this.#fillIn(followed, region, seen);
+      if (!Array.isArray(next)) return next;
+      level = next;
     }
+  }
+
+  /** Adds to a level the places that events lead to, without filling in another step. */
+  *#followEvents(level: SearchNode[], region: Region, seen: SeenPlaces): Interruptible<Expansion> {
+    const { goal, places, usual, isWithout = false } = region;
+    const open = level.toSorted((a, b) => a.count - b.count);
+    while (open.length > 0) {
+      const place = open.pop()!;
+      const again = this.#again(usual, place);
+      const reached = again === undefined || isWithout ? [...this.onwards(place)] : [];
+      if (again !== undefined) reached.push(again);
+      yield;
+      for (const next of reached.reverse()) {
+        if (next.count > goal) return next;
+        if (!this.#isLate(next) || !seen.add(next)) continue;
+        level.push(next);
+        open.push(next);
+      }
+      if (seen.size > places) return "limit";
+    }
+    return level;
+  }
+
+  /** The new places that one filled-in step leads to. */
+  *#fillIn(
+    level: readonly SearchNode[],
+    { goal, places }: Region,
+    seen: SeenPlaces,
+  ): Interruptible<Expansion> {
+    const reached: SearchNode[] = [];
+    for (const place of level.toSorted((a, b) => b.count - a.count)) {
+      for (const next of this.#hidden(place)) {
+        for (const beyond of this.onwards(next)) if (beyond.count > goal) return beyond;
+        if (seen.add(next)) reached.push(next);
+      }
+      yield;
+      if (seen.size > places) return "limit";
+    }
+    return reached;
   }
 
   /** Repeats a step that was filled in earlier at the same cut, if it still changes the state. */

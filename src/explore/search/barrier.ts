@@ -172,14 +172,11 @@ export class Barrier {
 
   /** Decides what all workers do next. It runs while the others wait. */
   #decide(): void {
-    const { memory, dropsFrom, limits, router } = this.#options;
+    const { memory, dropsFrom, limits } = this.#options;
     const { control } = memory;
     const isBusy = Atomics.exchange(control, Control.busy, 0) === 1;
     control[Control.settled] = 0;
-    if (control[Control.stop]! < dropsFrom)
-      for (const store of memory.tuples)
-        if (areCrowded(store) && !growPlaces(store, limits.maxBytes - bytesUsed(memory)))
-          stop(memory, Stop.memory);
+    if (control[Control.stop]! < dropsFrom) this.#growDictionaries();
     const drops = control[Control.stop]! >= dropsFrom;
     const isQuiet = !isBusy && !this.#isMailLeft();
     const spill = this.#spill;
@@ -196,13 +193,26 @@ export class Barrier {
       stop(memory, Stop.memory);
     } else if (!drops) {
       if (!isQuiet) return;
-      control[Control.settled] = 1;
-      if (control[Control.stop] === Stop.none) {
-        if (control[Control.pause] === 1) control[Control.paused] = 1;
-        else if (router?.mayAdvance() ?? true) this.#nextLevel();
-      }
+      this.#settle();
     }
     if (control[Control.stop] !== Stop.none) Atomics.store(control, Control.finished, 1);
+  }
+
+  #growDictionaries(): void {
+    const { memory, limits } = this.#options;
+    for (const store of memory.tuples)
+      if (areCrowded(store) && !growPlaces(store, limits.maxBytes - bytesUsed(memory)))
+        stop(memory, Stop.memory);
+  }
+
+  /** Call this when no successor waits to be looked up. The workers then pause, or begin the next level. */
+  #settle(): void {
+    const { memory, router } = this.#options;
+    const { control } = memory;
+    control[Control.settled] = 1;
+    if (control[Control.stop] !== Stop.none) return;
+    if (control[Control.pause] === 1) control[Control.paused] = 1;
+    else if (router?.mayAdvance() ?? true) this.#nextLevel();
   }
 
   #isMailLeft(): boolean {

@@ -304,8 +304,7 @@ export class Search implements Listener {
   }
 
   #takeBlocks(): void {
-    const { control, fill } = this.#memory;
-    const asks = this.#checks.asksAboutSteps;
+    const { control } = this.#memory;
     while (control[Control.stop] === Stop.none && control[Control.pause] === 0) {
       if (this.#router?.takeIn(this.#kernel.accept) === false) {
         // The network is behind, and other workers may need this one meanwhile.
@@ -321,22 +320,30 @@ export class Search implements Listener {
       // Between blocks, no code holds a value of a state.
       evictIfFull();
       if (!this.#heap.hasRoom(this.#activity.propertyCalls)) this.#stop(Stop.memory);
-      for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++) {
-        if (control[Control.stop] !== Stop.none) return;
-        this.#activity.takeSteps(index);
-        this.#kernel.load(index);
-        if (asks) this.#checks.source(this.#kernel.before);
-        const isEarly = this.#expanded++ < AUDITED_STATES / this.#memory.workers;
-        const expand = isEarly && !this.#instance.isPure ? this.#expandTwice : this.#kernel.expand;
-        if (this.#proof === undefined) expand();
-        else if (!this.#proof.holdsDuring(expand)) continue;
-        if (asks) this.#afterSteps();
-        this.#audit.afterSteps(this.#kernel.before, this.#newDepth - 1);
-        this.#symmetry?.afterSteps();
-      }
+      if (!this.#expandBlock(block)) return;
       this.#restartIfOutdated();
       this.#resumePoint.end();
     }
+  }
+
+  /** @returns `false` if the search has stopped before its last state */
+  #expandBlock(block: number): boolean {
+    const { control, fill } = this.#memory;
+    const asks = this.#checks.asksAboutSteps;
+    for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++) {
+      if (control[Control.stop] !== Stop.none) return false;
+      this.#activity.takeSteps(index);
+      this.#kernel.load(index);
+      if (asks) this.#checks.source(this.#kernel.before);
+      const isEarly = this.#expanded++ < AUDITED_STATES / this.#memory.workers;
+      const expand = isEarly && !this.#instance.isPure ? this.#expandTwice : this.#kernel.expand;
+      if (this.#proof === undefined) expand();
+      else if (!this.#proof.holdsDuring(expand)) continue;
+      if (asks) this.#afterSteps();
+      this.#audit.afterSteps(this.#kernel.before, this.#newDepth - 1);
+      this.#symmetry?.afterSteps();
+    }
+    return true;
   }
 
   readonly #expandTwice = (): void => {

@@ -4,7 +4,7 @@ import type { Value } from "../operations/value.ts";
 import { type Moments, momentsOf, sessionPairs } from "./events.ts";
 import type { Demands } from "./isolation-level.ts";
 import type { Subhistory } from "./restrict.ts";
-import { INITIAL, type Read } from "./versions.ts";
+import { INITIAL, type Read, type Versions } from "./versions.ts";
 
 /** Why one transaction comes before another one. */
 export interface Link {
@@ -54,22 +54,9 @@ function addKnown(
   { transactions, versions }: Subhistory,
   { hasSnapshots, keepsSessions, keepsTime }: Demands,
 ): void {
-  for (const { key, chain, loose, reads } of versions) {
-    for (const { transaction, sources, value } of reads)
-      if (sources.length === 1 && sources[0] !== INITIAL)
-        links.follows({ from: sources[0]!, to: transaction, kind: "read", key, value });
-    const known = (from: number, to: number): void =>
-      links.follows({ from, to, kind: "replaced", key, value: null });
-    for (const [at, writer] of chain.entries()) {
-      for (const later of chain.slice(at + 1)) known(writer, later);
-      for (const later of loose) known(writer, later);
-    }
-    if (!hasSnapshots) continue;
-    for (const { transaction, sources, after, value } of reads) {
-      if (sources.length > 1) continue;
-      const later = chain.length > 0 || sources[0] === INITIAL ? [...chain.slice(after), ...loose] : [];
-      for (const writer of later) links.misses({ from: transaction, to: writer, kind: "missed", key, value });
-    }
+  for (const ofKey of versions) {
+    addKnownWrites(links, ofKey);
+    if (hasSnapshots) addKnownMisses(links, ofKey);
   }
   if (keepsSessions)
     for (const [from, to] of sessionPairs(transactions))
@@ -78,6 +65,25 @@ function addKnown(
   for (const [from, { returned }] of transactions.entries())
     for (const [to, { invoked }] of transactions.entries())
       if (returned < invoked) links.follows({ from, to, kind: "time", key: null, value: null });
+}
+
+/** A write precedes its readers, and the writes that are known to be later. */
+function addKnownWrites(links: Links, { key, chain, loose, reads }: Versions): void {
+  for (const { transaction, sources, value } of reads)
+    if (sources.length === 1 && sources[0] !== INITIAL)
+      links.follows({ from: sources[0]!, to: transaction, kind: "read", key, value });
+  for (const [at, from] of chain.entries())
+    for (const to of [...chain.slice(at + 1), ...loose])
+      links.follows({ from, to, kind: "replaced", key, value: null });
+}
+
+/** A read precedes the writes that are known to follow its version. */
+function addKnownMisses(links: Links, { key, chain, loose, reads }: Versions): void {
+  for (const { transaction, sources, after, value } of reads) {
+    if (sources.length > 1) continue;
+    const later = chain.length > 0 || sources[0] === INITIAL ? [...chain.slice(after), ...loose] : [];
+    for (const writer of later) links.misses({ from: transaction, to: writer, kind: "missed", key, value });
+  }
 }
 
 /** Reads of registers whose writer is known. */

@@ -110,32 +110,45 @@ const MAX_EDGES = 1_000_000;
 /** A cycle with few transactions in a strongly connected component. It has the fewest unless the component is large. */
 function shortCycle(graph: Precedence, component: readonly number[], moments: Moments): readonly number[] {
   const members = new Set(component);
-  let best: readonly number[] = component;
+  const lengthOf = (events: readonly number[]): number => transactionsIn(events, moments).length;
+  let best = component;
   let edges = 0;
   for (const start of component) {
     if (moments.transactionOf(start) === undefined) continue;
     if (edges > MAX_EDGES) break;
-    const cameFrom = new Map<number, number>();
-    // Events of transactions cost a step, those between them none.
-    let current = [start];
-    for (let length = 1; current.length > 0 && length < best.length && !cameFrom.has(start); length++) {
-      const next: number[] = [];
-      for (const event of current) {
-        for (let at = graph.successorsAt[event]!; at < graph.successorsAt[event + 1]!; at++) {
-          const successor = graph.successors[at]!;
-          edges++;
-          if (!members.has(successor) || cameFrom.has(successor)) continue;
-          cameFrom.set(successor, event);
-          (moments.transactionOf(successor) === undefined ? current : next).push(successor);
-        }
-      }
-      current = next;
-    }
+    const { cameFrom, followed } = searchRound(start, best.length, { graph, members, moments });
+    edges += followed;
     if (!cameFrom.has(start)) continue;
     const cycle = [start];
     for (let event = cameFrom.get(start)!; event !== start; event = cameFrom.get(event)!) cycle.push(event);
-    const length = (events: readonly number[]): number => transactionsIn(events, moments).length;
-    if (best === component || length(cycle) < length(best)) best = cycle;
+    if (best === component || lengthOf(cycle) < lengthOf(best)) best = cycle;
   }
   return best;
+}
+
+/**
+ * Searches by levels for a way from an event back to itself, of fewer steps than `limit`. Only events of transactions cost a step.
+ * @returns the predecessor of each event that it has reached, and how many edges it has followed
+ */
+function searchRound(
+  start: number,
+  limit: number,
+  { graph, members, moments }: { graph: Precedence; members: ReadonlySet<number>; moments: Moments },
+): { cameFrom: ReadonlyMap<number, number>; followed: number } {
+  const cameFrom = new Map<number, number>();
+  let [current, followed] = [[start], 0];
+  for (let length = 1; current.length > 0 && length < limit && !cameFrom.has(start); length++) {
+    const next: number[] = [];
+    for (const event of current) {
+      for (let at = graph.successorsAt[event]!; at < graph.successorsAt[event + 1]!; at++) {
+        const successor = graph.successors[at]!;
+        followed++;
+        if (!members.has(successor) || cameFrom.has(successor)) continue;
+        cameFrom.set(successor, event);
+        (moments.transactionOf(successor) === undefined ? current : next).push(successor);
+      }
+    }
+    current = next;
+  }
+  return { cameFrom, followed };
 }
