@@ -32,11 +32,7 @@ export function readModelCode(probes: Probes): ModelCode {
   const functionsAt = (instance: Instance): ModelFunction[] =>
     entry(all, instance, () => functionsOf(instance));
   const [first] = probes.instances as [Instance];
-  const found = { tests: new Map<string, Arithmetic>(), functions: new Map<string, Arithmetic>() };
-  const ordered = new Set<string>();
-  const offsets: number[] = [];
-  let hasFirst = false;
-
+  const found = new ArithmeticCollector(probes.free);
   for (const [i, own] of functionsAt(first).entries()) {
     const fixedCode = (node: AnyNode): string | undefined => {
       const [value, name] = [own.outerValue(node), lastName(node)];
@@ -48,32 +44,57 @@ export function readModelCode(probes: Probes): ModelCode {
       const text = probes.fit(readings)?.text;
       return text?.includes(" ") ? `(${text})` : text;
     };
-    const visit = (node: AnyNode, isInFormula: boolean): void => {
-      const operands: AnyNode[] = [];
-      const text = isComposed(node) ? formulaText(node, fixedCode, operands) : "";
-      const distinct = new Set(operands.map(({ start, end }) => own.source.slice(start, end)));
-      const isTest = node.type === "BinaryExpression" && /[<>=]/.test(node.operator);
-      if (distinct.size === 1 && (isTest || (!isInFormula && /[a-z]/i.test(text)))) {
-        const arithmetic = { formula: formulaOf(text, probes.free), operand: lastName(operands[0]!) };
-        found[isTest ? "tests" : "functions"].set(`${text} ${arithmetic.operand}`, arithmetic);
-      }
-      if (isTest && /[<>]/.test(node.operator) && distinct.size > 1)
-        for (const one of operands) ordered.add(lastName(one));
-      offsets.push(...(/^\$ [+-] ([1-9]\d*)$/.exec(text)?.slice(1).map(Number) ?? []));
-      hasFirst ||= /(\[|\.get\()0[\])]$/.test(own.source.slice(node.start, node.end));
-      const skipped = node.type === "ForStatement" ? node.test : undefined;
-      for (const child of childrenOf(node))
-        if (child !== skipped) visit(child, distinct.size === 1 && !isTest);
-    };
-    visit(own.syntax, false);
+    found.visit(own.syntax, { source: own.source, fixedCode });
   }
-  return {
-    tests: [...found.tests.values()],
-    functions: [...found.functions.values()],
-    offsets,
-    ordered,
-    hasFirst,
-  };
+  return found.code;
+}
+
+interface FunctionContext {
+  readonly source: string;
+  /** The code for a number that the bounds fix. */
+  fixedCode(node: AnyNode): string | undefined;
+}
+
+class ArithmeticCollector {
+  readonly #bounds: Probes["free"];
+  readonly #tests = new Map<string, Arithmetic>();
+  readonly #functions = new Map<string, Arithmetic>();
+  readonly #ordered = new Set<string>();
+  readonly #offsets: number[] = [];
+  #hasFirst = false;
+
+  constructor(bounds: Probes["free"]) {
+    this.#bounds = bounds;
+  }
+
+  get code(): ModelCode {
+    return {
+      tests: [...this.#tests.values()],
+      functions: [...this.#functions.values()],
+      offsets: this.#offsets,
+      ordered: this.#ordered,
+      hasFirst: this.#hasFirst,
+    };
+  }
+
+  visit(node: AnyNode, context: FunctionContext, isInFormula = false): void {
+    const sourceOf = ({ start, end }: AnyNode): string => context.source.slice(start, end);
+    const operands: AnyNode[] = [];
+    const text = isComposed(node) ? formulaText(node, context.fixedCode, operands) : "";
+    const distinct = new Set(operands.map(sourceOf)).size;
+    const isTest = node.type === "BinaryExpression" && /[<>=]/.test(node.operator);
+    if (distinct === 1 && (isTest || (!isInFormula && /[a-z]/i.test(text)))) {
+      const arithmetic = { formula: formulaOf(text, this.#bounds), operand: lastName(operands[0]!) };
+      (isTest ? this.#tests : this.#functions).set(`${text} ${arithmetic.operand}`, arithmetic);
+    }
+    if (isTest && /[<>]/.test(node.operator) && distinct > 1)
+      for (const one of operands) this.#ordered.add(lastName(one));
+    this.#offsets.push(...(/^\$ [+-] ([1-9]\d*)$/.exec(text)?.slice(1).map(Number) ?? []));
+    this.#hasFirst ||= /(\[|\.get\()0[\])]$/.test(sourceOf(node));
+    const skipped = node.type === "ForStatement" ? node.test : undefined;
+    for (const child of childrenOf(node))
+      if (child !== skipped) this.visit(child, context, distinct === 1 && !isTest);
+  }
 }
 
 const OPERATORS = ["+", "-", "*", "/", "%", "<", "<=", ">", ">=", "===", "!=="];

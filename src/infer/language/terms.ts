@@ -173,28 +173,26 @@ function collect(form: Form, from: Reached, indices: readonly Term[], found: Ter
         },
         isFar: isFar || index.kind !== "variable",
       });
-  } else if ("item" in form && !isNullable) {
-    const items = form.item.kind === "variant" ? form.item.records : [form.item];
-    for (const item of items) {
-      const tag = item === form.item ? undefined : (item as RecordForm).tag;
-      found.collections.push({
-        ...from,
-        form,
-        item,
-        noun: tag ?? (form.kind === "list" && !from.name.endsWith("s") ? "item" : from.name),
-        tag: items.length > 1 ? tag : undefined,
-      });
-    }
-    if (form.kind === "set") return found;
-    found.terms.push({ ...from, expression: { kind: "size", of, name: "length" }, form: form.size });
-    const list: Expression = form.isValue ? of : { kind: "values", of };
-    for (const { expression: index, form: own, isNullable } of indices)
-      if (own.kind === "number" && own.sort === form.size.sort && own.low >= 0 && !isNullable)
-        into(form.item, {
-          expression: { kind: "element", of: list, index, by: "at", low: 0 },
-          isNullable: true,
-          isFar: isFar || index.kind !== "variable",
-        });
-  }
+  } else if ("item" in form && !isNullable) collectItems(form, from, indices, found);
   return found;
+}
+
+/** The same for a set or a list. */
+function collectItems(form: CollectionForm, from: Reached, indices: readonly Term[], found: Terms): void {
+  const { expression: of, isFar } = from;
+  const items = form.item.kind === "variant" ? form.item.records : [form.item];
+  for (const item of items) {
+    const tag = item === form.item ? undefined : (item as RecordForm).tag;
+    const noun = tag ?? (form.kind === "list" && !from.name.endsWith("s") ? "item" : from.name);
+    found.collections.push({ ...from, form, item, noun, tag: items.length > 1 ? tag : undefined });
+  }
+  if (form.kind === "set") return;
+  found.terms.push({ ...from, expression: { kind: "size", of, name: "length" }, form: form.size });
+  const list: Expression = form.isValue ? of : { kind: "values", of };
+  for (const { expression: index, form: own, isNullable } of indices) {
+    if (own.kind !== "number" || own.sort !== form.size.sort || own.low < 0 || isNullable) continue;
+    const expression: Expression = { kind: "element", of: list, index, by: "at", low: 0 };
+    const element = { ...from, expression, isNullable: true, isFar: isFar || index.kind !== "variable" };
+    collect(form.item, element, indices, found);
+  }
 }

@@ -66,17 +66,22 @@ export class Separator {
     const start = stepsTaken();
     let best: { clause: Clause; score: number; maxCost: number; maxSteps: number } | undefined;
     for (let cost = 1; cost <= Math.min(maxCost, best?.maxCost ?? maxCost); cost++)
-      for (const isDeep of mayBeDeep ? [false, true] : [false])
-        for (const family of this.#families(state, cost, isDeep))
-          for (const bad of badRows(family, state)) {
-            if (best && (best.score === others().length || stepsTaken() > best.maxSteps)) return best.clause;
-            const found = this.#clauseAgainst([bad], family, sought, best ? best.score + 1 : 0);
-            if (found === undefined) continue;
-            const clause = this.#widest(found, bad, family, sought);
-            const maxSteps = stepsTaken() + Math.max(FURTHER_STEPS, stepsTaken() - start);
-            best = { maxCost: cost + 1, maxSteps, ...best, clause, score: scoreOf(clause, sought) };
-          }
+      for (const [family, bad] of this.#badRowsAt(cost, state, mayBeDeep)) {
+        if (best && (best.score === others().length || stepsTaken() > best.maxSteps)) return best.clause;
+        const found = this.#clauseAgainst([bad], family, sought, best ? best.score + 1 : 0);
+        if (found === undefined) continue;
+        const clause = this.#widest(found, bad, family, sought);
+        const maxSteps = stepsTaken() + Math.max(FURTHER_STEPS, stepsTaken() - start);
+        best = { maxCost: cost + 1, maxSteps, ...best, clause, score: scoreOf(clause, sought) };
+      }
     return best?.clause;
+  }
+
+  /** The rows of a state that a clause of this cost could exclude. Those of deep families come last. */
+  *#badRowsAt(cost: number, state: Sample, mayBeDeep: boolean): Generator<[Family, Row]> {
+    for (const isDeep of mayBeDeep ? [false, true] : [false])
+      for (const family of this.#families(state, cost, isDeep))
+        for (const bad of badRows(family, state)) yield [family, bad];
   }
 
   /** A clause of the same family that excludes more of the `others`. */
