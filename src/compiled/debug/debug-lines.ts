@@ -44,6 +44,18 @@ export function lineTableOf(section: Uint8Array): LineTable {
   return { lines: lines.sort((a, b) => a.address - b.address), files };
 }
 
+/** The instructions of a line number program that matter here (DWARF 4, section 6.2.5). */
+const OPCODE = {
+  extended: 0,
+  copy: 1,
+  advancePc: 2,
+  advanceLine: 3,
+  setFile: 4,
+  constAddPc: 8,
+  fixedAdvancePc: 9,
+};
+const EXTENDED = { endSequence: 1, setAddress: 2 };
+
 /** Adds the lines of a unit, and returns its files. */
 function readUnit(reader: ByteReader, end: number, lines: Line[]): SourceFile[] {
   const program = reader.u32() + reader.at;
@@ -53,14 +65,7 @@ function readUnit(reader: ByteReader, end: number, lines: Line[]): SourceFile[] 
   const lineRange = reader.u8();
   const firstSpecial = reader.u8();
   const operands = Array.from({ length: firstSpecial - 1 }, () => reader.u8());
-  const folders = [""];
-  for (let name = reader.text(); name !== ""; name = reader.text()) folders.push(name);
-  const files = [NO_FILE];
-  for (let name = reader.text(); name !== ""; name = reader.text()) {
-    const isInLibrary = LIBRARY.test(`${folders[reader.unsigned()]}/${name}`);
-    files.push({ file: name.replace(/^.*[\\/]/, ""), isInLibrary });
-    for (let i = 0; i < 2; i++) reader.unsigned();
-  }
+  const files = readFiles(reader);
   reader.at = program;
 
   let [address, file, line] = [0, 1, 1];
@@ -75,19 +80,32 @@ function readUnit(reader: ByteReader, end: number, lines: Line[]): SourceFile[] 
       address += Math.floor(step / lineRange) * least;
       line += lineBase + (step % lineRange);
       add();
-    } else if (code === 0) {
+    } else if (code === OPCODE.extended) {
       const next = reader.unsigned() + reader.at;
       const kind = reader.u8();
-      if (kind === 1) [address, file, line] = [0, 1, 1];
-      if (kind === 2) address = reader.u32();
+      if (kind === EXTENDED.endSequence) [address, file, line] = [0, 1, 1];
+      if (kind === EXTENDED.setAddress) address = reader.u32();
       reader.at = next;
-    } else if (code === 1) add();
-    else if (code === 2) address += reader.unsigned() * least;
-    else if (code === 3) line += reader.signed();
-    else if (code === 4) file = reader.unsigned();
-    else if (code === 8) address += Math.floor((255 - firstSpecial) / lineRange) * least;
-    else if (code === 9) address += reader.u16();
+    } else if (code === OPCODE.copy) add();
+    else if (code === OPCODE.advancePc) address += reader.unsigned() * least;
+    else if (code === OPCODE.advanceLine) line += reader.signed();
+    else if (code === OPCODE.setFile) file = reader.unsigned();
+    else if (code === OPCODE.constAddPc) address += Math.floor((255 - firstSpecial) / lineRange) * least;
+    else if (code === OPCODE.fixedAdvancePc) address += reader.u16();
     else for (let left = operands[code - 1]!; left > 0; left--) reader.unsigned();
+  }
+  return files;
+}
+
+/** Reads the tables of folders and files in the header of a unit. */
+function readFiles(reader: ByteReader): SourceFile[] {
+  const folders = [""];
+  for (let name = reader.text(); name !== ""; name = reader.text()) folders.push(name);
+  const files = [NO_FILE];
+  for (let name = reader.text(); name !== ""; name = reader.text()) {
+    const isInLibrary = LIBRARY.test(`${folders[reader.unsigned()]}/${name}`);
+    files.push({ file: name.replace(/^.*[\\/]/, ""), isInLibrary });
+    for (let i = 0; i < 2; i++) reader.unsigned();
   }
   return files;
 }

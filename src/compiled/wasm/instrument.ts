@@ -169,6 +169,18 @@ function editsOf(body: ByteReader, outline: Outline, role: AllocatorRole | undef
   };
   const edits: Edit[] = [];
   const insert = (at: number, bytes: number[]) => edits.push({ from: at, to: at, bytes });
+  const watchAccess = (at: number): void => {
+    const instruction = new ByteReader(body.bytes, at);
+    const store = STORES.get(instruction.u8());
+    instruction.unsigned(); // the alignment
+    const offset = instruction.unsigned();
+    const told = [
+      ...(offset < NULL_BYTES ? testForNull(offset) : []),
+      ...(role && store ? tell(EVENT.storing + store.size, offset) : []),
+    ];
+    const value = leb(globalCount + (store?.isWide ? 2 : 1));
+    if (told.length > 0) insert(at, store ? [OP.globalSet, ...value, ...told, OP.globalGet, ...value] : told);
+  };
   for (let groups = body.unsigned(); groups > 0; groups--) {
     body.unsigned();
     body.u8();
@@ -179,25 +191,13 @@ function editsOf(body: ByteReader, outline: Outline, role: AllocatorRole | undef
     const from = body.at;
     const code = body.u8();
     skipOperands(body, code);
-    const store = STORES.get(code);
     if (code === OP.loop) insert(body.at, roundOf(globalCount));
     else if (code === OP.memoryGrow) edits.push({ from, to: body.at, bytes: tell(EVENT.grow) });
     else if (code === OP.memorySize)
       edits.push({ from, to: body.at, bytes: [...number(0), ...tell(EVENT.size)] });
     else if (role === "allocates" && (code === OP.return || body.isAtEnd))
       insert(from, tell(EVENT.allocated));
-    else if (store || (code >= OP.firstLoad && code <= OP.lastLoad)) {
-      const operands = new ByteReader(body.bytes, from + 1);
-      operands.unsigned(); // the alignment
-      const offset = operands.unsigned();
-      const told = [
-        ...(offset < NULL_BYTES ? testForNull(offset) : []),
-        ...(role && store ? tell(EVENT.storing + store.size, offset) : []),
-      ];
-      const value = leb(globalCount + (store?.isWide ? 2 : 1));
-      if (told.length > 0)
-        insert(from, store ? [OP.globalSet, ...value, ...told, OP.globalGet, ...value] : told);
-    }
+    else if (STORES.has(code) || (code >= OP.firstLoad && code <= OP.lastLoad)) watchAccess(from);
   }
   return edits;
 }

@@ -122,12 +122,7 @@ export class TypedMemory {
     for (const part of parts) {
       const { path, address, type, isOmitted } = part;
       if (address + type.size > memory.byteLength) continue;
-      if (type.kind === "struct") {
-        const seen = entry(visited, address, () => new Set());
-        // A struct without a name cannot point to itself.
-        if (type.name !== "" && seen.has(type.name)) continue;
-        seen.add(type.name);
-      }
+      if (!isFirstVisit(part, visited)) continue;
       const inner = isEmptySlice(memory, part) ? undefined : this.#partsOf(part);
       for (const one of inner ?? []) parts.push(one);
       if (inner === undefined) leaves.push(part);
@@ -136,16 +131,9 @@ export class TypedMemory {
       const [to, item] = [memory.getUint32(address, true), defined(this.#debug!, type.target())];
       const room = sizes.get(to) ?? (ends.has(to) ? 0 : item.size);
       if (to === 0 || item.size === 0 || room < item.size) continue;
-      const bytes = isPointer(item) ? bytesOfTable(memory, to, room) : room;
-      const element = elementOf(item);
-      const length = element.kind !== "struct" || isArray(element.name) ? Math.floor(bytes / item.size) : 1;
-      const target: CType = length > 1 ? { kind: "array", item, length, size: length * item.size } : item;
-      parts.push({
-        path: length > 1 || item.kind === "struct" ? path : `${path}[0]`,
-        address: to,
-        type: target,
-        isOmitted,
-      });
+      const target = typeOfBlock(item, isPointer(item) ? bytesOfTable(memory, to, room) : room, isArray);
+      const isLoneValue = target === item && item.kind !== "struct";
+      parts.push({ path: isLoneValue ? `${path}[0]` : path, address: to, type: target, isOmitted });
     }
     return leaves;
   }
@@ -209,4 +197,20 @@ function textOf(bytes: Buffer, type: CType): string {
   const value = (type.isSigned ? BigInt.asIntN : BigInt.asUintN)(width, all >> BigInt(shift));
   const named = type.kind === "enum" ? type.names.find((one) => BigInt(one.value) === value) : undefined;
   return named?.name ?? String(value);
+}
+
+/** Notes a struct in `visited`, by its address. One without a name cannot point to itself, and neither can another type. */
+function isFirstVisit({ address, type }: Part, visited: Map<number, Set<string>>): boolean {
+  if (type.kind !== "struct" || type.name === "") return true;
+  const names = entry(visited, address, () => new Set());
+  const isFirst = !names.has(type.name);
+  names.add(type.name);
+  return isFirst;
+}
+
+/** What a pointer to an `item` leads to, if so many bytes are there: that item, or an array of them. */
+function typeOfBlock(item: CType, bytes: number, isArray: (struct: string) => boolean): CType {
+  const element = elementOf(item);
+  const length = element.kind !== "struct" || isArray(element.name) ? Math.floor(bytes / item.size) : 1;
+  return length > 1 ? { kind: "array", item, length, size: length * item.size } : item;
 }
