@@ -32,7 +32,11 @@ export const options: NodeOptions = {
     heartbeat: "off",
     commit: "off",
     snapshot: "off",
-    ...{ checkQuorum, addLearner, addVoter, removeVoter, removeLeader },
+    checkQuorum,
+    addLearner,
+    addVoter,
+    removeVoter,
+    removeLeader,
   },
   sendFailed: "off",
   bounds: {
@@ -43,7 +47,10 @@ export const options: NodeOptions = {
       isOptional: true,
       about: "which order goroutines take within an input",
     },
-    ...{ outside, reads, preVote, recovers },
+    outside,
+    reads,
+    preVote,
+    recovers,
   },
   settings: (at) => {
     const { voters, showsMembers, hasPreVote } = featuresAt(at);

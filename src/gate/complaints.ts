@@ -2,7 +2,7 @@
 
 import { NO_REASON } from "../model/violation.ts";
 import { shortfallOf } from "../verdict/proof.ts";
-import { endAt, lacksAnswer } from "../verdict/run.ts";
+import { endAt, lacksAnswer, type Run } from "../verdict/run.ts";
 import type { Gate } from "./gates.ts";
 import { mutantResultOf } from "./mutants.ts";
 import type { SuiteOutcome } from "./outcome.ts";
@@ -37,46 +37,46 @@ export interface Complaint {
 
 /** All complaints, the most severe first. Those of one rule are in the order of the runs. */
 export function complaintsOf({ runs, mutants, failures }: SuiteOutcome): Complaint[] {
-  const complaints: Complaint[] = failures.map(({ gate, run, message }) => ({
-    rule: gate,
-    run,
-    property: null,
-    message,
-  }));
-  for (const [i, { failure, verdict, expected, limit, properties, proof }] of runs.entries()) {
-    const add = (rule: Rule, message: string, property: string | null = null): void => {
-      complaints.push({ rule, run: i, property, message });
-    };
-    if (failure !== null) {
-      add("failure", failure.step === null ? failure.message : `${failure.message} (at ${failure.step})`);
-    } else if (verdict === "inconclusive" && proof !== undefined && limit === null) {
-      add(
-        proof.verdict === "refused" ? "failure" : "inconclusive",
-        shortfallOf(proof),
-        proof.counterexample?.name,
-      );
-    } else if (lacksAnswer(runs[i]!)) {
-      add("inconclusive", endAt(limit));
-    }
-    if (expected === "violated") continue;
-    for (const { name, verdict: answer, why } of properties) {
-      if (answer === "violated") add("violated", why ?? NO_REASON, name);
-    }
-  }
-  for (const { mutant, runs: tries } of mutants) {
-    for (const { run } of tries) {
-      const fate = mutantResultOf(run);
-      if (fate !== "failed" && fate !== "inconclusive") continue;
-      const message = run.failure?.message ?? endAt(run.limit);
-      const rule = fate === "failed" ? "failure" : "inconclusive";
-      complaints.push({
-        rule,
-        run: null,
-        property: null,
-        message: `mutant ${mutant.model.name}: ${message}`,
-      });
-    }
-  }
   const order = Object.keys(RULES);
-  return complaints.sort((a, b) => order.indexOf(a.rule) - order.indexOf(b.rule));
+  return [
+    ...failures.map(({ gate, run, message }) => complaint(gate, run, message)),
+    ...runs.flatMap((run, i) => [...aboutEnding(run, i), ...aboutProperties(run, i)]),
+    ...mutants.flatMap(({ mutant, runs }) => runs.flatMap(({ run }) => aboutMutant(mutant.model.name, run))),
+  ].sort((a, b) => order.indexOf(a.rule) - order.indexOf(b.rule));
+}
+
+function complaint(
+  rule: Rule,
+  run: number | null,
+  message: string,
+  property: string | null = null,
+): Complaint {
+  return { rule, run, property, message };
+}
+
+function aboutEnding(run: Run, index: number): Complaint[] {
+  const { failure, verdict, limit, proof } = run;
+  if (failure !== null) {
+    const { message, step } = failure;
+    return [complaint("failure", index, step === null ? message : `${message} (at ${step})`)];
+  }
+  if (verdict === "inconclusive" && proof !== undefined && limit === null) {
+    const rule = proof.verdict === "refused" ? "failure" : "inconclusive";
+    return [complaint(rule, index, shortfallOf(proof), proof.counterexample?.name)];
+  }
+  return lacksAnswer(run) ? [complaint("inconclusive", index, endAt(limit))] : [];
+}
+
+function aboutProperties({ expected, properties }: Run, index: number): Complaint[] {
+  if (expected === "violated") return [];
+  return properties
+    .filter(({ verdict }) => verdict === "violated")
+    .map(({ name, why }) => complaint("violated", index, why ?? NO_REASON, name));
+}
+
+function aboutMutant(name: string, run: Run): Complaint[] {
+  const result = mutantResultOf(run);
+  if (result !== "failed" && result !== "inconclusive") return [];
+  const message = `mutant ${name}: ${run.failure?.message ?? endAt(run.limit)}`;
+  return [complaint(result === "failed" ? "failure" : "inconclusive", null, message)];
 }

@@ -3,7 +3,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { join, kindOf, noField, show } from "../schema/drafts/errors.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
-import { without } from "../schema/plain/without.ts";
 import { CellsPlace, elementPath, RowsPlace } from "../schema/types/array.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { SetPlace } from "../schema/types/set.ts";
@@ -13,7 +12,12 @@ import { SetPlace } from "../schema/types/set.ts";
  * any order, or a `Set`.
  * @throws TypeError if something is seen that the state does not have
  */
-export function differenceOf(type: AnyType, expected: unknown, seen: unknown, path = ""): string | undefined {
+export function differenceOf(type: AnyType, expected: unknown, seen: unknown): string | undefined {
+  const [first] = differencesOf(type, expected, seen, "");
+  return first;
+}
+
+function* differencesOf(type: AnyType, expected: unknown, seen: unknown, path: string): Generator<string> {
   const where = path || "what is observed";
   if (type instanceof RecordPlace) {
     if (typeof seen !== "object" || seen === null) {
@@ -24,34 +28,23 @@ export function differenceOf(type: AnyType, expected: unknown, seen: unknown, pa
       const field = type.fields.find(([known]) => known === name)?.[1];
       if (field === undefined)
         throw noField(path, name, path ? "the record" : "the model's state", type.names);
-      const inner = (expected as { readonly [field: string]: unknown })[name];
-      const difference = differenceOf(field, inner, value, join(path, name));
-      if (difference !== undefined) return difference;
+      yield* differencesOf(field, Reflect.get(expected as object, name), value, join(path, name));
     }
-    return undefined;
-  }
-  if (type instanceof RowsPlace || type instanceof CellsPlace) {
+  } else if (type instanceof RowsPlace || type instanceof CellsPlace) {
     const element = type instanceof RowsPlace ? type.row : type.item;
     const elements = expected as readonly unknown[];
     if (!Array.isArray(seen) || seen.length !== elements.length)
-      return differ(where, `${elements.length} elements`, seen);
-    for (const [i, value] of seen.entries()) {
-      const difference = differenceOf(element, elements[i], value, elementPath(path, type.index, i));
-      if (difference !== undefined) return difference;
-    }
-    return undefined;
-  }
-  if (type instanceof SetPlace && (seen instanceof Set || Array.isArray(seen))) {
-    const [inModel, inSystem] = [expected as readonly unknown[], [...seen]].map((elements) =>
-      elements.map((element) => JSON.stringify(element)),
-    );
-    const isSame = [without(inModel!, inSystem!), without(inSystem!, inModel!)].every(
-      ({ length }) => length === 0,
-    );
-    return isSame ? undefined : differ(where, type.print(expected as never), [...seen]);
-  }
-  return isDeepStrictEqual(expected, seen ?? null) ? undefined : differ(where, type.print(expected), seen);
+      return yield differ(where, `${elements.length} elements`, seen);
+    for (const [i, value] of seen.entries())
+      yield* differencesOf(element, elements[i], value, elementPath(path, type.index, i));
+  } else if (type instanceof SetPlace && (seen instanceof Set || Array.isArray(seen))) {
+    if (!isDeepStrictEqual(sortedTexts(expected as unknown[]), sortedTexts(seen)))
+      yield differ(where, type.print(expected as never), [...seen]);
+  } else if (!isDeepStrictEqual(expected, seen ?? null)) yield differ(where, type.print(expected), seen);
 }
+
+const sortedTexts = (elements: Iterable<unknown>): string[] =>
+  Array.from(elements, (element) => JSON.stringify(element)).sort();
 
 /** Whether something is seen that {@link differenceOf} compares, and not only records without fields. */
 export function hasValues(type: AnyType, seen: unknown): boolean {

@@ -14,56 +14,81 @@ const MAX_LINES = 12;
 
 /** @param target the model the trace was run on, as it was named. */
 export function replayText(
-  { outcome, step, why, refusal, difference }: Replay,
-  { property, bounds, faults, trace }: TraceDocument,
+  replay: Replay,
+  document: TraceDocument,
   { target, paint }: { target: string; paint: Painter },
 ): string {
-  const isRun = isJustRun({ property });
-  const isWitness = property.verdict === "holds" && !isRun;
-  const all = trace.steps.length;
+  const { bounds, faults } = document;
   const where = `${paint.strong(printable(target))}${configuration({ bounds, faults })}`;
-  const name = printable(property.name);
-  const lines: string[] = [];
-  if (outcome === "fails") {
-    const [reason, ...more] = printableLines(shownReason(why, { trace }) ?? "");
-    const early = step !== null && step < all ? ` already at step ${step} of ${all}` : ` at step ${step}`;
-    if (isWitness)
-      lines.push(`${paint.good("still a witness")} of ${name}: ${where}, after ${plural(all, "step")}`);
-    else
-      lines.push(
-        `${paint.bad("still fails")}: ${where},${early}`,
-        `  ${paint.bad(name)}: ${reason}`,
-        ...more.map((line) => `    ${line}`),
-        ...(trace.first.isAssumed
-          ? [`  not inductive: ${printable(unshownBy(trace, property.name))}`, `  ${ASSUMPTION}`]
-          : []),
-      );
-  } else if (outcome === "holds") {
-    const what = isRun ? "can be followed" : isWitness ? "no longer a witness" : "no longer fails";
-    lines.push(
-      `${paint[isWitness ? "doubtful" : "good"](what)}: ${where}`,
-      `  ${all === 1 ? "its step" : `all ${all} steps`} can be taken, ${why === null ? `and ${name} ${isWitness ? "is not seen at the end" : "holds in each"}` : `but ${printable(why)}`}`,
-    );
-  } else {
-    lines.push(
-      `${paint.doubtful("diverges")}: ${where}, at step ${step} of ${all}`,
-      ...(trace.first.isAssumed && step === 0
-        ? ["the model's conjuncts or types now exclude the assumed state"]
-        : refusalLines(refusal!)
-      ).map((line) => `  ${line}`),
-    );
-  }
-  if (difference !== null) {
-    lines.push(
-      difference.step === 0
-        ? "  the first state differs:"
-        : `  from step ${difference.step} on, the states differ:`,
-      ...(difference.fields.length === 0
-        ? ["    in a way that does not show when they are printed"]
-        : cut(difference.fields).map((line) => `    ${line}`)),
-    );
-  }
-  return `${lines.join("\n")}\n`;
+  const linesOf = { fails: failingLines, holds: holdingLines, diverges: divergingLines }[replay.outcome];
+  return `${[...linesOf(replay, document, { where, paint }), ...differenceLines(replay)].join("\n")}\n`;
+}
+
+interface Heading {
+  /** The model and its bounds. */
+  readonly where: string;
+  readonly paint: Painter;
+}
+
+const isWitness = (property: TraceDocument["property"]): boolean =>
+  property.verdict === "holds" && !isJustRun({ property });
+
+function failingLines(
+  { step, why }: Replay,
+  { property, trace }: TraceDocument,
+  { where, paint }: Heading,
+): string[] {
+  const [name, all] = [printable(property.name), trace.steps.length];
+  if (isWitness(property))
+    return [`${paint.good("still a witness")} of ${name}: ${where}, after ${plural(all, "step")}`];
+  const [reason, ...more] = printableLines(shownReason(why, { trace }) ?? "");
+  const when = step !== null && step < all ? `already at step ${step} of ${all}` : `at step ${step}`;
+  return [
+    `${paint.bad("still fails")}: ${where}, ${when}`,
+    `  ${paint.bad(name)}: ${reason}`,
+    ...more.map((line) => `    ${line}`),
+    ...(trace.first.isAssumed
+      ? [`  not inductive: ${printable(unshownBy(trace, property.name))}`, `  ${ASSUMPTION}`]
+      : []),
+  ];
+}
+
+function holdingLines(
+  { why }: Replay,
+  { property, trace }: TraceDocument,
+  { where, paint }: Heading,
+): string[] {
+  const [verdict, finding] = isWitness(property)
+    ? [paint.doubtful("no longer a witness"), "is not seen at the end"]
+    : [paint.good(isJustRun({ property }) ? "can be followed" : "no longer fails"), "holds in each"];
+  const steps = trace.steps.length === 1 ? "its step" : `all ${trace.steps.length} steps`;
+  const rest = why === null ? `and ${printable(property.name)} ${finding}` : `but ${printable(why)}`;
+  return [`${verdict}: ${where}`, `  ${steps} can be taken, ${rest}`];
+}
+
+function divergingLines(
+  { step, refusal }: Replay,
+  { trace }: TraceDocument,
+  { where, paint }: Heading,
+): string[] {
+  const reason =
+    trace.first.isAssumed && step === 0
+      ? ["the model's conjuncts or types now exclude the assumed state"]
+      : refusalLines(refusal!);
+  return [
+    `${paint.doubtful("diverges")}: ${where}, at step ${step} of ${trace.steps.length}`,
+    ...reason.map((line) => `  ${line}`),
+  ];
+}
+
+function differenceLines({ difference }: Replay): string[] {
+  if (difference === null) return [];
+  const { step, fields } = difference;
+  const shown = fields.length === 0 ? ["in a way that does not show when they are printed"] : cut(fields);
+  return [
+    step === 0 ? "  the first state differs:" : `  from step ${step} on, the states differ:`,
+    ...shown.map((line) => `    ${line}`),
+  ];
 }
 
 /** Why a step cannot be taken, followed by what its guard read or by the available choices. */

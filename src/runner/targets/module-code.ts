@@ -74,26 +74,32 @@ const leaveOut = (hasWorkspace: boolean, names: ExternalNames): Plugin => ({
   setup(build) {
     build.onResolve({ filter: /^/ }, async ({ path, importer, kind, resolveDir, pluginData }) => {
       if (kind === "entry-point" || pluginData === leaveOut) return undefined;
-      const external = (name: string) => {
-        entry(names, importer, () => []).push([path, name]);
-        return { path: name, external: true };
-      };
-      const isUrl = path.startsWith("file:");
-      const isLocal = isUrl || /^[./]/.test(path);
-      const named = isUrl ? fileURLToPath(path) : resolve(resolveDir, path);
-      const engine = engineFiles.has(path) ? path : engineNameOf(named);
-      if (engine !== undefined) return external(engine);
-      if (isLocal && !named.includes(NODE_MODULES)) return isUrl ? { path: named } : undefined;
-      const found = isUrl
-        ? named
-        : (await build.resolve(path, { kind, resolveDir, pluginData: leaveOut })).path;
-      if (found.includes(NODE_MODULES)) return external(versioned(found));
-      // A package of the workspace, or an alias, is the user's own code: it changes without a new version.
-      const isOwn = isLocal || (hasWorkspace && isAbsolute(found) && !isEngineFile(found));
-      return isOwn ? undefined : external(path);
+      const find = async () => (await build.resolve(path, { kind, resolveDir, pluginData: leaveOut })).path;
+      const name = await externalNameOf(path, { resolveDir, hasWorkspace, find });
+      if (name === undefined) return path.startsWith("file:") ? { path: fileURLToPath(path) } : undefined;
+      entry(names, importer, () => []).push([path, name]);
+      return { path: name, external: true };
     });
   },
 });
+
+/** What stands for an import of the engine or of a package; `undefined` if it is the user's own code. */
+async function externalNameOf(
+  path: string,
+  { resolveDir, hasWorkspace, find }: { resolveDir: string; hasWorkspace: boolean; find(): Promise<string> },
+): Promise<string | undefined> {
+  const isUrl = path.startsWith("file:");
+  const isLocal = isUrl || /^[./]/.test(path);
+  const named = isUrl ? fileURLToPath(path) : resolve(resolveDir, path);
+  const engine = engineFiles.has(path) ? path : engineNameOf(named);
+  if (engine !== undefined) return engine;
+  if (isLocal && !named.includes(NODE_MODULES)) return undefined;
+  const found = isUrl ? named : await find();
+  if (found.includes(NODE_MODULES)) return versioned(found);
+  // A package of the workspace, or an alias, is the user's own code: it changes without a new version.
+  const isOwn = isLocal || (hasWorkspace && isAbsolute(found) && !isEngineFile(found));
+  return isOwn ? undefined : path;
+}
 
 const NODE_MODULES = `${sep}node_modules${sep}`;
 
