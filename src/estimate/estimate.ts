@@ -75,14 +75,14 @@ export function estimateCost(instance: Instance, options: EstimateOptions): Cost
     return { ...known, isExact: true, measured: [], ...costs(exactly(cost.states), [cost]) };
   const runs = smallerRuns(instance, sizes, { ...options, deadline });
   const found = extrapolate(pointOf(sizes), (at) => runs.get(at.join())?.states);
-  const [low, high] = [cost.states, mostStates(instance)];
+  const [low, high] = [cost.states, maxStates(instance)];
   const states = found === undefined || found < low ? undefined : { value: Math.min(found, high), low, high };
   const measured = [...runs.values()].sort((a, b) => a.states - b.states);
   return { ...known, isExact: false, measured, ...costs(states, [...measured, cost]) };
 }
 
 /** The number of states that the types can represent. It is a finite number for JSON. */
-function mostStates({ root, address, words }: Instance): number {
+function maxStates({ root, address, words }: Instance): number {
   const mask = new Int32Array(words);
   root.mark(mask, address);
   return Math.min(MAX_STATES, 2 ** mask.reduce((bits, word) => bits + bitCount(word), 0));

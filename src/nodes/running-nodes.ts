@@ -124,8 +124,8 @@ export class RunningNodes implements BlackBox {
       if (asymmetry !== undefined) return !this.forgoSymmetry(asymmetry);
     }
     const { copies, network } = this.#world;
-    const mostTimes = Math.max(1 + copies, ...budgets.map(([, most]) => most));
-    yield* verifyCalls(calls, all, { mostTimes, keepsMessages: network === "messages" });
+    const maxTimes = Math.max(1 + copies, ...budgets.map(([, most]) => most));
+    yield* verifyCalls(calls, all, { maxTimes, keepsMessages: network === "messages" });
     return true;
   }
 

@@ -323,7 +323,7 @@ export class Prover {
   async #at<T>(
     instance: Instance,
     use: (size: SmallSize) => Promise<T>,
-    mostSteps = WRITING.refute,
+    maxSteps = WRITING.refute,
   ): Promise<T | undefined> {
     const { scope, pace, instance: first } = this.#task;
     const isAtLeast = (other: Instance): boolean =>
@@ -331,10 +331,10 @@ export class Prover {
     const isFirst = scope.free.every((name) => instance.bounds[name] === first.bounds[name]);
     if (!isFirst && this.#large.some(isAtLeast)) return undefined;
     try {
-      const setting = { ...this.#task, mostSteps, unlimited: this.#all!.unlimited };
+      const setting = { ...this.#task, maxSteps, unlimited: this.#all!.unlimited };
       const size = (isFirst && this.#first) || (await pace.run(() => new SmallSize(instance, setting)));
       if (isFirst) this.#first = size;
-      if (mostSteps === WRITING.refute && (await pace.run(() => size.isLarge))) this.#large.push(instance);
+      if (maxSteps === WRITING.refute && (await pace.run(() => size.isLarge))) this.#large.push(instance);
       return await use(size);
     } catch (error) {
       if (!(error instanceof TooLarge)) throw error;

@@ -59,7 +59,7 @@ export class EagerWalker extends Walker {
       state: walked.subarray(i * words, (i + 1) * words),
       depth: i,
     }));
-    this.#audit!.auditVisited({ count, states: () => states, mostWork: WHOLE_WORK, sampleMilliseconds: 0 });
+    this.#audit!.auditVisited({ count, states: () => states, maxWork: WHOLE_WORK, sampleMilliseconds: 0 });
     this.#audit!.auditNoted();
   }
 

@@ -110,5 +110,5 @@ function readReporter({ text, folder, by }: Asked): { kind: string; file: string
 /** The size limit also covers what other steps of the job have written to the file. */
 function appendSummary(file: string, report: PipelineReport): void {
   const taken = existsSync(file) ? statSync(file).size : 0;
-  appendFileSync(file, markdownSummary(report, { mostBytes: SUMMARY_BYTES - taken }));
+  appendFileSync(file, markdownSummary(report, { maxBytes: SUMMARY_BYTES - taken }));
 }

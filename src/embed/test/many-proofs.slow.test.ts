@@ -21,12 +21,12 @@ const tiny = model({
 });
 
 const results = [];
-let mostBytes = 0;
+let maxBytes = 0;
 for (let i = 0; i < 14; i++) {
   results.push(await prove(tiny, { solver: "./undecided", workers: 1 }));
-  mostBytes = Math.max(mostBytes, process.memoryUsage().arrayBuffers);
+  maxBytes = Math.max(maxBytes, process.memoryUsage().arrayBuffers);
 }
-console.log(JSON.stringify({ failures: results.flatMap(({ failure }) => failure ?? []), mostBytes }));
+console.log(JSON.stringify({ failures: results.flatMap(({ failure }) => failure ?? []), maxBytes }));
 `;
 
 const SOLVER =
@@ -37,7 +37,7 @@ test("many proofs in one process give back what they reserve, so each can start 
   chmodSync(join(cwd, "undecided"), 0o755);
   const env = { ...process.env, XDG_CACHE_HOME: folder() };
   const printed = execFileSync(process.execPath, ["proofs.mjs"], { cwd, env, encoding: "utf8" });
-  const { failures, mostBytes } = JSON.parse(printed);
+  const { failures, maxBytes } = JSON.parse(printed);
   expect(failures).toEqual([]);
-  expect(mostBytes).toBeLessThan(totalmem() / 4);
+  expect(maxBytes).toBeLessThan(totalmem() / 4);
 });

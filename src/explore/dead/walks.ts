@@ -44,15 +44,15 @@ const MAX_FIRST_STATES = 200;
 export function gatherEvidence(
   map: StateMap,
   properties: readonly string[],
-  mostStates = MAX_STATES,
+  maxStates = MAX_STATES,
   patience = PATIENCE_MILLISECONDS,
 ): Evidence {
   try {
-    return new Walks(map, properties, patience).take(mostStates);
+    return new Walks(map, properties, patience).take(maxStates);
   } catch (error) {
     if (!(error instanceof Unforeseen)) throw error;
     map.instance.accessPatterns[error.pattern] = true;
-    return gatherEvidence(map, properties, mostStates, patience);
+    return gatherEvidence(map, properties, maxStates, patience);
   }
 }
 
@@ -83,10 +83,10 @@ class Walks {
     this.#lookNumbers = new Interner(instance.words);
   }
 
-  take(mostStates: number): Evidence {
+  take(maxStates: number): Evidence {
     const [observer, states] = [this.#observer, this.#states];
     const first = firstStates(this.#map.instance, MAX_FIRST_STATES);
-    const goesOn = (): boolean => states.length < mostStates && observer.looks < MAX_READS;
+    const goesOn = (): boolean => states.length < maxStates && observer.looks < MAX_READS;
     const inTime = <T>(work: () => T): T => withinTime(this.#patience || Infinity, work);
     for (let walk = 0, inVain = 0; first.length > 0 && inVain < MAX_IN_VAIN && goesOn(); walk++) {
       const starts = walk % 2 === 0 || this.#novel.length === 0 ? first : this.#novel;

@@ -46,7 +46,7 @@ export const DiskControl = {
   /** Why the file takes no more states: the system's `errno`, which is negative, or {@link AT_LIMIT}. */
   failure: 3,
   /** The most states that memory has held before it was emptied. Their pages stay resident. */
-  mostHeld: 4,
+  peakHeld: 4,
   length: 5,
 } as const;
 

@@ -332,7 +332,7 @@ export function countStates({ control, disk }: Memory): number {
 /** Bytes that states and table really occupy, with the dictionaries of `interned` values. */
 export function bytesUsed(memory: Memory, interned: readonly InternedType<unknown>[] = []): number {
   const { control, disk, kept } = memory;
-  const held = disk ? Math.max(countHeld(disk), disk.control[DiskControl.mostHeld]!) : 0;
+  const held = disk ? Math.max(countHeld(disk), disk.control[DiskControl.peakHeld]!) : 0;
   const states = control[Control.blocks]! * bytesOfBlock(disk ? 0 : kept) + 4 * kept * held;
   const table = bytesOfTable(memory);
   const tuples = memory.tuples.reduce((sum, store) => sum + bytesOfTuples(store), 0);

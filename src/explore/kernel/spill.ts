@@ -133,7 +133,7 @@ export class Spill {
 
   #forgetAll(): void {
     const { control, lists, duplicates } = this.#disk;
-    control[DiskControl.mostHeld] = Math.max(control[DiskControl.mostHeld]!, countHeld(this.#disk));
+    control[DiskControl.peakHeld] = Math.max(control[DiskControl.peakHeld]!, countHeld(this.#disk));
     control[DiskControl.forgotten] = this.#memory.control[Control.blocks]!;
     lists.fill(0);
     duplicates.fill(0);

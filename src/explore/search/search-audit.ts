@@ -65,7 +65,7 @@ export class SearchAudit extends Audit {
         count: countStates(memory),
         states: () => visitedStates(memory),
         // Only "holds" rests on all states.
-        mostWork: isComplete ? auditWork : 0,
+        maxWork: isComplete ? auditWork : 0,
         sampleMilliseconds: Math.max(MIN_MILLISECONDS, SHARE * milliseconds),
       });
     this.auditNoted((wanted) => this.#requireSameAgain(wanted, isComplete && !isViolated));

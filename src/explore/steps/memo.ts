@@ -54,7 +54,7 @@ export class StateMemo<R> {
   #classes = new Interner(0);
   readonly #key: Int32Array;
   readonly #allRead: readonly Int32Array[];
-  readonly #mostBytes: number;
+  readonly #maxBytes: number;
   readonly #repeatCheck = new RepeatCheck();
   #answers: R[] = [];
   #growths = 0;
@@ -62,20 +62,20 @@ export class StateMemo<R> {
   /**
    * @param ask the function; it gets a draft of the state, and its words.
    * @param allRead masks to which the bits that `ask` reads are added.
-   * @param mostBytes the memory limit for keys; at the limit, the cache is cleared.
+   * @param maxBytes the memory limit for keys; at the limit, the cache is cleared.
    */
   constructor(
     instance: Instance,
     ask: (draft: unknown, words: Int32Array) => R,
     allRead: readonly Int32Array[] = [],
-    mostBytes: number = MAX_BYTES,
+    maxBytes: number = MAX_BYTES,
   ) {
     this.#view = viewsOf(instance).one;
     this.#ask = ask;
     this.#key = new Int32Array(instance.words);
     this.#mask = new Int32Array(instance.words);
     this.#allRead = allRead;
-    this.#mostBytes = mostBytes;
+    this.#maxBytes = maxBytes;
   }
 
   /** How often the cache was cleared, mostly because the mask grew. Each time, classes are numbered anew. */
@@ -93,7 +93,7 @@ export class StateMemo<R> {
       const known = this.#classes.size;
       const id = this.#classes.intern(this.#key);
       if (id < known) return id;
-      if (this.#classes.bytes > this.#mostBytes && known > 0) {
+      if (this.#classes.bytes > this.#maxBytes && known > 0) {
         this.forget();
         continue;
       }
@@ -139,7 +139,7 @@ export class PairMemo<R> {
   readonly #before: View;
   readonly #after: View;
   readonly #ask: AskPair<R>;
-  readonly #mostBytes: number;
+  readonly #maxBytes: number;
   /** The indices of the words in which the mask has bits, over both states. */
   #places: readonly number[] = [];
   #pairs = new Interner(0);
@@ -148,11 +148,11 @@ export class PairMemo<R> {
   readonly #repeatCheck = new RepeatCheck();
   #answers: R[] = [];
 
-  constructor(instance: Instance, ask: AskPair<R>, mostBytes: number = MAX_BYTES) {
+  constructor(instance: Instance, ask: AskPair<R>, maxBytes: number = MAX_BYTES) {
     this.#before = viewsOf(instance).one;
     this.#after = viewsOf(instance).other;
     this.#ask = ask;
-    this.#mostBytes = mostBytes;
+    this.#maxBytes = maxBytes;
     this.#key = new Int32Array(2 * instance.words);
     this.#mask = new Int32Array(2 * instance.words);
   }
@@ -168,7 +168,7 @@ export class PairMemo<R> {
       const known = this.#pairs.size;
       const id = this.#pairs.intern(this.#key);
       if (id < known) return this.#answers[id]!;
-      if (this.#pairs.bytes > this.#mostBytes && known > 0) {
+      if (this.#pairs.bytes > this.#maxBytes && known > 0) {
         this.forget();
         continue;
       }

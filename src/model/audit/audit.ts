@@ -38,7 +38,7 @@ export interface Visited {
   /** Yields each state once, in an order such that every prefix is spread over the whole run. */
   states(): Iterable<Reached>;
   /** All are audited if that takes at most this much {@link StateAudit.work}. */
-  readonly mostWork: number;
+  readonly maxWork: number;
   /** Otherwise, a sample is audited for this long. */
   readonly sampleMilliseconds: number;
 }
@@ -160,15 +160,14 @@ export class Audit {
   }
 
   /** @returns whether it has audited all states, and not only a sample */
-  #auditAll({ count, states, mostWork, sampleMilliseconds }: Visited): boolean {
+  #auditAll({ count, states, maxWork, sampleMilliseconds }: Visited): boolean {
     const audit = this.#begin();
     const [deadline, before] = [now() + sampleMilliseconds, audit.work];
     let audited = 0;
     for (const reached of states()) {
       const work = audit.work - before;
-      const isSample = work * count > mostWork * audited;
-      if (isSample && (audited >= MIN_STATES || work > MIN_SHARE * mostWork) && now() > deadline)
-        return false;
+      const isSample = work * count > maxWork * audited;
+      if (isSample && (audited >= MIN_STATES || work > MIN_SHARE * maxWork) && now() > deadline) return false;
       this.#audit(reached, this.#properties, this.#instance.transitions);
       audited++;
     }

@@ -47,7 +47,7 @@ export class StateAudit {
   /** Whether to rerun code that stores objects, to find constants. In a large run, the next state reveals them anyway. */
   repeatsStores = true;
   /** The work at which the current run is given up. */
-  #mostWork = Infinity;
+  #maxWork = Infinity;
   /** That of the latest run with the code's own objects. */
   #workOfOwn = 0;
   /** Whether a property is asked about two states. */
@@ -70,7 +70,7 @@ export class StateAudit {
     const withEquals = typesWithEquals(instance);
     const observer = (state: number): Observer => ({
       reading: () => {
-        if (++this.work > this.#mostWork) throw new RangeError("it does not end with other objects");
+        if (++this.work > this.#maxWork) throw new RangeError("it does not end with other objects");
       },
       part: (part) => {
         const hasOwn = this.constants.size > 0 || this.#sharing.hasStored;
@@ -300,7 +300,7 @@ export class StateAudit {
     this.#sharing = sharing;
     this.work += WORK_OF_RUN;
     const start = this.work;
-    this.#mostWork = identities === "own" ? Infinity : start + 2 * this.#workOfOwn + MAX_WORK_OF_RUN;
+    this.#maxWork = identities === "own" ? Infinity : start + 2 * this.#workOfOwn + MAX_WORK_OF_RUN;
     this.#stored.clear();
     alarm.error = undefined;
     try {
@@ -311,7 +311,7 @@ export class StateAudit {
       const first = takeError();
       return { sharing, thrown: thrown instanceof ActionError ? thrown : (first ?? thrown) };
     } finally {
-      this.#mostWork = Infinity;
+      this.#maxWork = Infinity;
       this.#sizes.take();
       if (identities === "own") {
         this.#workOfOwn = this.work - start;

@@ -80,7 +80,7 @@ describe("bounds and budgets", () => {
 
 describe("a fault", () => {
   /** The most times that each fault happens in a run of at most six steps. */
-  function mostFaults(faults: { readonly [name: string]: number }): { [fault: string]: number } {
+  function maxFaults(faults: { readonly [name: string]: number }): { [fault: string]: number } {
     const instance = instantiate(counter, {}, faults);
     const most: { [fault: string]: number } = {};
     const walk = (state: object, happened: { readonly [name: string]: number }, left: number): void => {
@@ -96,12 +96,12 @@ describe("a fault", () => {
   }
 
   test("happens as often as its budget allows, and no more", () => {
-    expect(mostFaults({})).toEqual({ lose: 2, jump: 1 });
-    expect(mostFaults({ lose: 1, jump: 3 })).toEqual({ lose: 1, jump: 3 });
+    expect(maxFaults({})).toEqual({ lose: 2, jump: 1 });
+    expect(maxFaults({ lose: 1, jump: 3 })).toEqual({ lose: 1, jump: 3 });
   });
 
   test("does not exist where its budget is 0", () => {
-    expect(mostFaults({ lose: 0 })).toEqual({ jump: 1 });
+    expect(maxFaults({ lose: 0 })).toEqual({ jump: 1 });
     const { root, transitions } = instantiate(counter, {}, { lose: 0, jump: 0 });
     expect(root.fields.map(([name]) => name)).toEqual(["count"]);
     expect(transitions.map(({ name }) => name)).toEqual(["up"]);

@@ -138,13 +138,13 @@ const escapesRules = ({ before, after }: Step): boolean =>
 
 /** The observer takes a change for committed once any node has committed that many entries, even of another branch. */
 function changesWhenOvertaken(changes: readonly Step[], reached: readonly Local[]): boolean {
-  const mostByTerm = new Map<number, number>();
+  const maxByTerm = new Map<number, number>();
   for (const one of changes.length > 0 ? reached : [])
-    mostByTerm.set(one.term ?? 1, Math.max(mostByTerm.get(one.term ?? 1) ?? 0, committedCount(one)));
+    maxByTerm.set(one.term ?? 1, Math.max(maxByTerm.get(one.term ?? 1) ?? 0, committedCount(one)));
   return changes.some(
     ({ after }) =>
       after.leads &&
-      [...mostByTerm].some(([term, most]) => term > (after.term ?? 1) && most >= lengthOf(after)),
+      [...maxByTerm].some(([term, most]) => term > (after.term ?? 1) && most >= lengthOf(after)),
   );
 }
 

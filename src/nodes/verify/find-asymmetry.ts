@@ -82,8 +82,8 @@ class Rotation {
       this.#pair(calls.down(node, {}), calls.down(this.#likeness.imageOf(node), {}));
   }
 
-  *compareCalls(mostNew: number): Generator<void, string | undefined> {
-    let left = mostNew;
+  *compareCalls(maxNew: number): Generator<void, string | undefined> {
+    let left = maxNew;
     for (const [i, [call, local]] of this.#queue.entries()) {
       if (i === MAX_PAIRS) break;
       const input = this.#imageOfInput(call.input, local);

@@ -29,7 +29,7 @@ type Test = readonly [history: readonly number[], call: Call];
 
 interface Repeats {
   /** How often the bounds let a run give one input. */
-  readonly mostTimes: number;
+  readonly maxTimes: number;
   /** Whether the network can deliver a message again and again. */
   readonly keepsMessages: boolean;
 }
@@ -41,12 +41,12 @@ interface Repeats {
 export function* verifyCalls(
   calls: Calls,
   all: readonly Call[],
-  { mostTimes, keepsMessages }: Repeats,
+  { maxTimes, keepsMessages }: Repeats,
 ): Generator<void, void> {
   const graph = new CallGraph(calls, all);
   const isFew = all.length <= FEW_CALLS;
   const { idling, walking, repeating } = isFew ? RUNS.few : RUNS.many;
-  const times = Math.max(mostTimes, ...IDLE_TIMES);
+  const times = Math.max(maxTimes, ...IDLE_TIMES);
   const { isDeterministic } = calls.nodes.host;
   const walks = graph.walking(times, Math.min(walking, WALK_LENGTH * all.length));
   const suites = [

@@ -35,7 +35,7 @@ export interface SmallSetting extends Setting {
   /** The parts of the state whose lack of room is only a limit of this size, and no error. */
   readonly unlimited: readonly string[];
   /** The most steps for writing out the claims, or those about one action. */
-  readonly mostSteps: number;
+  readonly maxSteps: number;
 }
 
 /** A state and parameters with which the code takes the branches that have these keys. */
@@ -87,7 +87,7 @@ export class SmallSize {
 
   #writtenOut<T>(code: () => T): T {
     try {
-      const result = withinSteps(this.#setting.mostSteps, code);
+      const result = withinSteps(this.#setting.maxSteps, code);
       if (result !== undefined) return result;
     } catch (error) {
       if (!(error instanceof Unprovable)) throw error;

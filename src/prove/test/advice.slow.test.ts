@@ -73,7 +73,7 @@ describe("an open obligation", () => {
         invariant: { a: (s) => s.a === 0, b: (s) => s.b === 0, d: (s) => s.d === 1, c: (s) => s.c === 0 }`,
     );
     const lacking = await withQueries((queries) => {
-      const setting = { ...settingOf(instance, queries), unlimited: [], mostSteps: Infinity };
+      const setting = { ...settingOf(instance, queries), unlimited: [], maxSteps: Infinity };
       return new SmallSize(instance, setting).lackedBy(obligation, PLAIN.steps);
     });
     expect(lacking).toEqual(["b"]);
@@ -121,6 +121,6 @@ test("the search for a bad first state ends where init has billions of choices",
       }),
     ),
   );
-  const size = new SmallSize(instance, { ...settingOf(instance), unlimited: [], mostSteps: Infinity });
+  const size = new SmallSize(instance, { ...settingOf(instance), unlimited: [], maxSteps: Infinity });
   expect(await size.refuteObligations([{ name: "init" } as Obligation], 0)).toBeUndefined();
 });

@@ -13,13 +13,13 @@ import { type PipelineReport, runTitle } from "./pipeline-report.ts";
 
 export interface MarkdownOptions {
   /** The size limit. Sections beyond it are left out, with a note. */
-  readonly mostBytes?: number;
+  readonly maxBytes?: number;
 }
 
 /** A headline, a table of the runs, and a section for each complaint. */
 export function markdownSummary(
   report: PipelineReport,
-  { mostBytes = Infinity }: MarkdownOptions = {},
+  { maxBytes = Infinity }: MarkdownOptions = {},
 ): string {
   const { outcome } = report;
   const complaints = complaintsOf(outcome);
@@ -33,11 +33,11 @@ export function markdownSummary(
   let left = 0;
   const note = (): string => `\n${plural(left, "part")} left out: there is no room for more here.\n`;
   for (const part of sections.filter((part) => part !== "")) {
-    if (left > 0 || Buffer.byteLength(text + part) + 100 > mostBytes) left++;
+    if (left > 0 || Buffer.byteLength(text + part) + 100 > maxBytes) left++;
     else text += part;
   }
   const whole = left > 0 ? text + note() : text;
-  return Buffer.byteLength(whole) <= mostBytes ? whole : "";
+  return Buffer.byteLength(whole) <= maxBytes ? whole : "";
 }
 
 function headline(exitCode: number, complaints: readonly Complaint[]): string {

@@ -9,26 +9,26 @@ const SAMPLE_BYTES = 1000;
  * Decodes UTF-8 or UTF-16, gzipped or not, and drops a byte-order mark.
  * @throws Error that says why the bytes are not text
  */
-export function decodeText(bytes: Uint8Array, { mostBytes }: { readonly mostBytes: number }): string {
-  if (bytes[0] === 0x1f && bytes[1] === 0x8b) return decodeText(unpacked(bytes, mostBytes), { mostBytes });
+export function decodeText(bytes: Uint8Array, { maxBytes }: { readonly maxBytes: number }): string {
+  if (bytes[0] === 0x1f && bytes[1] === 0x8b) return decodeText(unpacked(bytes, maxBytes), { maxBytes });
   const encoding = encodingOf(bytes);
   if (encoding !== "utf-8") return new TextDecoder(encoding).decode(bytes);
   if (!isUtf8(bytes)) throw new Error(`line ${firstOther(bytes)} is not UTF-8`);
   return new TextDecoder().decode(bytes);
 }
 
-function unpacked(bytes: Uint8Array, mostBytes: number): Uint8Array {
+function unpacked(bytes: Uint8Array, maxBytes: number): Uint8Array {
   try {
-    return gunzipSync(bytes, { maxOutputLength: mostBytes });
+    return gunzipSync(bytes, { maxOutputLength: maxBytes });
   } catch (error) {
     const isLarge = (error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE";
-    throw new Error(isLarge ? tooLarge(mostBytes) : "it cannot be unpacked: it is cut or damaged");
+    throw new Error(isLarge ? tooLarge(maxBytes) : "it cannot be unpacked: it is cut or damaged");
   }
 }
 
-/** The message for a file that exceeds `mostBytes`. */
-export function tooLarge(mostBytes: number): string {
-  return `it has more than ${mostBytes / 2 ** 20} MiB`;
+/** The message for a file that exceeds `maxBytes`. */
+export function tooLarge(maxBytes: number): string {
+  return `it has more than ${maxBytes / 2 ** 20} MiB`;
 }
 
 /** Detects the encoding by the byte-order mark, or else by the zero byte that UTF-16 has in each common character. */

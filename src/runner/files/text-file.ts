@@ -25,7 +25,7 @@ export function readText(path: string): string {
 export function textOf(bytes: Uint8Array, path: string): string {
   try {
     if (bytes.length > LARGEST_TEXT_BYTES) throw new Error(tooLarge(LARGEST_TEXT_BYTES));
-    return decodeText(bytes, { mostBytes: LARGEST_TEXT_BYTES });
+    return decodeText(bytes, { maxBytes: LARGEST_TEXT_BYTES });
   } catch (error) {
     throw new UsageError(`${path}: it cannot be read (${(error as Error).message})`);
   }

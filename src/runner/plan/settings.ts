@@ -2,7 +2,7 @@
 
 import { availableParallelism } from "node:os";
 import type { Assignments } from "../../model/assignments.ts";
-import { mostThreads } from "../../schema/plain/address-space.ts";
+import { maxThreads } from "../../schema/plain/address-space.ts";
 import type { StrategyName } from "../../simulate/strategy.ts";
 import type { Ranges } from "../../sweep/summary.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";
@@ -107,7 +107,7 @@ export function usableWorkers(asked: number | undefined): number {
   const cores = availableParallelism();
   if (asked !== undefined && asked > cores)
     remark(`${asked} workers are asked for and ${cores} cores are available: ${cores} workers are used`);
-  return Math.min(asked ?? cores, cores, mostThreads());
+  return Math.min(asked ?? cores, cores, maxThreads());
 }
 
 export interface ProofSettings {

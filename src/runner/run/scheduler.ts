@@ -65,7 +65,7 @@ class Scheduler {
   readonly #waiting: number[];
   readonly #running = new Map<number, Running>();
   readonly #answers = new Map<number, () => Run>();
-  #mostAtOnce: number;
+  #maxAtOnce: number;
   /** The memory of finished runs that may not have been collected yet. */
   #leftBytes = 0;
 
@@ -73,7 +73,7 @@ class Scheduler {
     this.#jobs = jobs;
     this.#options = options;
     this.#waiting = [...jobs.keys()];
-    this.#mostAtOnce = options.isSequential || isConfined() ? 1 : Math.min(options.workers, jobs.length);
+    this.#maxAtOnce = options.isSequential || isConfined() ? 1 : Math.min(options.workers, jobs.length);
     this.#fill();
   }
 
@@ -90,9 +90,9 @@ class Scheduler {
   /** Starts jobs while cores are free, and gives the remaining cores to running jobs. */
   #fill(): void {
     const { signal, workers } = this.#options;
-    while (!signal.aborted && this.#waiting.length > 0 && this.#running.size < this.#mostAtOnce)
+    while (!signal.aborted && this.#waiting.length > 0 && this.#running.size < this.#maxAtOnce)
       this.#begin(this.#waiting.shift()!);
-    const isLeft = this.#waiting.length === 0 || this.#mostAtOnce === 1;
+    const isLeft = this.#waiting.length === 0 || this.#maxAtOnce === 1;
     if (isLeft && this.#running.size * 2 <= workers)
       for (const { admitOthers } of this.#running.values()) admitOthers();
   }
@@ -100,14 +100,14 @@ class Scheduler {
   #begin(i: number): void {
     const { signal, maxBytes } = this.#options;
     this.#answers.delete(i);
-    const isAlone = this.#mostAtOnce === 1;
+    const isAlone = this.#maxAtOnce === 1;
     let admitOthers = (): void => {};
     const others = new Promise<void>((resolve) => {
       admitOthers = resolve;
     });
     const share = isAlone
       ? { others: undefined, maxBytes: Infinity }
-      : { others, maxBytes: maxBytes / this.#mostAtOnce };
+      : { others, maxBytes: maxBytes / this.#maxAtOnce };
     this.#running.set(i, { admitOthers, ended: this.#carryOut(i, { signal, ...share }) });
   }
 
@@ -121,7 +121,7 @@ class Scheduler {
       if (run.limit === "memory" && resources.maxBytes < Infinity) {
         this.#leftBytes = Infinity;
         this.#waiting.unshift(i);
-        this.#mostAtOnce = 1;
+        this.#maxAtOnce = 1;
       }
     } catch (error) {
       this.#leftBytes = Infinity;

@@ -26,13 +26,13 @@ export function reservableBytes(): number {
   const free = addressSpace() - 1024 * (figureIn("status", /^VmSize:\s+(\d+)/m) ?? 0);
   const left = Math.max(
     free / 8,
-    free - SPARE_BYTES - Math.min(availableParallelism(), mostThreads()) * THREAD_BYTES,
+    free - SPARE_BYTES - Math.min(availableParallelism(), maxThreads()) * THREAD_BYTES,
   );
   return Math.max(MIN_BYTES, Math.floor(left / RESERVED_PER_BYTE));
 }
 
 /** The most threads that have room beside a search. */
-export const mostThreads = (): number => Math.max(1, Math.floor(addressSpace() / 3 / THREAD_BYTES));
+export const maxThreads = (): number => Math.max(1, Math.floor(addressSpace() / 3 / THREAD_BYTES));
 
 function figureIn(file: string, pattern: RegExp): number | undefined {
   try {

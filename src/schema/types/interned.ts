@@ -16,7 +16,7 @@ import { isSame, isSameData } from "../plain/same.ts";
 import type { NodeType } from "./values.ts";
 
 /** The total length of JSON text that one dictionary can hold, in characters. */
-const mostText = (): number => Math.min(2 ** 28, Math.floor(addressSpace() / 512));
+const maxText = (): number => Math.min(2 ** 28, Math.floor(addressSpace() / 512));
 const LOCKED = 0;
 const COUNT = 1;
 const LENGTH = 2;
@@ -58,7 +58,7 @@ export class Dictionary {
   readonly #bytes: Buffer;
 
   /** @param characters the maximum total length of the texts */
-  constructor(capacity: number, buffer?: SharedArrayBuffer, characters: number = mostText()) {
+  constructor(capacity: number, buffer?: SharedArrayBuffer, characters: number = maxText()) {
     const slots = 2 ** Math.ceil(Math.log2(capacity * 2));
     const textStart = (HEADER + 2 * capacity + slots) * 4;
     this.buffer = buffer ?? new SharedArrayBuffer(textStart + characters * 2);

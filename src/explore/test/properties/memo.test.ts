@@ -55,11 +55,11 @@ describe("a kept answer", () => {
   });
 
   test("is right however little room there is to keep it", () => {
-    const property = fc.property(modelPlans, fc.constantFrom(0, 800, 2000), (plan, mostBytes) => {
+    const property = fc.property(modelPlans, fc.constantFrom(0, 800, 2000), (plan, maxBytes) => {
       const instance = instantiate(planned(plan));
       const asked = (state: unknown): number => ask(plan, plan.bad, state);
-      const single = new StateMemo(instance, asked, undefined, mostBytes);
-      const pair = new PairMemo(instance, (before, after) => 10 * asked(before) + asked(after), mostBytes);
+      const single = new StateMemo(instance, asked, undefined, maxBytes);
+      const pair = new PairMemo(instance, (before, after) => 10 * asked(before) + asked(after), maxBytes);
       for (const { before, after } of searchPlainly(instance).edges.slice(0, 300)) {
         const [was, is] = [before.state, after];
         const answers = [asked(look(instance, was)), asked(look(instance, is))] as const;

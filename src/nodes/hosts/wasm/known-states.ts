@@ -17,16 +17,16 @@ export class KnownStates {
   #root: KnownState = { state: undefined, next: new Map() };
   readonly #byDigest = new Map<string, KnownState>();
   readonly #keys = new WeakMap<Input, string>();
-  readonly #mostBytes: number;
+  readonly #maxBytes: number;
   #bytes = 0;
 
-  constructor(mostBytes: number) {
-    this.#mostBytes = mostBytes;
+  constructor(maxBytes: number) {
+    this.#maxBytes = maxBytes;
   }
 
   /** Where every history begins. If the limit has been passed, all states are forgotten first. */
   begin(): KnownState {
-    if (this.#bytes > this.#mostBytes) {
+    if (this.#bytes > this.#maxBytes) {
       this.#root = { state: undefined, next: new Map() };
       this.#byDigest.clear();
       this.#bytes = 0;

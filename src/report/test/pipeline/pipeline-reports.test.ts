@@ -206,10 +206,10 @@ describe("the Markdown summary", () => {
   });
 
   test("is never longer than there is room for, and says what it leaves out", () => {
-    for (const mostBytes of [0, 10, 200, 500, 1000, 3000]) {
-      expect(Buffer.byteLength(markdownSummary(illReport, { mostBytes }))).toBeLessThanOrEqual(mostBytes);
+    for (const maxBytes of [0, 10, 200, 500, 1000, 3000]) {
+      expect(Buffer.byteLength(markdownSummary(illReport, { maxBytes }))).toBeLessThanOrEqual(maxBytes);
     }
-    expect(markdownSummary(illReport, { mostBytes: 1500 })).toMatch(
+    expect(markdownSummary(illReport, { maxBytes: 1500 })).toMatch(
       /parts left out: there is no room for more here\.\n$/,
     );
   });

@@ -2,7 +2,7 @@ import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { decodeText } from "../../files/decode-text.ts";
 
-const most = { mostBytes: 1000 };
+const most = { maxBytes: 1000 };
 const text = '{"value": "é漢𝄞"}\r\n';
 
 describe("the text of a file", () => {
@@ -27,6 +27,6 @@ describe("the text of a file", () => {
     expect(() => decodeText(Buffer.from("a\nb\xe9", "latin1"), most)).toThrow("line 2 is not UTF-8");
     const packed = gzipSync("x".repeat(2000));
     expect(() => decodeText(packed.subarray(0, 20), most)).toThrow("it is cut or damaged");
-    expect(() => decodeText(packed, { mostBytes: 2 ** 20 / 1024 })).toThrow("it has more than");
+    expect(() => decodeText(packed, { maxBytes: 2 ** 20 / 1024 })).toThrow("it has more than");
   });
 });
