@@ -3,6 +3,7 @@
 import type { Assignments } from "../../model/assignments.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
 import { MAX_BUDGET } from "../../model/chosen-bounds.ts";
+import { foreignCodeIn } from "../../model/foreign-code.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { Model } from "../../model/model.ts";
 import { isFreeBound } from "../../prove/stages/scope.ts";
@@ -57,9 +58,15 @@ function kindOf(instance: Instance, name: string): Axis["kind"] {
   if (isRestriction) return "restriction";
   if (runsOut) return isOptional ? "feature" : "budget";
   if (min === max || isOptional) return "variant";
-  // To build a library at many bounds could start as many harnesses.
-  const isSize = blackBoxOf(instance) ? name === "nodes" : isFreeBound(instance, name);
-  return isSize ? "size" : "variant";
+  return isSize(instance, name) ? "size" : "variant";
+}
+
+/** A model is built at many bounds to find out. That would start a harness or a compiler for each, so those get a guess. */
+function isSize(instance: Instance, name: string): boolean {
+  if (blackBoxOf(instance)) return name === "nodes";
+  if (foreignCodeIn(instance.root).length === 0) return isFreeBound(instance, name);
+  const { isFree, min } = instance.model.bounds[name]!;
+  return isFree ?? min > 0;
 }
 
 /** The values of the axes that have only one. */
