@@ -37,6 +37,7 @@ const ALONE = [
   "prove/solver/z3-worker.js",
   "nodes/hosts/process/broker-process.js",
   "nodes/hosts/process/relay-worker.js",
+  "nodes/hosts/process/pipes.js",
   "embed/vitest.js",
 ];
 

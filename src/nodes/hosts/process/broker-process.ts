@@ -4,11 +4,12 @@
  */
 
 import { type ChildProcess, type IOType, spawn, spawnSync } from "node:child_process";
-import { rmSync } from "node:fs";
+import { closeSync, openSync, rmSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { createInterface } from "node:readline";
+import type { PipePaths } from "./pipes.ts";
 
-/** The first line on a connection to the broker. A second line, or the end of the connection, kills the program. */
+/** The first line on a connection to the broker. Once the program runs, another line or the end of the connection kills it. */
 export interface Launch {
   readonly command: readonly string[];
   readonly folder: string;
@@ -17,8 +18,14 @@ export interface Launch {
   readonly isTool?: boolean;
 }
 
-/** The broker's first line tells where to connect to the program's stdin and stdout, unless that is a tool. An ending is its last. */
-export type Notice = { readonly kind: "listening"; readonly address: string } | Ending;
+/**
+ * The broker's first line tells where the program's stdin and stdout are, unless that is a tool. The program starts on a connection
+ * to the socket, or on a line which says that the pipes are open. An ending is the broker's last line.
+ */
+export type Notice =
+  | { readonly kind: "listening"; readonly address: string }
+  | { readonly kind: "piped"; readonly paths: PipePaths }
+  | Ending;
 
 export interface Ending {
   readonly kind: "ended";
@@ -51,6 +58,11 @@ function serve(control: Socket): void {
     const launch: Launch = JSON.parse(line);
     if (launch.isTool) return supervise(start(launch, "ignore", "pipe"), launch);
     const own = `${address}-${++launches}`;
+    const paths = makePipes(own);
+    if (paths !== undefined) {
+      lines.once("line", () => supervise(startOnPipes(paths, launch), launch));
+      return notify({ kind: "piped", paths });
+    }
     const server = createServer({ pauseOnConnect: true }, (stdio) => {
       server.close();
       supervise(startOn(stdio, launch), launch);
@@ -60,9 +72,26 @@ function serve(control: Socket): void {
   });
 }
 
-function start({ command, folder, env }: Launch, ...stdio: (IOType | Socket)[]): ChildProcess {
+function start({ command, folder, env }: Launch, ...stdio: (IOType | Socket | number)[]): ChildProcess {
   const options = { cwd: folder, env, detached: !isWindows, windowsHide: true };
   return spawn(command[0]!, command.slice(1), { ...options, stdio: [...stdio, "pipe"] });
+}
+
+/** Only Linux says what it means to open a named pipe for both reading and writing. */
+function makePipes(prefix: string): PipePaths | undefined {
+  const [stdin, stdout] = [`${prefix}.in`, `${prefix}.out`];
+  const areMade = process.platform === "linux" && spawnSync("mkfifo", [stdin, stdout]).status === 0;
+  return areMade ? { stdin, stdout } : undefined;
+}
+
+function startOnPipes({ stdin, stdout }: PipePaths, launch: Launch): ChildProcess {
+  // Without these two, opening would block if the caller has closed its ends meanwhile.
+  const spares = [openSync(stdin, "r+"), openSync(stdout, "r+")];
+  const ends = [openSync(stdin, "r"), openSync(stdout, "w")];
+  const child = start(launch, ...ends);
+  for (const descriptor of [...spares, ...ends]) closeSync(descriptor);
+  for (const path of [stdin, stdout]) rmSync(path);
+  return child;
 }
 
 /** The program gets the socket itself, so calls do not pass through this process. Windows cannot hand it over. */

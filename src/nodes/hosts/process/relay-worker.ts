@@ -1,4 +1,7 @@
-/** A thread that talks to programs for another thread, which waits meanwhile. Node has no synchronous reading with a timeout. */
+/**
+ * A thread that starts programs for another thread, which waits meanwhile: Node has no synchronous reading with a timeout. It passes
+ * their input and output on, unless the other thread can use their pipes itself.
+ */
 
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
@@ -6,30 +9,46 @@ import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type MessagePort, parentPort } from "node:worker_threads";
 import type { Ending, Launch, Notice } from "./broker-process.ts";
+import {
+  closePipes,
+  LineCutter,
+  openPipes,
+  type PipePaths,
+  type Pipes,
+  SLICE_MILLISECONDS,
+  wake,
+} from "./pipes.ts";
 
-/** Asks for a new program. Each text on `port` then goes to its stdin, and `null` kills it. */
+/** Asks for a new program. Each text on `port` then goes to its stdin, unless it has pipes, and `null` kills it. */
 export interface Opening {
   readonly broker: string;
   readonly launch: Launch;
   readonly port: MessagePort;
   /** Counts the messages that the relay has posted to `port`. */
   readonly posted: Int32Array;
+  /** Counts the slices of time after each of which the relay wakes the reader of the pipes. */
+  readonly slices: Int32Array;
 }
 
-/** A line of the program's stdout, its end, or the loss of the broker. */
-export type Heard = string | Ending | { readonly kind: "lost"; readonly why: string };
+/** A line of the program's stdout, its pipes, its end, or the loss of the broker. */
+export type Heard =
+  | string
+  | { readonly kind: "piped"; readonly pipes: Pipes }
+  | Ending
+  | { readonly kind: "lost"; readonly why: string };
 
 /** A program that prints without end must not fill the memory. */
-const MAX_UNASKED_CHARACTERS = 2 ** 27;
 const MAX_UNASKED_LINES = 100;
 const RETRY_MILLISECONDS = 10;
 const MAX_RETRIES = 1000;
 
-async function relay({ broker, launch, port }: Opening, tell: (heard: Heard) => void): Promise<void> {
+async function relay({ broker, launch, port, slices }: Opening, tell: (heard: Heard) => void): Promise<void> {
+  const closed = once(port, "close");
   const control = await reach(broker);
   let stdio: Socket | undefined;
+  let keeper: PipeKeeper | undefined;
   try {
-    port.once("close", () => control.destroy());
+    void closed.then(() => control.destroy());
     control.write(`${JSON.stringify(launch)}\n`);
     for await (const line of createInterface({ input: control })) {
       const notice: Notice = JSON.parse(line);
@@ -38,13 +57,21 @@ async function relay({ broker, launch, port }: Opening, tell: (heard: Heard) => 
         if (stdio?.closed === false) await Promise.race([once(stdio, "close").catch(() => {}), sleep(500)]);
         return tell(notice);
       }
-      stdio = converse(notice.address, port, tell);
+      if (notice.kind === "listening") stdio = converse(notice.address, port, tell);
+      else {
+        keeper = new PipeKeeper(notice.paths, slices);
+        // The other thread uses the descriptors until then, so no other file may get them.
+        void closed.then(() => keeper!.close());
+        tell({ kind: "piped", pipes: keeper.pipes });
+        control.write("\n");
+      }
       port.on("message", (text) => text === null && control.write("\n"));
     }
     throw new Error("it has ended");
   } finally {
     control.destroy();
     stdio?.destroy();
+    keeper?.wakeReader();
   }
 }
 
@@ -63,22 +90,41 @@ async function reach(address: string): Promise<Socket> {
 }
 
 function converse(address: string, port: MessagePort, tell: (line: string) => void): Socket {
-  let [rest, lines] = ["", 0];
-  const stdio = connect(address).setEncoding("utf8");
+  const [stdio, cutter] = [connect(address), new LineCutter()];
+  let lines = 0;
   // The broker tells why a program has gone.
   stdio.on("error", () => {});
   port.on("message", (text: string | null) => {
     lines = 0;
     if (text !== null) stdio.write(text);
   });
-  return stdio.on("data", (text: string) => {
-    const parts = text.split("\n");
-    parts[0] = rest + parts[0];
-    rest = parts.at(-1)!.length > MAX_UNASKED_CHARACTERS ? "" : parts.pop()!;
-    // Trimming also removes a carriage return and a byte order mark.
-    for (const line of parts.map((part) => part.trim()))
-      if (line !== "" && lines++ < MAX_UNASKED_LINES) tell(line);
+  return stdio.on("data", (bytes) => {
+    for (const line of cutter.cut(bytes)) if (lines++ < MAX_UNASKED_LINES) tell(line);
   });
+}
+
+/** Opens a program's pipes, and wakes their reader after each slice of time. */
+class PipeKeeper {
+  readonly pipes: Pipes;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(paths: PipePaths, slices: Int32Array) {
+    this.pipes = openPipes(paths);
+    this.#timer = setInterval(() => {
+      Atomics.add(slices, 0, 1);
+      this.wakeReader();
+    }, SLICE_MILLISECONDS);
+  }
+
+  wakeReader(): void {
+    if (this.#timer !== undefined) wake(this.pipes);
+  }
+
+  close(): void {
+    clearInterval(this.#timer);
+    this.#timer = undefined;
+    closePipes(this.pipes);
+  }
 }
 
 parentPort!.on("message", (opening: Opening) => {

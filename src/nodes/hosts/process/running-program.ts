@@ -4,10 +4,11 @@ import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "
 import { HostError } from "../host.ts";
 import { brokerAddress } from "./broker.ts";
 import type { Ending, Launch } from "./broker-process.ts";
+import { LineCutter, type Pipes, readSome, SLICE_MILLISECONDS, wake, writeSome } from "./pipes.ts";
 import type { Heard, Opening } from "./relay-worker.ts";
 
-/** Time is counted in slices, so a run that was suspended does not blame the program when it goes on. */
-const SLICE_MILLISECONDS = 100;
+/** How long to wait for room in a full pipe. */
+const FULL_MILLISECONDS = 0.2;
 
 let relay: Worker | undefined;
 
@@ -18,11 +19,25 @@ const abandoned = new FinalizationRegistry((port: MessagePort) => port.close());
 export class RunningProgram {
   readonly #port: MessagePort;
   readonly #posted = new Int32Array(new SharedArrayBuffer(4));
+  readonly #slices = new Int32Array(new SharedArrayBuffer(4));
   #received = 0;
+  /** Without them, lines go through the relay. */
+  #pipes: Pipes | undefined;
+  /** The part of the latest line that is not in the pipe yet. */
+  #unsent: Buffer = Buffer.alloc(0);
+  readonly #cutter = new LineCutter();
+  /** What has been read from the pipes, and not yet asked for. */
+  #lines: string[] = [];
 
   constructor(launch: Launch) {
     const { port1, port2 } = new MessageChannel();
-    const opening: Opening = { broker: brokerAddress(), launch, port: port2, posted: this.#posted };
+    const opening: Opening = {
+      broker: brokerAddress(),
+      launch,
+      port: port2,
+      posted: this.#posted,
+      slices: this.#slices,
+    };
     relay ??= new Worker(new URL("./relay-worker.js", import.meta.url), { execArgv: [], env: {} });
     relay.unref();
     relay.postMessage(opening, [port2]);
@@ -30,33 +45,68 @@ export class RunningProgram {
     abandoned.register(this, port1);
   }
 
+  /** Call {@link read} next. */
   write(line: string): void {
-    this.#port.postMessage(`${line}\n`);
+    if (this.#pipes === undefined) this.#port.postMessage(`${line}\n`);
+    // The pipes may still be on their way.
+    this.#unsent = Buffer.from(`${line}\n`);
   }
 
   /** Its next line that is not blank, or how it has ended; `undefined` if neither comes in time. */
   read(seconds: number): string | Ending | undefined {
-    for (let left = seconds * 1000; Atomics.load(this.#posted, 0) === this.#received; ) {
-      if (left <= 0) return undefined;
-      Atomics.wait(this.#posted, 0, this.#received, Math.min(left, SLICE_MILLISECONDS));
-      left -= SLICE_MILLISECONDS;
-    }
-    this.#received = (this.#received + 1) | 0;
-    const heard: Heard = receiveMessageOnPort(this.#port)!.message;
-    if (typeof heard === "string" || heard.kind === "ended") return heard;
-    throw new HostError(`the process that starts harnesses does not answer: ${heard.why}`);
+    if (this.#pipes !== undefined) return this.#readPipe(this.#pipes, seconds) ?? this.#hear(0);
+    return this.#hear(seconds) ?? (this.#pipes && this.read(seconds));
   }
 
   /** Kills it, and returns the end of its stderr. */
   kill(): string {
     this.#port.postMessage(null);
     for (;;) {
-      const heard = this.read(2);
+      const heard = this.#hear(2);
       if (typeof heard !== "string") return heard?.stderr ?? "";
     }
   }
 
   close(): void {
+    this.#pipes = undefined;
     this.#port.close();
+  }
+
+  /** Waits for a line until the time is up or the relay has news. What the program has written by then still counts. */
+  #readPipe(pipes: Pipes, seconds: number): string | undefined {
+    const lastSlice = Atomics.load(this.#slices, 0) + Math.ceil((1000 * seconds) / SLICE_MILLISECONDS);
+    for (let isOver = false; this.#lines.length === 0 && !isOver; ) {
+      isOver = seconds === 0 || this.#hasNews || Atomics.load(this.#slices, 0) > lastSlice;
+      if (!this.#sendRest(pipes) || isOver) wake(pipes);
+      this.#lines = this.#cutter.cut(readSome(pipes));
+    }
+    return this.#lines.shift();
+  }
+
+  /** @returns whether all is sent; if not, after a short wait */
+  #sendRest(pipes: Pipes): boolean {
+    if (this.#unsent.length > 0) this.#unsent = writeSome(pipes, this.#unsent);
+    if (this.#unsent.length === 0) return true;
+    Atomics.wait(this.#posted, 0, this.#received, FULL_MILLISECONDS);
+    return false;
+  }
+
+  get #hasNews(): boolean {
+    return Atomics.load(this.#posted, 0) !== this.#received;
+  }
+
+  /** Waits for a message of the relay; `undefined` if none comes in time, or if it brings the pipes. */
+  #hear(seconds: number): string | Ending | undefined {
+    for (let left = seconds * 1000; !this.#hasNews; left -= SLICE_MILLISECONDS) {
+      if (left <= 0) return undefined;
+      Atomics.wait(this.#posted, 0, this.#received, Math.min(left, SLICE_MILLISECONDS));
+    }
+    this.#received = (this.#received + 1) | 0;
+    const heard: Heard = receiveMessageOnPort(this.#port)!.message;
+    if (typeof heard === "string" || heard.kind === "ended") return heard;
+    if (heard.kind === "lost")
+      throw new HostError(`the process that starts harnesses does not answer: ${heard.why}`);
+    this.#pipes = heard.pipes;
+    return undefined;
   }
 }

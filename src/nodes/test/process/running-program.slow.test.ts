@@ -1,0 +1,67 @@
+import { readdirSync } from "node:fs";
+import { setEnvironmentData } from "node:worker_threads";
+import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { brokerAddress } from "../../hosts/process/broker.ts";
+import { RunningProgram } from "../../hosts/process/running-program.ts";
+
+const SECONDS = 120;
+
+function start(script: string): RunningProgram {
+  const program = new RunningProgram({ command: ["sh", "-c", script], folder: ".", env: { ...process.env } });
+  onTestFinished(() => program.close());
+  return program;
+}
+
+describe.each([
+  { way: "where mkfifo is at hand", path: process.env.PATH, hasPipes: process.platform === "linux" },
+  { way: "without mkfifo", path: "/no-such-folder", hasPipes: false },
+])("a running program, $way,", ({ path, hasPipes }) => {
+  beforeAll(() => {
+    setEnvironmentData("muchado:broker", undefined as never);
+    vi.stubEnv("PATH", path);
+    brokerAddress();
+    vi.unstubAllEnvs();
+  });
+
+  test("has the stdin that suits the system", () => {
+    expect(start("test -p /dev/stdin").read(SECONDS)).toMatchObject({ isSuccess: hasPipes });
+  });
+
+  test("gets each line once and whole, even if it writes while it reads", () => {
+    const program = start("cat");
+    for (const line of ["é".repeat(2 ** 20), "a\0b", "x".repeat(2 ** 16 - 1), "y".repeat(2 ** 16)]) {
+      program.write(line);
+      expect(program.read(SECONDS) === line).toBe(true);
+      expect(program.read(0)).toBeUndefined();
+    }
+  });
+
+  test("may pause within a character", () => {
+    expect(start("printf 'caf\\303'; sleep 1; printf '\\251\\r\\n'").read(SECONDS)).toBe("café");
+  });
+
+  test("has its last lines read before its end", () => {
+    const program = start("echo a; echo; echo b; exit 3");
+    const heard = [1, 2, 3].map(() => program.read(SECONDS));
+    expect(heard).toEqual(["a", "b", expect.objectContaining({ how: "exited with code 3" })]);
+  });
+
+  test.for(["sleep 600", "while echo; do sleep 0.01; done"])("is given up if it only runs `%s`", (rest) => {
+    const program = start(`echo up; ${rest}`);
+    expect(program.read(SECONDS)).toBe("up");
+    program.write("x".repeat(2 ** 20));
+    expect(program.read(0.3)).toBeUndefined();
+  });
+
+  test("leaves no file open", async () => {
+    const countOpen = (): number => readdirSync("/dev/fd").length;
+    start("echo up").read(SECONDS);
+    const before = countOpen();
+    for (let i = 0; i < 20; i++) {
+      const program = start("echo up; cat");
+      if (i % 2 === 0) program.read(SECONDS);
+      program.close();
+    }
+    await expect.poll(countOpen).toBeLessThanOrEqual(before);
+  });
+});
