@@ -18,6 +18,7 @@ import {
 } from "../../sweep/axes.ts";
 import { Frontier } from "../../sweep/frontier.ts";
 import { randomTurns } from "../../sweep/random-choices.ts";
+import { spotChecks } from "../../sweep/spot-checks.ts";
 import { hasSurveys, Surveys, withoutIdle } from "../../sweep/surveys.ts";
 import { MIN_SHARE_SECONDS, type Report, type Turn } from "../../sweep/turn.ts";
 import { blankRun, type Circumstances } from "../../verdict/blank-run.ts";
@@ -85,9 +86,10 @@ class Sweeper {
   readonly #shares: Shares;
   readonly #randomTurns = this.#drawRandomTurns();
   #randomRuns = 0;
-  /** These two are made on first use, since that may build a harness. */
+  /** These are made on first use, since that may build a harness. */
   #knownSwitches: Switches | undefined;
   #surveys: Surveys | undefined;
+  #spotChecks: Turn[] | undefined;
 
   constructor(plan: PlannedRun, means: Means) {
     this.#plan = plan;
@@ -150,6 +152,8 @@ class Sweeper {
     const survey = hasCandidates ? this.#dueSurvey() : undefined;
     if (survey !== undefined) return this.#survey(survey);
     if (hasCandidates && shares.isRandomDue) return this.#runAtRandom(this.#randomTurns.next().value, left);
+    const spotCheck = hasCandidates ? this.#spotChecks?.shift() : undefined;
+    if (spotCheck !== undefined) return this.#take(spotCheck).then(() => {});
     const turn = this.#frontier.next();
     if (turn !== undefined) return this.#take(turn).then((result) => this.#frontier.settle(turn, result));
     const last = isIdle ? this.#table.bestScouted(Infinity) : undefined;
@@ -166,6 +170,7 @@ class Sweeper {
     const countSwitches = (): number => Object.values(this.#switches).flat().length;
     if (!hasSurveys(axes) || !this.#shares.isSurveyDue(countSwitches)) return undefined;
     this.#surveys ??= new Surveys(axes, this.#switches);
+    this.#spotChecks ??= spotChecks(axes, this.#switches);
     return this.#surveys.next();
   }
 

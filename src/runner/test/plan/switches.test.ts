@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { model, range, system } from "../../../index.ts";
+import { noteForeignCode } from "../../../model/foreign-code.ts";
 import { instantiate } from "../../../model/instance.ts";
 import { smallRaft } from "../../../nodes/test/fixtures/small-raft.ts";
 import { assignmentsOf } from "../../../sweep/axes.ts";
@@ -7,16 +9,16 @@ import { switchesOf } from "../../sweep/switches.ts";
 
 test("a feature is an input unless it has a setup or a property of its own", () => {
   const flag = { default: 0, min: 0, max: 1, isOptional: true, about: "a flag" };
-  const model = smallRaft(undefined, {
+  const raft = smallRaft(undefined, {
     timers: { election: 2, heartbeat: 0, add: "off", remove: "off" },
     bounds: { reads: flag, preVote: flag, slow: flag, recovers: flag },
     settings: (at) => ({ preVote: at.preVote!, changes: at.add! + at.remove! > 0 }),
     queues: ({ slow }) => (slow ? ["disk"] : []),
     recovery: ({ recovers }) => (recovers ? { elects: "election", keepsAlive: "heartbeat" } : undefined),
   });
-  const axes = axesOf(instantiate(model), { bounds: {}, faults: {}, folder: undefined });
+  const axes = axesOf(instantiate(raft), { bounds: {}, faults: {}, folder: undefined });
   const { inputs, options, properties } = switchesOf(axes, (choice) => {
-    const instance = instantiate(model, assignmentsOf(axes, choice).bounds);
+    const instance = instantiate(raft, assignmentsOf(axes, choice).bounds);
     return { instance, properties: instance.defaultProperties };
   });
   expect([inputs, options, properties].map((some) => some.map(({ name }) => name))).toEqual([
@@ -24,4 +26,25 @@ test("a feature is an input unless it has a setup or a property of its own", () 
     ["preVote", "slow"],
     ["recovers"],
   ]);
+});
+
+test("compiled code is not built at other bounds to find its axes", () => {
+  let builds = 0;
+  const compiled = model({
+    name: "compiled",
+    about: "stands for C code",
+    bounds: {
+      nodes: { default: 3, min: 2, max: 5, about: "a size" },
+      batches: { default: 0, min: 0, max: 1, about: "a variant" },
+    },
+    system({ nodes }) {
+      const count = range(0, nodes);
+      noteForeignCode(count, `build ${++builds}`);
+      return system({ count }, ({ always }) => ({ actions: {}, properties: { any: always(() => true) } }));
+    },
+  });
+  const instance = instantiate(compiled);
+  builds = 0;
+  const axes = axesOf(instance, { bounds: {}, faults: {}, folder: undefined });
+  expect([axes.map(({ kind }) => kind), builds]).toEqual([["size", "variant"], 0]);
 });
