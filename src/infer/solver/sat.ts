@@ -93,7 +93,7 @@ export class SatSolver {
         continue;
       }
       while (next < preferred.length && this.#values[preferred[next]!] !== 0) next++;
-      const literal = assumptions.at(this.#starts.length) ?? preferred.at(next) ?? this.#maxActive();
+      const literal = assumptions.at(this.#starts.length) ?? preferred.at(next) ?? this.#mostActive();
       if (literal === undefined) return "sat";
       if (this.#values[literal] === -1) {
         this.core = this.#assumptionsAgainst(literal);
@@ -105,7 +105,7 @@ export class SatSolver {
     return "unsat";
   }
 
-  #maxActive(): number | undefined {
+  #mostActive(): number | undefined {
     for (let variable = this.#queue.take(); variable !== undefined; variable = this.#queue.take())
       if (this.#values[2 * variable] === 0) return this.#phases[variable];
     return undefined;

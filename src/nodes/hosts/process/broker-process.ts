@@ -16,6 +16,8 @@ export interface Launch {
   readonly env: NodeJS.ProcessEnv;
   /** A tool gets no input, and its stdout comes with its ending. */
   readonly isTool?: boolean;
+  /** A pipe is quicker, but takes less at once than a socket. That cuts off the long replies of a program that ignores a partial write. */
+  readonly needsSocket?: boolean;
 }
 
 /**
@@ -58,7 +60,7 @@ function serve(control: Socket): void {
     const launch: Launch = JSON.parse(line);
     if (launch.isTool) return supervise(start(launch, "ignore", "pipe"), launch);
     const own = `${address}-${++launches}`;
-    const paths = makePipes(own);
+    const paths = launch.needsSocket ? undefined : makePipes(own);
     if (paths !== undefined) {
       lines.once("line", () => supervise(startOnPipes(paths, launch), launch));
       return notify({ kind: "piped", paths });

@@ -26,8 +26,8 @@ export const SLICE_MILLISECONDS = 100;
 
 /** It is part of no valid reply, and so short that it is written in one piece. */
 const MARKER = "\0muchado:wake\0";
-/** What a pipe holds. */
-const READ_BYTES = 2 ** 16;
+/** One read must empty a pipe, which holds this much where pages are large. */
+const READ_BYTES = 2 ** 20;
 /** A program that prints without end must not fill the memory. */
 const MAX_LINE_BYTES = 2 ** 27;
 

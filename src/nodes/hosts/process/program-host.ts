@@ -5,13 +5,13 @@ import { entry } from "../../../schema/plain/entry.ts";
 import { lostInParsing, parseExactly, printExactly } from "../exact-json.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
 import { brokerAddress } from "./broker.ts";
-import type { Ending } from "./broker-process.ts";
+import type { Ending, Launch } from "./broker-process.ts";
 import { linesOfDump } from "./dump-lines.ts";
 import { causeIn, tailOf } from "./last-words.ts";
 import { RunningProgram } from "./running-program.ts";
 
 /** A program that is ready to run. */
-export interface Built extends Prepared {
+export interface Built extends Prepared, Pick<Launch, "needsSocket"> {
   readonly command: readonly string[];
   /** Its working directory. */
   readonly folder: string;
@@ -43,6 +43,8 @@ export class ProgramHost implements Host {
   #describes = false;
   /** The latest line that it has replied to, unless with a failure: after that it may well exit. */
   #answered: string | undefined;
+  /** It stays set if a time limit stops this thread within a call. The reply to that must not answer the next one. */
+  #isWaiting = false;
 
   /**
    * The program finds `callSeconds` in its environment as `MUCHADO_CALL_SECONDS`, for a watchdog of its own.
@@ -63,6 +65,7 @@ export class ProgramHost implements Host {
   }
 
   run(inputs: readonly Input[]): Outcome {
+    if (this.#isWaiting) this.endProcess();
     try {
       const { exits, ...outcome } = this.#call(inputs);
       if (exits) this.endProcess();
@@ -129,9 +132,9 @@ export class ProgramHost implements Host {
   /** Starts the program, and has it start a node twice: one that cannot do that is no harness. Returns a failure of that node. */
   #start(first: Input): Reply | undefined {
     this.#built ??= this.#build();
-    const { command, folder } = this.#built;
+    const { command, folder, needsSocket = false } = this.#built;
     const env = { ...process.env, ...this.#built.env, MUCHADO_CALL_SECONDS: String(this.#callSeconds) };
-    this.#running = new RunningProgram({ command, folder, env });
+    this.#running = new RunningProgram({ command, folder, env, needsSocket });
     const seconds = Math.max(START_SECONDS, this.#callSeconds);
     const warmUp = warmUpOf(first);
     let hasStartedNode = false;
@@ -156,8 +159,11 @@ export class ProgramHost implements Host {
     const unasked = this.#running!.read(0);
     if (typeof unasked === "string") this.#refuseLine(unasked, "follows its reply");
     if (unasked !== undefined) return unasked;
+    this.#isWaiting = true;
     this.#running!.write(line);
-    return this.#running!.read(seconds);
+    const heard = this.#running!.read(seconds);
+    this.#isWaiting = false;
+    return heard;
   }
 
   #parse(line: string): Reply {

@@ -29,7 +29,8 @@ export function program(options: ProgramOptions): Host {
   requireOptions("program", options, ["command", "folder", "build", "callSeconds", "assumptions", "files"]);
   requireCommand(options.command, "command");
   if (options.build !== undefined) requireCommand(options.build, "build");
-  return new ProgramHost(() => oncePerRun(["program", options], () => built(options)), options.callSeconds);
+  const build = (): Built => ({ ...built(options), needsSocket: true });
+  return new ProgramHost(() => oncePerRun(["program", options], build), options.callSeconds);
 }
 
 /** @throws TypeError unless the option lists a program and its arguments */

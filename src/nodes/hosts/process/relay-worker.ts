@@ -26,8 +26,8 @@ export interface Opening {
   readonly port: MessagePort;
   /** Counts the messages that the relay has posted to `port`. */
   readonly posted: Int32Array;
-  /** Counts the slices of time after each of which the relay wakes the reader of the pipes. */
-  readonly slices: Int32Array;
+  /** The reader of the pipes sets it to 1. At the end of a slice of time, the relay resets it and wakes the reader. */
+  readonly alarm: Int32Array;
 }
 
 /** A line of the program's stdout, its pipes, its end, or the loss of the broker. */
@@ -42,7 +42,7 @@ const MAX_UNASKED_LINES = 100;
 const RETRY_MILLISECONDS = 10;
 const MAX_RETRIES = 1000;
 
-async function relay({ broker, launch, port, slices }: Opening, tell: (heard: Heard) => void): Promise<void> {
+async function relay({ broker, launch, port, alarm }: Opening, tell: (heard: Heard) => void): Promise<void> {
   const closed = once(port, "close");
   const control = await reach(broker);
   let stdio: Socket | undefined;
@@ -59,7 +59,7 @@ async function relay({ broker, launch, port, slices }: Opening, tell: (heard: He
       }
       if (notice.kind === "listening") stdio = converse(notice.address, port, tell);
       else {
-        keeper = new PipeKeeper(notice.paths, slices);
+        keeper = new PipeKeeper(notice.paths, alarm);
         // The other thread uses the descriptors until then, so no other file may get them.
         void closed.then(() => keeper!.close());
         tell({ kind: "piped", pipes: keeper.pipes });
@@ -108,11 +108,10 @@ class PipeKeeper {
   readonly pipes: Pipes;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(paths: PipePaths, slices: Int32Array) {
+  constructor(paths: PipePaths, alarm: Int32Array) {
     this.pipes = openPipes(paths);
     this.#timer = setInterval(() => {
-      Atomics.add(slices, 0, 1);
-      this.wakeReader();
+      if (Atomics.exchange(alarm, 0, 0) === 1) this.wakeReader();
     }, SLICE_MILLISECONDS);
   }
 

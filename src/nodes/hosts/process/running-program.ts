@@ -19,11 +19,11 @@ const abandoned = new FinalizationRegistry((port: MessagePort) => port.close());
 export class RunningProgram {
   readonly #port: MessagePort;
   readonly #posted = new Int32Array(new SharedArrayBuffer(4));
-  readonly #slices = new Int32Array(new SharedArrayBuffer(4));
+  readonly #alarm = new Int32Array(new SharedArrayBuffer(4));
   #received = 0;
   /** Without them, lines go through the relay. */
   #pipes: Pipes | undefined;
-  /** The part of the latest line that is not in the pipe yet. */
+  /** What has been written, and is not in the pipe yet. */
   #unsent: Buffer = Buffer.alloc(0);
   readonly #cutter = new LineCutter();
   /** What has been read from the pipes, and not yet asked for. */
@@ -36,7 +36,7 @@ export class RunningProgram {
       launch,
       port: port2,
       posted: this.#posted,
-      slices: this.#slices,
+      alarm: this.#alarm,
     };
     relay ??= new Worker(new URL("./relay-worker.js", import.meta.url), { execArgv: [], env: {} });
     relay.unref();
@@ -47,9 +47,14 @@ export class RunningProgram {
 
   /** Call {@link read} next. */
   write(line: string): void {
-    if (this.#pipes === undefined) this.#port.postMessage(`${line}\n`);
-    // The pipes may still be on their way.
-    this.#unsent = Buffer.from(`${line}\n`);
+    const text = `${line}\n`;
+    if (this.#pipes !== undefined) {
+      this.#unsent = Buffer.concat([this.#unsent, Buffer.from(text)]);
+      return;
+    }
+    this.#port.postMessage(text);
+    // The pipes may still be on their way, and then the relay ignores the text.
+    this.#unsent = Buffer.from(text);
   }
 
   /** Its next line that is not blank, or how it has ended; `undefined` if neither comes in time. */
@@ -74,9 +79,12 @@ export class RunningProgram {
 
   /** Waits for a line until the time is up or the relay has news. What the program has written by then still counts. */
   #readPipe(pipes: Pipes, seconds: number): string | undefined {
-    const lastSlice = Atomics.load(this.#slices, 0) + Math.ceil((1000 * seconds) / SLICE_MILLISECONDS);
+    // The first slice has begun already.
+    let left = 1000 * seconds + SLICE_MILLISECONDS;
+    Atomics.store(this.#alarm, 0, 1);
     for (let isOver = false; this.#lines.length === 0 && !isOver; ) {
-      isOver = seconds === 0 || this.#hasNews || Atomics.load(this.#slices, 0) > lastSlice;
+      if (Atomics.exchange(this.#alarm, 0, 1) === 0) left -= SLICE_MILLISECONDS;
+      isOver = seconds === 0 || left <= 0 || this.#hasNews;
       if (!this.#sendRest(pipes) || isOver) wake(pipes);
       this.#lines = this.#cutter.cut(readSome(pipes));
     }

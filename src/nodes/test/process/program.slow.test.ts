@@ -8,6 +8,7 @@ import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
 import { describe, expect, test, vi } from "vitest";
 import { check } from "../../../embed/check.ts";
+import { TimedOut, withinTime } from "../../../explore/steps/within-time.ts";
 import { type Host, HostError } from "../../hosts/host.ts";
 import { program } from "../../hosts/process/program.ts";
 import { buildOnce } from "../../hosts/process/toolchain.ts";
@@ -46,6 +47,19 @@ describe("a program", () => {
     host.run(firing("twice"));
     await new Promise((resolve) => setTimeout(resolve, 500));
     expect(() => host.run(firing())).toThrow(/follows its reply/);
+  });
+
+  test("does not have the reply to a call that was cut off taken for that of the next", () => {
+    const script = `while read line; do term=0; case $line in *slow*) sleep 3; term=1; esac; echo '{"effects":[],"observed":{"term":'$term'}}'; done`;
+    const own = program({ command: ["sh", "-c", script] });
+    own.run(firing());
+    expect(() => withinTime(100, () => own.run(firing("slow")))).toThrow(TimedOut);
+    expect(own.run(firing())).toMatchObject({ observed: { term: 0 } });
+  });
+
+  test("has a socket, which takes a long reply in one write", () => {
+    const script = `test -S /dev/stdout && while read line; do echo '{"effects":[],"observed":{}}'; done`;
+    expect(program({ command: ["sh", "-c", script] }).run(firing())).toMatchObject({ effects: [] });
   });
 
   test("has the field of its dump named that differs between processes", async () => {

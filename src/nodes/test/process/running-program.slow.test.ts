@@ -1,5 +1,7 @@
+import { once } from "node:events";
 import { readdirSync } from "node:fs";
-import { setEnvironmentData } from "node:worker_threads";
+import { setTimeout as wait } from "node:timers/promises";
+import { setEnvironmentData, Worker } from "node:worker_threads";
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { brokerAddress } from "../../hosts/process/broker.ts";
 import { RunningProgram } from "../../hosts/process/running-program.ts";
@@ -51,6 +53,19 @@ describe.each([
     expect(program.read(SECONDS)).toBe("up");
     program.write("x".repeat(2 ** 20));
     expect(program.read(0.3)).toBeUndefined();
+  });
+
+  test("lets the thread that waits for it be terminated", async () => {
+    const module = new URL("../../hosts/process/running-program.js", import.meta.url).href;
+    const code = `import(${JSON.stringify(module)}).then(({ RunningProgram }) => {
+      const program = new RunningProgram({ command: ["sh", "-c", "echo up; cat"], folder: ".", env: { ...process.env } });
+      require("node:worker_threads").parentPort.postMessage(program.read(Infinity));
+      program.read(Infinity);
+    })`;
+    const worker = new Worker(code, { eval: true, execArgv: [] });
+    expect(await once(worker, "message")).toEqual(["up"]);
+    await wait(300);
+    expect(await worker.terminate()).toBe(1);
   });
 
   test("leaves no file open", async () => {
