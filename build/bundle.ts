@@ -35,9 +35,9 @@ const ALONE = [
   "nodes/hosts/javascript/watchdog-worker.js",
   "compiled/clang-package.js",
   "prove/solver/z3-worker.js",
-  "nodes/hosts/process/broker-process.js",
-  "nodes/hosts/process/relay-worker.js",
-  "nodes/hosts/process/pipes.js",
+  "toolchain/processes/broker-process.js",
+  "toolchain/processes/relay-worker.js",
+  "toolchain/processes/pipes.js",
   "embed/vitest.js",
 ];
 

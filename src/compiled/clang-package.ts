@@ -1,4 +1,4 @@
-/** A child process that compiles with the package `@yowasp/clang`. It reads a task as JSON from stdin, and writes files. */
+/** A child process that compiles with the package `@yowasp/clang`. It reads a task from a JSON file, and writes files. */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
@@ -22,7 +22,7 @@ const PACKAGE = "@yowasp/clang";
 setFlagsFromString("--wasm-lazy-compilation");
 setFlagsFromString("--liftoff-only");
 
-const { texts, command, made, out, prints } = JSON.parse(readFileSync(0, "utf8")) as Task;
+const { texts, command, made, out, prints } = JSON.parse(readFileSync(process.argv[2]!, "utf8")) as Task;
 const files: Tree = {};
 for (const [path, text] of Object.entries(texts)) {
   const folders = path.split("/");

@@ -10,6 +10,7 @@ import { foreignFiles } from "../model/foreign-code.ts";
 import { requireOptions } from "../schema/arguments.ts";
 import { isFile, readWithIncludes } from "../toolchain/c-sources.ts";
 import { readCached, writeCached } from "../toolchain/cache.ts";
+import { runToEnd } from "../toolchain/processes/run-to-end.ts";
 import { CompileError, type Replacement, replaceIn, sourceAt } from "../toolchain/sources.ts";
 import { type WidthFindings, widthFindings } from "./widths/width-warnings.ts";
 
@@ -39,6 +40,7 @@ export interface Compilation {
 }
 
 const SUPPORT = "muchado-support.c";
+const TASK = "task.json";
 const OUT = "muchado-out.wasm";
 
 /** Makes a failed assertion pass its text to the host. */
@@ -271,28 +273,36 @@ function commonFolder(folders: readonly string[]): string {
 /** Compiles with the machine's `clang`; `undefined` if there is none that targets WebAssembly with a C library. */
 function compileWithClang({ texts, command, treeCommands }: Compilation): Made | undefined {
   return inFolder((folder) => {
-    const clang = (options: readonly string[]) =>
-      spawnSync("clang", ["--target=wasm32-wasi", ...options], {
-        cwd: folder,
-        maxBuffer: 2 ** 31,
-      });
+    const clang = (options: readonly string[]) => runClang(["--target=wasm32-wasi", ...options], folder);
     writeFileSync(
       join(folder, "probe.c"),
       "#include <string.h>\nvoid *probe(void *p) { return memset(p, 0, 9); }\n",
     );
     const zeroing = command.filter((option) => option.startsWith("-ftrivial-auto-var-init"));
     const known = [PRECISE, PRECISE.slice(1), [], [ALLOWS_ZEROING]].find(
-      (more) => clang([...OPTIONS, ...zeroing, ...more, "-o", OUT, "probe.c"]).status === 0,
+      (more) => clang([...OPTIONS, ...zeroing, ...more, "-o", OUT, "probe.c"]).isSuccess,
     );
     if (known === undefined) return undefined;
     for (const [file, text] of Object.entries(texts)) {
       mkdirSync(dirname(join(folder, file)), { recursive: true });
       writeFileSync(join(folder, file), text);
     }
-    const { status, stderr } = clang([...OPTIONS, ...known, ...command]);
-    if (status !== 0) throw new CompileError(String(stderr).trim());
+    const { isSuccess, stderr } = clang([...OPTIONS, ...known, ...command]);
+    if (!isSuccess) throw new CompileError(stderr.trim());
     return { module: readFileSync(join(folder, OUT)), trees: treeCommands.map((one) => clang(one).stdout) };
   });
+}
+
+/** Its stdout stays in bytes, since a syntax tree may be longer than the longest string. */
+function runClang(
+  options: readonly string[],
+  folder: string,
+): { isSuccess: boolean; stdout: Buffer; stderr: string } {
+  const { error, status, stdout, stderr } = spawnSync("clang", options, { cwd: folder, maxBuffer: 2 ** 31 });
+  if ((error as NodeJS.ErrnoException | undefined)?.code !== "ENOMEM")
+    return { isSuccess: status === 0, stdout, stderr: String(stderr) };
+  const ending = runToEnd({ command: ["clang", ...options], folder, env: { ...process.env } });
+  return { ...ending, stdout: Buffer.from(ending.stdout) };
 }
 
 /** Compiles with `@yowasp/clang`. That needs a child process: the package is asynchronous, but models are built synchronously. */
@@ -311,13 +321,13 @@ function compileWithPackage({ texts, command, treeCommands }: Compilation): Made
       out,
       prints,
     });
-    const { status, stderr, error } = spawnSync(process.execPath, [script], {
-      input,
-      encoding: "utf8",
-      maxBuffer: 2 ** 26,
+    writeFileSync(join(folder, TASK), input);
+    const { isSuccess, how, stderr } = runToEnd({
+      command: [process.execPath, script, join(folder, TASK)],
+      folder: process.cwd(),
+      env: { ...process.env },
     });
-    if (error !== undefined) throw new CompileError(`the compiler cannot be started: ${error.message}`);
-    if (status !== 0) throw new CompileError(stderr.trim());
+    if (!isSuccess) throw new CompileError(stderr.trim() || `the compiler ${how}`);
     return { module: readFileSync(out), trees: prints.map(({ out }) => readFileSync(out)) };
   });
 }

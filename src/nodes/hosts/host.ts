@@ -116,7 +116,4 @@ export interface TimerUses {
   readonly set: readonly string[];
 }
 
-/** The harness cannot be built or started, or does not keep to the protocol. The message says what to do. */
-export class HostError extends Error {
-  override readonly name = "HostError";
-}
+export { HostError } from "../../toolchain/host-error.ts";

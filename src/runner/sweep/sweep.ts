@@ -3,6 +3,7 @@
 import { randomInt } from "node:crypto";
 import { Random } from "../../explore/steps/random.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
+import { foreignCodeIn } from "../../model/foreign-code.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { isOfProgress } from "../../model/property.ts";
 import { isSame } from "../../schema/plain/same.ts";
@@ -21,6 +22,7 @@ import { randomTurns } from "../../sweep/random-choices.ts";
 import { spotChecks } from "../../sweep/spot-checks.ts";
 import { hasSurveys, Surveys, withoutIdle } from "../../sweep/surveys.ts";
 import { MIN_SHARE_SECONDS, type Report, type Turn } from "../../sweep/turn.ts";
+import { brokerAddress } from "../../toolchain/processes/broker.ts";
 import { blankRun, type Circumstances } from "../../verdict/blank-run.ts";
 import { brokenRun } from "../../verdict/broken-run.ts";
 import { holdsFully, type Run } from "../../verdict/run.ts";
@@ -51,6 +53,8 @@ const PROGRESS_MILLISECONDS = 200;
 
 /** @returns the check that is violated or has failed, or else an inconclusive run; either has `sweep`  @throws UsageError */
 export async function sweep(plan: PlannedRun, settings: RunSettings, resources: Resources): Promise<Run> {
+  // Other bounds may need a compiler when the searches have reserved too much memory for this process to start one.
+  if (foreignCodeIn(plan.instance.root).length > 0) brokerAddress();
   const { folder } = plan.sweep!;
   const kept = folder === undefined ? undefined : await KeptResults.open(folder, plan);
   return new Sweeper(plan, { settings, resources, kept }).run();

@@ -2,13 +2,13 @@
 
 import { foreignExecutables } from "../../../model/foreign-code.ts";
 import { entry } from "../../../schema/plain/entry.ts";
+import { brokerAddress } from "../../../toolchain/processes/broker.ts";
+import type { Ending, Launch } from "../../../toolchain/processes/broker-process.ts";
+import { RunningProgram } from "../../../toolchain/processes/running-program.ts";
 import { lostInParsing, parseExactly, printExactly } from "../exact-json.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
-import { brokerAddress } from "./broker.ts";
-import type { Ending, Launch } from "./broker-process.ts";
 import { linesOfDump } from "./dump-lines.ts";
 import { causeIn, tailOf } from "./last-words.ts";
-import { RunningProgram } from "./running-program.ts";
 
 /** A program that is ready to run. */
 export interface Built extends Prepared, Pick<Launch, "needsSocket"> {

@@ -1,6 +1,5 @@
 /** What the hosts of compiled languages share: reading sources, running a toolchain, and keeping what it has built. */
 
-import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
   existsSync,
@@ -16,11 +15,10 @@ import { join, relative, sep } from "node:path";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { isLeadingThread } from "../../../schema/plain/leading-thread.ts";
 import { cachedFolder, protectFiles } from "../../../toolchain/cache.ts";
+import { NOT_FOUND, runToEnd } from "../../../toolchain/processes/run-to-end.ts";
 import { type Replacement, replaceIn, sourceAt } from "../../../toolchain/sources.ts";
 import { HostError } from "../host.ts";
-import type { Ending, Launch } from "./broker-process.ts";
 import { tailOf } from "./last-words.ts";
-import { RunningProgram } from "./running-program.ts";
 
 /** The path of a folder that a user has named. @throws HostError if there is none */
 export function folderAt(given: string | URL): string {
@@ -121,8 +119,8 @@ export function runTool({
   env,
   advice = "install it, or add it to PATH",
 }: ToolCall): string {
-  const launch = { command, folder, env: { ...process.env, ...env }, isTool: true };
-  const { how, isSuccess, stdout, stderr } = runHere(launch) ?? runByBroker(launch);
+  const launch = { command, folder, env: { ...process.env, ...env } };
+  const { how, isSuccess, stdout, stderr } = runToEnd(launch);
   if (isSuccess) return stdout;
   if (how === NOT_FOUND)
     throw new HostError(`the harness is built with \`${command[0]}\`, which was not found: ${advice}`);
@@ -133,28 +131,3 @@ export function runTool({
 /** Whether a tool has failed because it could not write somewhere. */
 export const isDeniedAccess = (error: unknown): boolean =>
   /permission denied|access is denied|read-only file system|not a directory/i.test(String(error));
-
-const NOT_FOUND = "was not found";
-
-/** Ctrl-C reaches a tool that runs here. Returns `undefined` if an earlier search has reserved too much memory to fork. */
-function runHere({ command, folder, env }: Launch): Ending | undefined {
-  const { error, status, stdout, stderr } = spawnSync(command[0]!, command.slice(1), {
-    cwd: folder,
-    env,
-    stdio: ["ignore", "pipe", "pipe"],
-    encoding: "utf8",
-    maxBuffer: 2 ** 28,
-    windowsHide: true,
-  });
-  const code = (error as NodeJS.ErrnoException | undefined)?.code;
-  if (code === "ENOMEM") return undefined;
-  const how = code === "ENOENT" ? NOT_FOUND : code ? `could not be run (${code})` : "failed";
-  return { kind: "ended", how, isSuccess: status === 0, stdout: stdout ?? "", stderr: stderr ?? "" };
-}
-
-function runByBroker(launch: Launch): Ending {
-  const tool = new RunningProgram(launch);
-  const ending = tool.read(Number.POSITIVE_INFINITY) as Ending;
-  tool.close();
-  return ending;
-}

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
-import { HostError } from "../host.ts";
+import { HostError } from "../host-error.ts";
 
 const KEY = "muchado:broker";
 /** The path of a socket has at most 103 bytes on macOS, and the broker's names take the rest. */

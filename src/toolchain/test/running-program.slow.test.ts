@@ -3,8 +3,8 @@ import { readdirSync } from "node:fs";
 import { setTimeout as wait } from "node:timers/promises";
 import { setEnvironmentData, Worker } from "node:worker_threads";
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { brokerAddress } from "../../hosts/process/broker.ts";
-import { RunningProgram } from "../../hosts/process/running-program.ts";
+import { brokerAddress } from "../processes/broker.ts";
+import { RunningProgram } from "../processes/running-program.ts";
 
 const SECONDS = 120;
 
@@ -56,7 +56,7 @@ describe.each([
   });
 
   test("lets the thread that waits for it be terminated", async () => {
-    const module = new URL("../../hosts/process/running-program.js", import.meta.url).href;
+    const module = new URL("../processes/running-program.js", import.meta.url).href;
     const code = `import(${JSON.stringify(module)}).then(({ RunningProgram }) => {
       const program = new RunningProgram({ command: ["sh", "-c", "echo up; cat"], folder: ".", env: { ...process.env } });
       require("node:worker_threads").parentPort.postMessage(program.read(Infinity));

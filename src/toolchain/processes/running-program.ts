@@ -1,7 +1,7 @@
 /** A program in another process, with which one thread exchanges lines synchronously. */
 
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
-import { HostError } from "../host.ts";
+import { HostError } from "../host-error.ts";
 import { brokerAddress } from "./broker.ts";
 import type { Ending, Launch } from "./broker-process.ts";
 import { LineCutter, type Pipes, readSome, SLICE_MILLISECONDS, wake, writeSome } from "./pipes.ts";

@@ -1,0 +1,34 @@
+/** Runs a compiler or another tool, and waits for its end. */
+
+import { spawnSync } from "node:child_process";
+import type { Ending, Launch } from "./broker-process.ts";
+import { RunningProgram } from "./running-program.ts";
+
+export const NOT_FOUND = "was not found";
+
+/** After a search, this may work only if the broker was started before it. */
+export const runToEnd = (launch: Launch): Ending =>
+  runHere(launch) ?? runByBroker({ ...launch, isTool: true });
+
+/** Ctrl-C reaches a tool that runs here. Returns `undefined` if an earlier search has reserved too much memory to fork. */
+function runHere({ command, folder, env }: Launch): Ending | undefined {
+  const { error, status, stdout, stderr } = spawnSync(command[0]!, command.slice(1), {
+    cwd: folder,
+    env,
+    stdio: ["ignore", "pipe", "pipe"],
+    encoding: "utf8",
+    maxBuffer: 2 ** 28,
+    windowsHide: true,
+  });
+  const code = (error as NodeJS.ErrnoException | undefined)?.code;
+  if (code === "ENOMEM") return undefined;
+  const how = code === "ENOENT" ? NOT_FOUND : code ? `could not be run (${code})` : "failed";
+  return { kind: "ended", how, isSuccess: status === 0, stdout: stdout ?? "", stderr: stderr ?? "" };
+}
+
+function runByBroker(launch: Launch): Ending {
+  const tool = new RunningProgram(launch);
+  const ending = tool.read(Number.POSITIVE_INFINITY) as Ending;
+  tool.close();
+  return ending;
+}
