@@ -174,6 +174,7 @@ class Sweeper {
     const countSwitches = (): number => Object.values(this.#switches).flat().length;
     if (!hasSurveys(axes) || !this.#shares.isSurveyDue(countSwitches)) return undefined;
     this.#surveys ??= new Surveys(axes, this.#switches);
+    // They wait until now, since they too need to know the features.
     this.#spotChecks ??= spotChecks(axes, this.#switches);
     return this.#surveys.next();
   }
