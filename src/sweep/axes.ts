@@ -35,6 +35,9 @@ export interface Switches {
 /** A value for each axis. */
 export type Choice = readonly number[];
 
+/** The nearest value that an axis allows. */
+export const clamped = ({ min, max }: Axis, value: number): number => Math.max(min, Math.min(max, value));
+
 /** Whether a search of one choice takes all steps that a search of the other takes. */
 export const covers = (axes: readonly Axis[], one: Choice, other: Choice): boolean =>
   isAtLeast(axes, one, other) && axes.every(({ kind }, i) => kind !== "size" || one[i] === other[i]);

@@ -1,7 +1,7 @@
 /** The choices at which a sweep makes random runs. Their budgets are generous, since each run uses only what it draws. */
 
 import type { Random } from "../explore/steps/random.ts";
-import { type Axis, type Choice, isInUse, type Switches } from "./axes.ts";
+import { type Axis, type Choice, clamped, isInUse, type Switches } from "./axes.ts";
 import { MIN_SHARE_SECONDS, type Turn } from "./turn.ts";
 
 const MORE_BUDGET = 4;
@@ -32,10 +32,8 @@ export function* randomTurns(
       restriction: 0,
     };
     return axes.map((axis) => {
-      const { kind, min, max, usual } = axis;
-      return all.includes(axis) && !on.includes(axis)
-        ? usual
-        : Math.max(min, Math.min(max, usual + steps[kind]));
+      const { kind, usual } = axis;
+      return all.includes(axis) && !on.includes(axis) ? usual : clamped(axis, usual + steps[kind]);
     });
   };
   const kindsOfRequest = switches.inputs.filter(({ kind }) => kind === "variant");

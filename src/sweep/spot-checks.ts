@@ -3,21 +3,19 @@
  * choices, since they add one option, fault or input at a time, and ask costly properties.
  */
 
-import { type Axis, isInUse, type Switches } from "./axes.ts";
+import { type Axis, clamped, isInUse, type Switches } from "./axes.ts";
 import type { Turn } from "./turn.ts";
 
 interface Stress {
-  /** How much larger than usual the system is. */
-  readonly sizeStep: number;
   /** The budget of each input that a check has by default, and of each fault. */
   readonly inputs: number;
   readonly faults: number;
   readonly seconds: number;
 }
 
-const FAULTS: Stress = { sizeStep: -1, inputs: 1, faults: 1, seconds: 1 };
+const FAULTS: Stress = { inputs: 1, faults: 1, seconds: 1 };
 /** Two of each allow a second leader, and a read after a write. */
-const RIVALRY: Stress = { sizeStep: -1, inputs: 2, faults: 0, seconds: 3 };
+const RIVALRY: Stress = { inputs: 2, faults: 0, seconds: 3 };
 
 /** Each option with all faults, and then each further timer with rival leaders and all kinds of request. */
 export function spotChecks(axes: readonly Axis[], { inputs, options }: Switches): Turn[] {
@@ -33,8 +31,9 @@ function turnOf(axes: readonly Axis[], on: readonly Axis[], stress: Stress): Tur
   const wantedOf = (axis: Axis): number => {
     if (axis.isFault) return stress.faults;
     if (isInUse(axis)) return stress.inputs;
-    return axis.usual + (axis.kind === "size" ? stress.sizeStep : Number(on.includes(axis)));
+    if (axis.kind === "size") return axis.usual - 1;
+    return axis.usual + Number(on.includes(axis));
   };
-  const choice = axes.map((axis) => Math.max(axis.min, Math.min(axis.max, wantedOf(axis))));
+  const choice = axes.map((axis) => clamped(axis, wantedOf(axis)));
   return { choice, seconds: stress.seconds };
 }

@@ -5,7 +5,7 @@
  * Surveys go deeper by one input at a time, and wider by one option or fault at a time. Like probes, they need not end.
  */
 
-import type { Axis, Choice, Switches } from "./axes.ts";
+import { type Axis, type Choice, clamped, type Switches } from "./axes.ts";
 import type { Report, Turn } from "./turn.ts";
 
 interface Survey {
@@ -192,9 +192,9 @@ export class Surveys {
 
   #withTotal(choice: Choice, total: number, isNarrow: boolean): Choice {
     const raised = [this.#total, ...(isNarrow ? this.#budgets.slice(0, 1) : this.#budgets)];
-    return this.#axes.map(({ min, max }, i) => {
-      if (raised.includes(i)) return Math.max(min, Math.min(max, total));
-      return this.#budgets.includes(i) ? min : choice[i]!;
+    return this.#axes.map((axis, i) => {
+      if (raised.includes(i)) return clamped(axis, total);
+      return this.#budgets.includes(i) ? axis.min : choice[i]!;
     });
   }
 

@@ -112,11 +112,6 @@ const droppedKeys = (given: Effect, read: Effect): string[] =>
 function sortedKeys<V extends Json>(value: V): V {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(sortedKeys) as Json as V;
-  let sorted: { [name: string]: Json } = {};
-  for (const name of Object.keys(value).sort()) {
-    const field = sortedKeys(value[name as never] as Json);
-    if (name === "__proto__") sorted = { ...sorted, [name]: field };
-    else sorted[name] = field;
-  }
-  return sorted as V;
+  const names = Object.keys(value).sort();
+  return Object.fromEntries(names.map((name) => [name, sortedKeys(value[name as never] as Json)])) as V;
 }

@@ -52,11 +52,12 @@ export function writeSome({ stdin }: Pipes, bytes: Buffer): Buffer {
   return bytes.subarray(zeroOn("EAGAIN", () => writeSync(stdin, bytes)));
 }
 
-const buffer = Buffer.alloc(READ_BYTES);
+let buffer: Buffer | undefined;
 
 /** Waits for output or a marker. The next call overwrites the result. */
 export function readSome({ stdout }: Pipes): Buffer {
-  const length = zeroOn("EINTR", () => readSync(stdout, buffer, 0, READ_BYTES, null));
+  buffer ??= Buffer.alloc(READ_BYTES);
+  const length = zeroOn("EINTR", () => readSync(stdout, buffer!, 0, READ_BYTES, null));
   return buffer.subarray(0, length);
 }
 
