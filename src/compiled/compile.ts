@@ -8,8 +8,10 @@ import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { foreignFiles } from "../model/foreign-code.ts";
 import { requireOptions } from "../schema/arguments.ts";
+import { isLeadingThread } from "../schema/plain/leading-thread.ts";
 import { isFile, readWithIncludes } from "../toolchain/c-sources.ts";
 import { readCached, writeCached } from "../toolchain/cache.ts";
+import { brokerAddress } from "../toolchain/processes/broker.ts";
 import { runToEnd } from "../toolchain/processes/run-to-end.ts";
 import { CompileError, type Replacement, replaceIn, sourceAt } from "../toolchain/sources.ts";
 import { type WidthFindings, widthFindings } from "./widths/width-warnings.ts";
@@ -156,8 +158,7 @@ export function compileModule(sources: Sources, runtime: Runtime): Uint8Array {
 
 /** The module in the cache, unless it may be stale. */
 function currentModule(name: string, command: readonly string[]): Uint8Array | undefined {
-  const kept = readCached(`${name}.wasm`);
-  return kept && !mayReadOutside(command) ? kept : undefined;
+  return mayReadOutside(command) ? undefined : readCached(`${name}.wasm`);
 }
 
 const SEARCH_PATHS = ["CPATH", "C_INCLUDE_PATH", "CPLUS_INCLUDE_PATH", "LIBRARY_PATH"];
@@ -167,7 +168,20 @@ const OUTER_PATH = /(^|^-[A-Za-z]+|[=,"<@])(\.\.|[A-Z]:)?[/\\]/;
 /** Whether the machine's clang may take a library or a header that the cache knows nothing of. */
 const mayReadOutside = (command: readonly string[]): boolean =>
   (SEARCH_PATHS.some((name) => process.env[name]) || command.some((word) => OUTER_PATH.test(word))) &&
-  spawnSync("clang", ["--version"]).status === 0;
+  hasClang();
+
+/** The answer while no process can be started. A worker may trust the cache, which the leading thread has just renewed. */
+let isClangFound = isLeadingThread;
+
+function hasClang(): boolean {
+  const { error, status } = spawnSync("clang", ["--version"]);
+  if (!isOutOfMemory(error)) isClangFound = status === 0;
+  // The code is compiled again whenever the model is built, and searches may have reserved the memory by then.
+  if (isClangFound) brokerAddress();
+  return isClangFound;
+}
+
+const isOutOfMemory = (error: NodeJS.ErrnoException | undefined): boolean => error?.code === "ENOMEM";
 
 function cacheName({ texts, command }: Compilation): string {
   const key = JSON.stringify([texts, OPTIONS, PRECISE, FINDINGS_VERSION, command]);
@@ -293,14 +307,13 @@ function compileWithClang({ texts, command, treeCommands }: Compilation): Made |
   });
 }
 
-/** Its stdout stays in bytes, since a syntax tree may be longer than the longest string. */
+/** Unless the broker has to run it, its stdout stays in bytes: a syntax tree may be longer than the longest string. */
 function runClang(
   options: readonly string[],
   folder: string,
 ): { isSuccess: boolean; stdout: Buffer; stderr: string } {
   const { error, status, stdout, stderr } = spawnSync("clang", options, { cwd: folder, maxBuffer: 2 ** 31 });
-  if ((error as NodeJS.ErrnoException | undefined)?.code !== "ENOMEM")
-    return { isSuccess: status === 0, stdout, stderr: String(stderr) };
+  if (!isOutOfMemory(error)) return { isSuccess: status === 0, stdout, stderr: String(stderr) };
   const ending = runToEnd({ command: ["clang", ...options], folder, env: { ...process.env } });
   return { ...ending, stdout: Buffer.from(ending.stdout) };
 }
