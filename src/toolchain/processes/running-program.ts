@@ -74,6 +74,8 @@ export class RunningProgram {
 
   close(): void {
     this.#pipes = undefined;
+    // The port closes only when this thread returns to its event loop, which a search does not.
+    this.#port.postMessage(null);
     this.#port.close();
   }
 

@@ -88,6 +88,13 @@ describe("a program", () => {
     await expectGone([pid]);
   });
 
+  test("is ended while its thread stays busy", () => {
+    const { pid } = idsOf(host);
+    host.endProcess!();
+    for (let tries = 0; tries < 300 && isAlive(pid); tries++) spawnSync("sleep", ["0.1"]);
+    expect(isAlive(pid)).toBe(false);
+  });
+
   test("is not blamed if something else kills it", () => {
     process.kill(idsOf(host).pid, "SIGKILL");
     expect(host.run(firing())).toMatchObject({ observed: { term: 0 } });
