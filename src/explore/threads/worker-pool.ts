@@ -16,7 +16,7 @@ export interface PoolOptions {
 /** Imports the library on demand, so that models, which import the whole engine, do not load it. */
 export async function workerPool({ module, threads, heapBytes, keepsIdle }: PoolOptions): Promise<Piscina> {
   const { Piscina } = await import("piscina");
-  return new Piscina({
+  const pool = new Piscina({
     filename: module.href,
     minThreads: 1,
     maxThreads: threads,
@@ -31,4 +31,11 @@ export async function workerPool({ module, threads, heapBytes, keepsIdle }: Pool
       },
     }),
   });
+  return pool.on("error", (error) => {
+    if (!isLateAnswer(error)) throw error;
+  });
 }
+
+/** An answer may be on its way when its task is cancelled. The library then no longer knows the task, and calls that an error. */
+const isLateAnswer = (error: unknown): boolean =>
+  error instanceof Error && error.message.startsWith("Unexpected message from Worker");
