@@ -1,6 +1,6 @@
 /** The errors of compiled code, and how to find the function and line where one happened. */
 
-import type { DebugInfo } from "./debug/debug-info.ts";
+import type { CodeRange, DebugInfo } from "./debug/debug-info.ts";
 
 /** A trap's line comes from the stack trace, and a Rust panic is about a dozen calls below that line. */
 export const TRACED_FRAMES = 40;
@@ -67,46 +67,63 @@ export function trapOf(error: unknown, { debug, placeOf, rounds }: TrapSite): un
   const places = [...(error.stack ?? "").matchAll(/wasm-function\[\d+\]:0x([0-9a-f]+)/g)].map(([, place]) =>
     placeOf(Number.parseInt(place!, 16)),
   );
-  const within = (place: number) =>
-    (debug?.functions ?? [])
-      .filter(({ low, high }) => place >= low && place < high)
-      .sort((a, b) => a.high - a.low - (b.high - b.low));
-  const lineAt = (place: number) =>
-    debug?.lines.findLast(({ address, line }) => address <= place && line > 0);
-  const panic = places.findIndex((place) => within(place).some(({ name }) => PANIC.test(name)));
-  if (panic >= 0) {
-    const how = error instanceof Halt ? error.message : "a panic";
-    // The first caller outside of Rust's library is to blame. The library may be inlined into all of them.
-    const place = places.slice(panic + 1).find((place) => lineAt(place)?.isInLibrary === false);
-    if (place === undefined)
-      return new Trap(`${how} in ${within(places.at(-1)!).at(-1)?.name ?? "the code"}`);
-    const { file, line } = lineAt(place)!;
-    return new Trap(`${how} in ${within(place)[0]?.name}, ${file}:${line}`);
-  }
-  const known = places.find((place) => within(place).some(({ name }) => name !== "__assert_fail"));
-  const around = known === undefined ? [] : within(known);
-  const reason = around.find(({ name }) => REASON.test(name))?.name.replace(REASON, "");
-  const own = around.find(({ name }) => !REASON.test(name))?.name;
-  const line = known === undefined ? undefined : lineAt(known);
-  const where = [own, line && `${line.file}:${line.line}`].filter(Boolean).join(", ");
-  const text = what(error, rounds, reason);
-  const caller = line?.isInLibrary
-    ? places
-        .flatMap((place) => [lineAt(place), ...inlinedAt(debug!, place)])
-        .find((one) => one?.isInLibrary === false)
-    : undefined;
-  const from = caller ? `, called from ${caller.file}:${caller.line}` : "";
-  return new Trap(where ? `${text} in ${where}${from}` : text.replace(/,$/, ""));
+  const code = debug ?? { functions: [], lines: [] };
+  const panic = places.findIndex((place) => functionsAt(code, place).some(({ name }) => PANIC.test(name)));
+  return new Trap(
+    panic < 0 ? describeTrap(error, rounds, code, places) : describePanic(error, code, places.slice(panic)),
+  );
 }
 
+type CodeMap = Pick<DebugInfo, "functions" | "lines">;
+
+/** @param places the stack, from the function that panics outwards */
+function describePanic(error: Error, code: CodeMap, places: readonly number[]): string {
+  const how = error instanceof Halt ? error.message : "a panic";
+  // The first caller outside of Rust's library is to blame. The library may be inlined into all of them.
+  const place = places.slice(1).find((one) => lineAt(code, one)?.isInLibrary === false);
+  if (place === undefined) return `${how} in ${functionsAt(code, places.at(-1)!).at(-1)?.name ?? "the code"}`;
+  const { file, line } = lineAt(code, place)!;
+  return `${how} in ${functionsAt(code, place)[0]?.name}, ${file}:${line}`;
+}
+
+/** @param places the stack, from the inside outwards */
+function describeTrap(error: Error, rounds: number, code: CodeMap, places: readonly number[]): string {
+  const place = places.find((one) => functionsAt(code, one).some(({ name }) => name !== "__assert_fail"));
+  const names = place === undefined ? [] : functionsAt(code, place).map(({ name }) => name);
+  const line = place === undefined ? undefined : lineAt(code, place);
+  const cause = causeOf(error, rounds, names.find((name) => REASON.test(name))?.replace(REASON, ""));
+  const where = [names.find((name) => !REASON.test(name)), line && `${line.file}:${line.line}`].filter(
+    Boolean,
+  );
+  if (where.length === 0) return cause.replace(/,$/, "");
+  return `${cause} in ${where.join(", ")}${line?.isInLibrary ? calledFrom(code, places) : ""}`;
+}
+
+/** Names the first line on the stack that is outside of libraries, if there is one. */
+function calledFrom(code: CodeMap, places: readonly number[]): string {
+  const caller = places
+    .flatMap((place) => [lineAt(code, place), ...inlinedAt(code, place)])
+    .find((one) => one?.isInLibrary === false);
+  return caller ? `, called from ${caller.file}:${caller.line}` : "";
+}
+
+const lineAt = ({ lines }: CodeMap, place: number) =>
+  lines.findLast(({ address, line }) => address <= place && line > 0);
+
+const rangesAround = ({ functions }: CodeMap, place: number): CodeRange[] =>
+  functions.filter(({ low, high }) => place >= low && place < high);
+
+/** The functions whose code contains a place, the shortest first. */
+const functionsAt = (code: CodeMap, place: number): CodeRange[] =>
+  rangesAround(code, place).sort((a, b) => a.high - a.low - (b.high - b.low));
+
 /** The calls that the compiler has inlined at a place, the innermost first. */
-const inlinedAt = ({ functions }: DebugInfo, place: number) =>
-  functions
-    .filter(({ low, high }) => place >= low && place < high)
+const inlinedAt = (code: CodeMap, place: number) =>
+  rangesAround(code, place)
     .map(({ calledAt }) => calledAt)
     .reverse();
 
-function what(error: Error, rounds: number, reason: string | undefined): string {
+function causeOf(error: Error, rounds: number, reason: string | undefined): string {
   if (error instanceof FailedAssertion) return `a failed assertion, ${error.message},`;
   if (error instanceof Halt) return error.message;
   const known = KINDS.find(([pattern]) => pattern.test(error.message))?.[1];
