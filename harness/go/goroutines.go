@@ -60,8 +60,8 @@ type world struct {
 // current is the world of the one node that exists; nil without the option goroutines.
 var current *world
 
-// mostTurns ends goroutines that wake each other for ever.
-const mostTurns = 200_000
+// maxTurns ends goroutines that wake each other for ever.
+const maxTurns = 200_000
 
 // stuck is the failure of a node whose goroutines do not all block, or block too early.
 type stuck struct {
@@ -134,7 +134,7 @@ func (w *world) run(method func()) uint64 {
 		method()
 	})
 	for turn := 0; patched.RunNext() || w.resumeSettled(); turn++ {
-		if turn >= mostTurns && len(stackOf(patched.Running()).ofNode) > 0 || turn == 2*mostTurns {
+		if turn >= maxTurns && len(stackOf(patched.Running()).ofNode) > 0 || turn == 2*maxTurns {
 			panic(stuck{"the goroutines never all block: one keeps waking" + whereIs(patched.Running()), true})
 		}
 	}

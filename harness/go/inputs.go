@@ -17,11 +17,11 @@ type input struct {
 // inputCache holds inputs by their JSON. Most of a call's inputs have come before.
 type inputCache map[string]*input
 
-const mostCachedInputs = 1 << 16
+const maxCachedInputs = 1 << 16
 
 // read returns the inputs of a call. Equal inputs are one pointer for as long as they are cached.
 func (cache *inputCache) read(line []byte) (inputs []*input) {
-	if *cache == nil || len(*cache) > mostCachedInputs {
+	if *cache == nil || len(*cache) > maxCachedInputs {
 		*cache = inputCache{}
 	}
 	for _, text := range splitInputs(line) {

@@ -24,15 +24,15 @@ export interface UncondensedObject extends Pick<Pruning, "owner" | "open" | "can
 }
 
 /** An interned condensed object. Its times are renumbered already, so `rank` is the identity. */
-export interface Shared extends UncondensedObject {
+export interface InternedObject extends UncondensedObject {
   readonly root: InternedTreeNode;
   readonly plain: Condensed;
   readonly spots: readonly PullTarget[];
   /** The cached results of {@link ObjectStore.claimed}, by client and claim. */
-  readonly claimed: (Shared | undefined)[];
+  readonly claimed: (InternedObject | undefined)[];
 }
 
-type Parts = Omit<Shared, "plain" | "spots" | "claimed" | "canPush" | "rank">;
+type Parts = Omit<InternedObject, "plain" | "spots" | "claimed" | "canPush" | "rank">;
 
 const CLAIMS: readonly RemainingUse[] = ["gone", "none", "push", "invoke"];
 
@@ -42,8 +42,8 @@ export class ObjectStore {
   /** Whether only the owner of the latest time may still invoke, so that other clients' positions are dropped. */
   readonly hasOwnersOnly: boolean;
   readonly #caches = new SharedCaches();
-  readonly #objects = new Map<string, Shared>();
-  #known = new WeakMap<Condensed, Shared>();
+  readonly #objects = new Map<string, InternedObject>();
+  #known = new WeakMap<Condensed, InternedObject>();
 
   constructor(hasOwnersOnly: boolean) {
     this.hasOwnersOnly = hasOwnersOnly;
@@ -64,7 +64,7 @@ export class ObjectStore {
    * {@link condense} for an object that is condensed already. It caches the result, since most operations ask for the same
    * few.
    */
-  claimed(object: Condensed, client: number, claim: RemainingUse): Shared {
+  claimed(object: Condensed, client: number, claim: RemainingUse): InternedObject {
     const before = this.of(object);
     const at = (client - 1) * CLAIMS.length + CLAIMS.indexOf(claim);
     before.claimed[at] ??=
@@ -75,7 +75,7 @@ export class ObjectStore {
   }
 
   /** Condenses and interns an object. `claim` says what `client` may still do with it. */
-  condense(object: UncondensedObject, client: number, claim: RemainingUse): Shared {
+  condense(object: UncondensedObject, client: number, claim: RemainingUse): InternedObject {
     const { committed, left, open, rank } = object;
     const isDropped = claim === "gone" || claim === "none";
     const owner = claim === "gone" && object.owner === client ? 0 : object.owner;
@@ -103,7 +103,7 @@ export class ObjectStore {
     });
   }
 
-  #shared(parts: Parts): Shared {
+  #shared(parts: Parts): InternedObject {
     const { committed, left, open, owner, root, invokers, invoked } = parts;
     const above = root.above.map(({ number }) => number).join();
     const key = `${committed.number} ${left} ${open} ${owner} ${above} ${root.next.join()} ${invokers.join()} ${invoked.join()}`;
@@ -130,7 +130,7 @@ export class ObjectStore {
   }
 
   /** The interned object for a plain value. */
-  of(object: Condensed): Shared {
+  of(object: Condensed): InternedObject {
     const known = this.#known.get(object);
     if (known !== undefined) return known;
     const { committed, left, ado, invokers, invoked } = object;

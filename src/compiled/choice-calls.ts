@@ -1,5 +1,6 @@
 /** Turns a choice of an action's parameters into a call of a handler. */
 
+import type { ParameterValues } from "../model/choice.ts";
 import type { Parameters } from "../model/model.ts";
 import { show } from "../schema/drafts/errors.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
@@ -10,8 +11,7 @@ import type { HandlerCall } from "./node-runner.ts";
 import { isNumber, Marshal } from "./structs/marshal.ts";
 import { signaturesOf } from "./structs/struct-choice.ts";
 
-export type Choice = { readonly [parameter: string]: unknown };
-export type CallOf = (choice: Choice) => HandlerCall | undefined;
+export type CallOf = (choice: ParameterValues) => HandlerCall | undefined;
 
 const NO_VALUES: readonly number[] = [];
 /** The type that a parameter is assumed to have if the module does not describe it. */
@@ -35,7 +35,7 @@ export function argumentCalls(handler: string, parameters: Parameters, debug: De
     .map((name, i) => {
       const path = `the parameter ${name} of ${handler}`;
       const encode = encoderOf(path, asDomain(parameters[name]!, path).type, taken?.[i + 1]?.type ?? INT);
-      return (choice: Choice) => encode(choice[name]);
+      return (choice: ParameterValues) => encode(choice[name]);
     });
   return (choice) => ({ handler, at: choice.at as number, values: numbers.map((of) => of(choice)) });
 }

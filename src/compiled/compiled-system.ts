@@ -3,6 +3,7 @@
  * code; its actions are the functions that the code exports.
  */
 
+import type { ParameterValues } from "../model/choice.ts";
 import { noteForeignAssumptions, noteForeignCode, noteForeignWarnings } from "../model/foreign-code.ts";
 import {
   type Action,
@@ -26,7 +27,7 @@ import { type NodeType, Volatile } from "../schema/types/values.ts";
 import { unwrapped } from "../schema/types/wide.ts";
 import { addressWarnings } from "./address-warnings.ts";
 import { assumptionsOf } from "./assumptions.ts";
-import { argumentCalls, type CallOf, type Choice, messageCalls } from "./choice-calls.ts";
+import { argumentCalls, type CallOf, messageCalls } from "./choice-calls.ts";
 import { codeDigest, compile } from "./compile.ts";
 import { type CompiledNodes, checkCompiledNodes } from "./compiled-nodes.ts";
 import { beforeLastStore, type CrashPoint, crashPrefixesFor, showPoint } from "./crash-point.ts";
@@ -285,7 +286,7 @@ class CompiledNodeActions {
       this.#runner.machine.requireHandler(name, [...given, ...from], from.length);
       const callOf = callsOf(name);
       this.#calls.push({ parameters: action.parameters, callOf });
-      const body = (s: Draft, choice: Choice): boolean => {
+      const body = (s: Draft, choice: ParameterValues): boolean => {
         const call = callOf(choice);
         return call !== undefined && s.trap === "" && this.#settle(s, call, false);
       };
@@ -346,7 +347,10 @@ class CompiledNodeActions {
     return points;
   }
 
-  *#choices(s: Draft, parameters: readonly (readonly [string, Parameters[string]])[]): Generator<Choice> {
+  *#choices(
+    s: Draft,
+    parameters: readonly (readonly [string, Parameters[string]])[],
+  ): Generator<ParameterValues> {
     const [first, ...rest] = parameters;
     if (first === undefined) return yield {};
     const domain = asDomain(first[1]);

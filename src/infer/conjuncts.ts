@@ -10,9 +10,9 @@ import {
   joined,
   operandsOf,
   partsOf,
+  type QuantifiedVariable,
   type Quantifier,
   STATE,
-  type Variable,
 } from "./language/expression.ts";
 import { boundCode } from "./language/formulas.ts";
 import { BRANCH_NAMES } from "./language/refinement.ts";
@@ -93,10 +93,10 @@ function unusedName(wishes: readonly string[], taken: ReadonlySet<string>): stri
 class Readable implements Style {
   readonly isTyped: boolean;
   readonly #inScope: Set<string>;
-  readonly #names = new Map<Variable, string>();
+  readonly #names = new Map<QuantifiedVariable, string>();
   /** For an index: the array that it goes through, and the name of the element. */
   readonly #elements = new Map<Expression, { readonly array: string; readonly name: string }>();
-  readonly #used = new Set<Variable>();
+  readonly #used = new Set<QuantifiedVariable>();
 
   constructor(isTyped: boolean, reserved: readonly string[]) {
     this.isTyped = isTyped;
@@ -147,7 +147,7 @@ class Readable implements Style {
     if (through) this.#elements.set(variable, { array, name: element! });
     this.#used.delete(variable);
     const body = codeOf(taggedBody(quantifier), this);
-    const ifUsed = (one: Variable | undefined): string[] =>
+    const ifUsed = (one: QuantifiedVariable | undefined): string[] =>
       one && this.#used.has(one) ? [this.#names.get(one)!] : [];
     const parameters = through
       ? [element, ...ifUsed(variable)]

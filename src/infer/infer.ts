@@ -52,7 +52,7 @@ export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): In
 const namesOf = ({ properties }: Instance): string[] => properties.map(([name]) => name);
 
 /** How the search for clauses has ended. */
-export type Ending =
+export type InferenceEnding =
   | { readonly kind: "inductive" }
   | { readonly kind: "violated"; readonly breach: Breach }
   | { readonly kind: "stuck"; readonly sample: Sample | undefined };
@@ -92,7 +92,7 @@ export class Inference {
   }
 
   /** Does a part of the work.  @returns how it has ended, if it has */
-  advance(): Ending | undefined {
+  advance(): InferenceEnding | undefined {
     const [{ reachable }, strengthening, start] = [this.#sampling, this.#strengthening, stepsTaken()];
     try {
       if (this.#steps === 0 && this.#sampling.firstBreach(reachable.filter((_, i) => i % EARLY_SHARE === 0)))
@@ -116,7 +116,7 @@ export class Inference {
     }
   }
 
-  #violated(): Ending | undefined {
+  #violated(): InferenceEnding | undefined {
     const sampling = this.#sampling;
     const breach =
       sampling.firstBreach(sampling.reachable) ??

@@ -9,7 +9,7 @@ import type { Refinement } from "./language/refinement.ts";
 import type { Duty, Support } from "./proof-graph.ts";
 import { type Clause, excludes, needsTree } from "./separate/clause.ts";
 import type { Sample, Size } from "./separate/sizes.ts";
-import { type Attempt, FiniteInduction, NO_STEP } from "./solver/finite-induction.ts";
+import { FiniteInduction, type InductionQuery, NO_STEP } from "./solver/finite-induction.ts";
 
 export interface Counterexample {
   readonly before: Sample;
@@ -24,7 +24,7 @@ const MAX_STEPS = 20_000_000;
 /** A counterexample is mostly found at once, whereas to exclude all can take long. */
 const CONFLICTS = { firstSize: 3000, others: 700 };
 const OTHERS = 12;
-const GIVING_UP: Attempt = { assuming: () => undefined };
+const GIVING_UP: InductionQuery = { assuming: () => undefined };
 
 export class SmallProofs {
   /** The actions and faults, and `undefined` for the first states. */
@@ -81,15 +81,15 @@ function writtenOut<T>(code: () => T): T | undefined {
 
 export class SmallProof {
   readonly #duty: Duty;
-  readonly #attempts: readonly Attempt[];
+  readonly #attempts: readonly InductionQuery[];
   /** The last answer to each attempt that had no counterexample. */
-  readonly #supports = new Map<Attempt, Support>();
+  readonly #supports = new Map<InductionQuery, Support>();
   readonly #assumed: Set<Clause>;
   readonly #conflicts: number;
 
   constructor(
     { goal, size, action, isImplied = false }: Duty,
-    attempts: readonly Attempt[],
+    attempts: readonly InductionQuery[],
     likely: readonly Clause[],
     conflicts: number,
   ) {
@@ -122,7 +122,11 @@ export class SmallProof {
     };
   }
 
-  #outcomeOf(attempt: Attempt, usable: readonly Clause[], assumed: Set<Clause>): Support | Counterexample {
+  #outcomeOf(
+    attempt: InductionQuery,
+    usable: readonly Clause[],
+    assumed: Set<Clause>,
+  ): Support | Counterexample {
     const { size, action } = this.#duty;
     for (;;) {
       const clauses = [...assumed];

@@ -1,5 +1,6 @@
 /** Numbers the fairness constraints of a model: one for each fair action, or for each choice of its `per` parameters. */
 
+import type { ParameterValues } from "../model/choice.ts";
 import type { Instance, Transition } from "../model/instance.ts";
 import type { Fairness } from "../model/model.ts";
 
@@ -30,13 +31,12 @@ export class Constraints {
   }
 
   /** The constraint that a step meets; −1 where there is none. */
-  metBy(action: number, choice: Choice): number {
+  metBy(action: number, choice: ParameterValues): number {
     return this.#numbers[action]?.(choice) ?? -1;
   }
 }
 
-type Choice = { readonly [parameter: string]: unknown };
-type NumberOf = (choice: Choice) => number;
+type NumberOf = (choice: ParameterValues) => number;
 
 /** Names and numbers the combinations of values of an action's `per` parameters. */
 function valuesOf({ name, fairness, parameters }: Transition): {

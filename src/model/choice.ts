@@ -6,9 +6,12 @@
 import { Misread } from "../schema/drafts/errors.ts";
 import { refusingNames } from "../schema/drafts/unknown-names.ts";
 
+/** A *choice*: a value for each parameter of an action. */
+export type ParameterValues = { readonly [parameter: string]: unknown };
+
 /** Makes a choice from `values`, each mapped by `shown`. Missing parameters are `undefined` until they are assigned. */
 export type MakeChoice = (
-  values?: { readonly [parameter: string]: unknown },
+  values?: ParameterValues,
   shown?: (value: unknown) => unknown,
 ) => { [parameter: string]: unknown };
 

@@ -15,6 +15,7 @@ import type { Observer } from "./audit/strict/observer.ts";
 import { strictDraft } from "./audit/strict/strict-draft.ts";
 import { StrictValues } from "./audit/strict/strict-values.ts";
 import { type Blame, blameAction } from "./blame.ts";
+import type { ParameterValues } from "./choice.ts";
 import type { Instance, Transition } from "./instance.ts";
 import { thrownText } from "./thrown.ts";
 
@@ -22,7 +23,7 @@ import { thrownText } from "./thrown.ts";
 export interface StepLabel {
   readonly action: string;
   /** The chosen value of each parameter. */
-  readonly choice: { readonly [parameter: string]: unknown };
+  readonly choice: ParameterValues;
   /** `promise(message: prepare{ballot: 1}, at: n2)` */
   readonly text: string;
 }
@@ -161,7 +162,7 @@ function stageOf(instance: Instance): Stage {
 }
 
 /** A choice of an action's parameters, with the successor state; `undefined` if the action is not enabled. */
-export interface Attempt {
+export interface TriedStep {
   readonly label: StepLabel;
   readonly after: object | undefined;
 }
@@ -172,7 +173,7 @@ export function* attempts(
   state: object,
   transition: Transition,
   isLeftOut?: (error: unknown) => boolean,
-): Generator<Attempt> {
+): Generator<TriedStep> {
   const stage = stageOf(instance);
   for (const { choice, after } of tryAll(stage, transition, state, undefined, isLeftOut))
     yield { label: labelOf(transition, choice), after };
@@ -249,10 +250,7 @@ function* tryAll(
   }
 }
 
-export function labelOf(
-  transition: Transition,
-  choice: { readonly [parameter: string]: unknown },
-): StepLabel {
+export function labelOf(transition: Transition, choice: ParameterValues): StepLabel {
   return {
     action: transition.name,
     choice,

@@ -13,7 +13,7 @@ import { DUMP_IS_WHOLE } from "./hosts/host.ts";
 import { misspeltFields } from "./misspelt-fields.ts";
 import { type Plan, recoveryAssumption } from "./recovery/plan.ts";
 import type { RunningNodes } from "./running-nodes.ts";
-import type { World } from "./steps/cluster.ts";
+import type { ClusterRules } from "./steps/cluster.ts";
 import { deviationsRemark } from "./steps/deviations.ts";
 import { NEVER_PREPARED, scriptRemark } from "./steps/preparation.ts";
 import { blindSpots } from "./verify/blind-spots.ts";
@@ -75,7 +75,7 @@ const OF_NETWORK = {
 };
 
 /** What is known of a run before its search. */
-export interface Given {
+export interface RunFacts {
   /** The assumptions of the host. */
   readonly ofHost: readonly string[];
   readonly canSendsFail: boolean;
@@ -95,7 +95,7 @@ export interface Given {
 }
 
 /** What the search assumes whatever its host, and whatever the nodes do. */
-function assumptionsOf({ host, count, settings }: Nodes, world: World, given: Given): string[] {
+function assumptionsOf({ host, count, settings }: Nodes, world: ClusterRules, given: RunFacts): string[] {
   const { canSendsFail, recovery, read, own, hasUntoldBounds } = given;
   const seesSteps = Object.values(own).some(({ kind }) => kind === "step" || kind === "refines");
   const seesProgress = Object.values(own).some(isOfProgress);
@@ -141,14 +141,14 @@ function settingsAssumptions(names: readonly string[], hasUntoldBounds: boolean)
 }
 
 /** @throws TypeError unless the quorum is a number */
-export function requireQuorum({ quorum }: World, nodes: number): number {
+export function requireQuorum({ quorum }: ClusterRules, nodes: number): number {
   const size = quorum(nodes);
   if (!Number.isFinite(size))
     throw new TypeError(`quorum(${nodes}) is ${size}, and must say how many of these nodes are a quorum`);
   return size;
 }
 
-function quorumAssumptions(world: World, nodes: number): string[] {
+function quorumAssumptions(world: ClusterRules, nodes: number): string[] {
   const size = requireQuorum(world, nodes);
   return size < majorityOf(nodes)
     ? [`it is enough that ${size} of ${nodes} nodes hold a committed entry`]
@@ -165,7 +165,7 @@ const inputsRemark = (most: number): string =>
   `only runs with at most ${most} of all timers, requests and failed sends together`;
 
 /** Clients ask in the order of their ids. */
-function requestsRemarks({ requests }: World): string[] {
+function requestsRemarks({ requests }: ClusterRules): string[] {
   const id = requests.findIndex((choices) => choices.length === 0) + 1;
   const blocksOthers = id > 0 && requests.slice(id).some((choices) => choices.length > 0);
   return blocksOthers
@@ -173,7 +173,7 @@ function requestsRemarks({ requests }: World): string[] {
     : [];
 }
 
-export function accountOf(nodes: RunningNodes, world: World, given: Given): Account {
+export function accountOf(nodes: RunningNodes, world: ClusterRules, given: RunFacts): Account {
   const { ofHost, replaced, kept, off, read, hasClients } = given;
   const { calls } = nodes;
   const { asymmetry } = calls;

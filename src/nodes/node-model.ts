@@ -19,7 +19,7 @@ import { asJson } from "../schema/plain/json.ts";
 import { possibleOf } from "../schema/types/counters.ts";
 import { InboxType } from "../schema/types/inbox.ts";
 import type { InternedType } from "../schema/types/interned.ts";
-import { accountOf, type Given, requireQuorum } from "./account.ts";
+import { accountOf, type RunFacts, requireQuorum } from "./account.ts";
 import { atBounds } from "./at-bounds.ts";
 import { checkedRun } from "./calls/checked-run.ts";
 import { UnreadFields } from "./calls/unread-fields.ts";
@@ -31,7 +31,7 @@ import type { NodeOptions } from "./node-options.ts";
 import { RecoveryTest } from "./recovery/recovery-test.ts";
 import { planOf } from "./recovery-option.ts";
 import { RunningNodes } from "./running-nodes.ts";
-import { isRestricted, type World } from "./steps/cluster.ts";
+import { type ClusterRules, isRestricted } from "./steps/cluster.ts";
 import { requireFreeNames } from "./steps/deviations.ts";
 import { requireRoomFor, type Script } from "./steps/preparation.ts";
 import { areLinearizable, requestsType } from "./steps/requests.ts";
@@ -157,7 +157,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
   const off = Object.entries(boundsOf(options)).flatMap(([name, bound]) =>
     name in bounds && isOff(bound, bounds[name]!) ? name : [],
   );
-  const given: Given = {
+  const given: RunFacts = {
     ofHost: prepared?.assumptions ?? [],
     canSendsFail,
     recovery: "recovers" in builtIn ? plan : undefined,
@@ -188,7 +188,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
 }
 
 /** Tells runs of the nodes in a system. What is attached to their field survives a wrapper. */
-function register(made: System<Draft>, nodes: RunningNodes, world: World, given: Given): void {
+function register(made: System<Draft>, nodes: RunningNodes, world: ClusterRules, given: RunFacts): void {
   const [original, field] = [new OriginalSystem(made), nodes.fields.nodes];
   // A wrapper's steps may read any part of the state.
   const accountWith = (added: Properties) =>
@@ -218,7 +218,7 @@ function worldOf(
     readonly read: ReadonlySet<string>;
   },
   inputs: InternedType<Delivery>,
-): World {
+): ClusterRules {
   const { bounds, deviations, script, properties, read } = run;
   const { network = "bags", timers = {}, requests = (id) => [`r${id}`] } = options;
   const hasFailingSends = options.sendFailed !== undefined;

@@ -15,7 +15,7 @@ import { variedFields } from "./calls/varied-fields.ts";
 import { HostError } from "./hosts/host.ts";
 import { ClusterStepper } from "./random/cluster-stepper.ts";
 import { Actions } from "./steps/actions.ts";
-import { Cluster, isRestricted, type World } from "./steps/cluster.ts";
+import { Cluster, type ClusterRules, isRestricted } from "./steps/cluster.ts";
 import { DeviatingSteps } from "./steps/deviating-steps.ts";
 import { downAfter, type NodeMove } from "./steps/moves.ts";
 import { generateSteps } from "./steps/packed-steps.ts";
@@ -30,7 +30,7 @@ export class RunningNodes implements BlackBox {
   readonly fields: ReturnType<typeof fieldsOf>;
   readonly actions: Actions;
   readonly #nodes: Nodes;
-  readonly #world: World;
+  readonly #world: ClusterRules;
   readonly #satisfiedBy: SymmetryRules["satisfiedBy"];
   #generation = -1;
   #calls!: Calls;
@@ -40,7 +40,7 @@ export class RunningNodes implements BlackBox {
   readonly #lists = new WeakMap<Cluster, SiteSteps>();
   #isWhole = false;
 
-  constructor(nodes: Nodes, world: World, satisfiedBy: SymmetryRules["satisfiedBy"]) {
+  constructor(nodes: Nodes, world: ClusterRules, satisfiedBy: SymmetryRules["satisfiedBy"]) {
     this.#satisfiedBy = satisfiedBy;
     this.#nodes = nodes;
     this.#world = world;

@@ -2,7 +2,7 @@
 
 import { ASSUMED, type RunChoice } from "../model/foreign-code.ts";
 import { type Account, type System, vocabulary } from "../model/model.ts";
-import type { World } from "./steps/cluster.ts";
+import type { ClusterRules } from "./steps/cluster.ts";
 import type { Properties } from "./verify/own-properties.ts";
 
 const ANSWERS_ARE_ASKED =
@@ -12,7 +12,7 @@ const CRASHES_UNTOLD =
 const WRAPPER_NEEDS_NO_MORE =
   "the steps and properties that a wrapper adds, replaces or removes need none of the runs that the search leaves out for those of `nodeModel`: with timers, requests, messages and faults that change no node, with a crash before a send or an answer, or that end while a send can still fail";
 
-export const assumptionsOfRun = (world: World, { properties, budgets }: RunChoice): string[] => [
+export const assumptionsOfRun = (world: ClusterRules, { properties, budgets }: RunChoice): string[] => [
   ...(world.requests.length > 0 && !properties.includes("no-trap") ? [ANSWERS_ARE_ASKED] : []),
   ...(budgets.crash && !world.canCrash ? [CRASHES_UNTOLD] : []),
 ];

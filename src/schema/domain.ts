@@ -1,6 +1,6 @@
 /** The interface of a domain: the values that a parameter of an action ranges over. */
 
-import type { Address, Position } from "./drafts/layout.ts";
+import type { Address, BitPosition } from "./drafts/layout.ts";
 import type { AnyType, Scalar } from "./drafts/type.ts";
 import type { Unit } from "./drafts/unit.ts";
 
@@ -43,7 +43,7 @@ export interface Numbering<V> {
   readonly count: number;
   value(number: number): V;
   /** The bit that says whether a value is present, if it can be absent; `address` is that of `within`. */
-  bit?(address: Address, number: number): Position;
+  bit?(address: Address, number: number): BitPosition;
   /** Whether the state allows a value to be chosen. If this is absent, it always does. */
   passes?(draft: unknown, value: V): boolean;
 }

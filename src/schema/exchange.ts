@@ -1,6 +1,6 @@
 /** The basis of symmetry reduction: computes how swapping two interchangeable ids changes a packed state. */
 
-import type { Position } from "./drafts/layout.ts";
+import type { BitPosition } from "./drafts/layout.ts";
 import { Scalar } from "./drafts/type.ts";
 import type { Unit } from "./drafts/unit.ts";
 import type { Leaf } from "./leaves.ts";
@@ -19,8 +19,8 @@ const MAX_MEMOIZED = 2 ** 18;
 
 /** Copies bits from one position to another. With a table, it maps the code that they hold on the way. */
 export interface BitMove {
-  readonly from: Position;
-  readonly to: Position;
+  readonly from: BitPosition;
+  readonly to: BitPosition;
   readonly bits: number;
   readonly table: Int32Array | undefined;
 }
@@ -51,7 +51,7 @@ export function exchangeOf(ids: MovedIds, a: number, b: number): Exchange {
   function move(leaf: Leaf, { address: to }: Leaf, map: CodeMap | undefined): void {
     const { type, address: from } = leaf;
     if (type instanceof Scalar) {
-      const [old, fresh] = [from as Position, to as Position];
+      const [old, fresh] = [from as BitPosition, to as BitPosition];
       if (typeof map === "function") rewrites.push(rewriteOf(type, old, fresh, map));
       else if (type.bits > 0) moves.push({ from: old, to: fresh, bits: type.bits, table: map });
     } else if (!(type instanceof SetPlace) || type.sparse !== undefined) {
@@ -100,8 +100,8 @@ export function tableOf(values: ValueIds, image: Image): Int32Array {
 
 function rewriteOf(
   type: Scalar<unknown>,
-  from: Position,
-  to: Position,
+  from: BitPosition,
+  to: BitPosition,
   map: CodeMap,
 ): Exchange["rewrites"][number] {
   const mask = 2 ** type.bits - 1;

@@ -7,7 +7,7 @@
  */
 
 import { maskOf } from "./drafts/bits.ts";
-import type { Position } from "./drafts/layout.ts";
+import type { BitPosition } from "./drafts/layout.ts";
 import { Scalar } from "./drafts/type.ts";
 import type { Unit } from "./drafts/unit.ts";
 import { type CodeMap, codeMap, isTabular, mapSource, tableOf } from "./exchange.ts";
@@ -23,7 +23,7 @@ import { WideType } from "./types/wide.ts";
 
 /** A part of an id's key: some bits of the state, mapped through the table if there is one. */
 export interface Piece {
-  readonly at: Position;
+  readonly at: BitPosition;
   readonly bits: number;
   readonly table: Int32Array | undefined;
   /** Its width in the key, in bits. */
@@ -113,7 +113,7 @@ class KeyBuilder {
       this.#hashes.push((id) => digestOf(own(id), hashOf));
       this.#areExact = false;
     } else if (type instanceof Scalar) {
-      this.#push((id) => plain(own(id).address as Position, type.bits));
+      this.#push((id) => plain(own(id).address as BitPosition, type.bits));
     } else {
       const occupied = this.#all.map((id) => bitsIn(maskOf(own(id), this.#words)));
       for (const i of occupied[0]!.keys()) this.#push((id) => plain(occupied[id]![i]!, 1));
@@ -184,7 +184,7 @@ class KeyBuilder {
         first,
         first.indices.map(({ code }, k) => pair[moved.indexOf(k)] ?? code),
       );
-    this.#relate((i, j) => plain(at(i, j).address as Position, type.bits));
+    this.#relate((i, j) => plain(at(i, j).address as BitPosition, type.bits));
   }
 
   #relate(piece: (i: number, j: number) => Piece): void {
@@ -247,11 +247,11 @@ function ownCodes(orbits: Int32Array): number[] {
     .sort((a, b) => orbits[a]! - orbits[b]!);
 }
 
-const plain = (at: Position, bits: number): Piece => ({ at, bits, table: undefined, width: bits });
+const plain = (at: BitPosition, bits: number): Piece => ({ at, bits, table: undefined, width: bits });
 
 function tabled({ type, address }: Leaf, table: Int32Array): Piece {
   const width = 32 - Math.clz32(Math.max(...table));
-  return { at: address as Position, bits: (type as Scalar<unknown>).bits, table, width };
+  return { at: address as BitPosition, bits: (type as Scalar<unknown>).bits, table, width };
 }
 
 /** A hash of a leaf's value or elements. */
@@ -260,13 +260,13 @@ function digestOf({ type, address }: Leaf, hashes: CodeMap): Digest {
     const hash = (code: string): string => mapSource(unit, hashes, code);
     if (!(type instanceof Scalar))
       return (type instanceof SetPlace ? type.sparse! : type).sumSource("w", address, hash);
-    const { word, shift } = address as Position;
+    const { word, shift } = address as BitPosition;
     return `sum = ${hash(`((w[${word}] >>> ${shift}) & ${2 ** type.bits - 1})`)};`;
   };
   return { width: 31, source };
 }
 
-function bitsIn(mask: Int32Array): Position[] {
+function bitsIn(mask: Int32Array): BitPosition[] {
   return [...mask].flatMap((bits, word) =>
     Array.from({ length: 32 }, (_, shift) => ({ word, shift })).filter(({ shift }) => (bits >>> shift) & 1),
   );

@@ -3,7 +3,7 @@
 import { requireNoMore } from "./arguments.ts";
 import type { ChangeCode, Domain, Numbering } from "./domain.ts";
 import { kindOf } from "./drafts/errors.ts";
-import type { Address, Position } from "./drafts/layout.ts";
+import type { Address, BitPosition } from "./drafts/layout.ts";
 import { type AnyType, MAX_CODES, type Scalar } from "./drafts/type.ts";
 import type { Unit } from "./drafts/unit.ts";
 import { type Head, Heads } from "./heads.ts";
@@ -89,7 +89,7 @@ class ElementsOf<V> implements Domain<V> {
   get numbering(): Numbering<V> | undefined {
     const { item } = this.within;
     if (this.within.sparse !== undefined) return undefined;
-    const bit = (address: Address, number: number): Position => this.within.bitOf(address, number)!;
+    const bit = (address: Address, number: number): BitPosition => this.within.bitOf(address, number)!;
     return { count: item.size, value: (number) => item.decode(number), bit };
   }
 

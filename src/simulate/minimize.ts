@@ -2,7 +2,15 @@
 
 import fc from "fast-check";
 import type { NamedStep } from "../model/plain.ts";
-import { type Finding, type Given, GivenWalk, type Goal, runWalk, type Walk, Walks } from "./walk.ts";
+import {
+  GivenWalk,
+  type Goal,
+  runWalk,
+  type ScriptedWalk,
+  type Walk,
+  type WalkFinding,
+  Walks,
+} from "./walk.ts";
 import type { PackedPath, Walker } from "./walker.ts";
 
 export interface MinimizeOptions {
@@ -23,9 +31,9 @@ const ATTEMPTS_OF_RUN = 20;
  */
 export function minimize(
   walker: Walker,
-  finding: Finding,
+  finding: WalkFinding,
   options: MinimizeOptions & { readonly seed: number },
-): Finding {
+): WalkFinding {
   let best = improve(walker, finding, options);
   if (options.goal !== "violation") return best;
   for (;;) {
@@ -40,7 +48,7 @@ function shorter(
   walker: Walker,
   length: number,
   { seed, attempts, isStopped }: MinimizeOptions & { readonly seed: number },
-): Finding | undefined {
+): WalkFinding | undefined {
   if (length < 1) return undefined;
   // The last step is checked but not taken.
   const walks = new Walks({ strategy: "mixed", steps: length - 1, isStopped });
@@ -52,10 +60,14 @@ function shorter(
   return counterexample?.[0].finding;
 }
 
-function improve(walker: Walker, finding: Finding, { goal, attempts, isStopped }: MinimizeOptions): Finding {
+function improve(
+  walker: Walker,
+  finding: WalkFinding,
+  { goal, attempts, isStopped }: MinimizeOptions,
+): WalkFinding {
   let best = finding;
   let left = attempts;
-  const isBetter = (given: Given): boolean => {
+  const isBetter = (given: ScriptedWalk): boolean => {
     left--;
     const walk = new GivenWalk(goal, given);
     if (survives(walker, walk) || compare(walker, walk.finding!.path, best.path) >= 0) return false;
@@ -103,7 +115,7 @@ function rate({ instance, agents }: Walker, { states, actions }: PackedPath): nu
 }
 
 /** Yields paths that differ in a few steps, the most promising first. */
-function* variations(walker: Walker, path: PackedPath): Generator<Given> {
+function* variations(walker: Walker, path: PackedPath): Generator<ScriptedWalk> {
   const { first } = path;
   const steps = walker.nameSteps(path);
   for (const isLoose of [false, true]) {

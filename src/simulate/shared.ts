@@ -3,7 +3,7 @@
 import { activityWords } from "../explore/steps/activity.ts";
 
 /** The buffers through which threads coordinate and report progress. */
-export interface Shared {
+export interface SharedBuffers {
   /** See {@link SharedAt}. */
   readonly control: Int32Array;
   /** See {@link CountAt}; each thread has its own. */
@@ -12,9 +12,9 @@ export interface Shared {
   readonly activity: Int32Array;
 }
 
-/** Indices of {@link Shared.control}. */
+/** Indices of {@link SharedBuffers.control}. */
 export const SharedAt = { nextBatch: 0, stop: 1, leastRun: 2, length: 3 } as const;
-/** Indices of {@link Shared.counts}: progress counters, and the current run. */
+/** Indices of {@link SharedBuffers.counts}: progress counters, and the current run. */
 export const CountAt = { runs: 0, taken: 1, longest: 2, run: 3, length: 4 } as const;
 
 /** The runs per batch. A batch has one fast-check seed and runs on one thread. */
@@ -32,7 +32,7 @@ export function startControl(from: number): Int32Array {
 }
 
 /** The buffers of one thread. */
-export function startThread(words: number): Pick<Shared, "counts" | "activity"> {
+export function startThread(words: number): Pick<SharedBuffers, "counts" | "activity"> {
   return {
     counts: new Float64Array(new SharedArrayBuffer(8 * CountAt.length)),
     activity: new Int32Array(new SharedArrayBuffer(4 * activityWords(words))),

@@ -8,7 +8,7 @@ import { workerPool } from "../explore/threads/worker-pool.ts";
 import type { Instance } from "../model/instance.ts";
 import type { ModelReference } from "../model/load.ts";
 import { type IdleThreads, WORKER } from "./idle-threads.ts";
-import { CountAt, type Shared, SharedAt, startControl, startThread } from "./shared.ts";
+import { CountAt, SharedAt, type SharedBuffers, startControl, startThread } from "./shared.ts";
 import type { FoundPath, SimulationFault, SimulationOptions, SimulationReport } from "./simulation.ts";
 
 export interface ParallelSimulationOptions extends SimulationOptions {
@@ -47,7 +47,7 @@ export interface SimulationResult extends SimulationProgress {
 /** The task of one worker thread. */
 export interface SimulationTask extends ModelTask {
   readonly options: SimulationOptions;
-  readonly shared: Shared;
+  readonly shared: SharedBuffers;
 }
 
 /** Values of {@link SharedAt.stop}. */

@@ -15,9 +15,9 @@ import { EagerWalker } from "./eager-walker.ts";
 import { LazyWalker } from "./lazy-walker.ts";
 import { type MinimizeOptions, minimize } from "./minimize.ts";
 import { PropertyMonitor } from "./property-monitor.ts";
-import { BATCH_RUNS, CountAt, type Shared, SharedAt } from "./shared.ts";
+import { BATCH_RUNS, CountAt, SharedAt, type SharedBuffers } from "./shared.ts";
 import type { StrategyName } from "./strategy.ts";
-import { type Finding, runWalk, type Walk, Walks } from "./walk.ts";
+import { runWalk, type Walk, type WalkFinding, Walks } from "./walk.ts";
 import type { Walker } from "./walker.ts";
 
 /** Which random runs to do. */
@@ -80,7 +80,7 @@ const BLACK_BOX_ATTEMPTS = { violation: 2_000, witness: 100 };
 export class Simulation {
   readonly #instance: Instance;
   readonly #options: SimulationOptions;
-  readonly #shared: Shared;
+  readonly #shared: SharedBuffers;
   readonly #activity: Activity;
   readonly #walker: Walker;
   /** A second walker, so that shrinking does not affect the step counts. */
@@ -94,7 +94,7 @@ export class Simulation {
   #fault: SimulationFault | undefined;
   #isBroken = false;
 
-  constructor(instance: Instance, options: SimulationOptions, shared: Shared) {
+  constructor(instance: Instance, options: SimulationOptions, shared: SharedBuffers) {
     this.#instance = instance;
     this.#options = options;
     this.#shared = shared;
@@ -149,10 +149,10 @@ export class Simulation {
     const start = batch * BATCH_RUNS;
     const skipped = Math.max(0, from - start);
     const isStopped = (): boolean => this.#isStopped();
-    const fresh = new Map<string, Finding & { readonly run: number }>();
+    const fresh = new Map<string, WalkFinding & { readonly run: number }>();
     let run = start + skipped;
     const walks = new Walks({ strategy, steps: longest, isStopped });
-    const onWitness = (witness: Finding): void => {
+    const onWitness = (witness: WalkFinding): void => {
       const { property: name } = witness;
       const isKnown = this.#witnesses.has(name) || fresh.has(name);
       if (!isKnown && this.#wanted.has(name)) fresh.set(name, { ...witness, run });
@@ -217,7 +217,7 @@ export class Simulation {
     }
   }
 
-  #shrunk(found: Finding, run: number, options: Pick<MinimizeOptions, "goal" | "attempts">): FoundPath {
+  #shrunk(found: WalkFinding, run: number, options: Pick<MinimizeOptions, "goal" | "attempts">): FoundPath {
     const { root, address, words, transitions } = this.#instance;
     const isStopped = (): boolean => this.#isStopped();
     const { property, path } = this.#options.isRaw

@@ -11,7 +11,7 @@ import { type Choose, chooser, type StrategyName } from "./strategy.ts";
 import type { PackedPath, Walker } from "./walker.ts";
 
 /** The path to a violation or a witness. */
-export interface Finding {
+export interface WalkFinding {
   readonly property: string;
   readonly path: PackedPath;
 }
@@ -19,7 +19,7 @@ export interface Finding {
 /** A walk that can be executed repeatedly, with the same steps each time. */
 export interface Walk {
   /** The finding that ended its last execution. */
-  finding: Finding | undefined;
+  finding: WalkFinding | undefined;
   /** Whether a violation or witness of this property ends the walk. */
   isSought(property: string, isViolated: boolean): boolean;
   /** Index of its first state. */
@@ -37,7 +37,7 @@ type StepCommand = fc.Command<Walker, Walk>;
 export type Goal = "violation" | { readonly witness: string };
 
 /** A walk with predetermined steps. */
-export interface Given {
+export interface ScriptedWalk {
   readonly first: number;
   readonly steps: readonly NamedStep[];
   /** Whether to replace a disabled step with another choice of the same action. */
@@ -46,11 +46,11 @@ export interface Given {
 
 /** Executes predetermined steps, skipping those that are disabled when their turn comes. */
 export class GivenWalk implements Walk {
-  finding: Finding | undefined;
+  finding: WalkFinding | undefined;
   readonly #goal: Goal;
-  readonly #given: Given;
+  readonly #given: ScriptedWalk;
 
-  constructor(goal: Goal, given: Given) {
+  constructor(goal: Goal, given: ScriptedWalk) {
     this.#goal = goal;
     this.#given = given;
   }
@@ -74,7 +74,7 @@ export class GivenWalk implements Walk {
 
 /** A walk of at most `steps` steps, each chosen when it is taken. */
 class DrawnWalk implements Walk {
-  finding: Finding | undefined;
+  finding: WalkFinding | undefined;
   readonly #random: fc.Random;
   readonly #options: WalkOptions;
 
@@ -151,7 +151,7 @@ export class Walks extends fc.Arbitrary<Walk> {
 export function runWalk(
   walker: Walker,
   walk: Walk,
-  onWitness: (witness: Finding) => void = () => {},
+  onWitness: (witness: WalkFinding) => void = () => {},
 ): boolean {
   walk.finding = undefined;
   walker.onFound = ({ violated, witnessed }, path) => {

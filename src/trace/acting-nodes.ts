@@ -1,5 +1,6 @@
 /** Finds the nodes of a state, and the nodes that take a step. */
 
+import type { ParameterValues } from "../model/choice.ts";
 import type { Transition } from "../model/instance.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
 import { isSame } from "../schema/plain/same.ts";
@@ -17,7 +18,7 @@ export function nodesOf(type: AnyType): string[] {
 export function actingNodes(
   type: AnyType,
   { parameters }: Transition,
-  choice: { readonly [parameter: string]: unknown },
+  choice: ParameterValues,
   [before, after]: readonly [object, object],
 ): string[] {
   const named = parameters.flatMap(([name, domain]) => domain.nodesIn(choice[name]));

@@ -8,13 +8,13 @@ import { blackBoxOf } from "../model/black-box.ts";
 import { type Instance, propertiesNamed, type Transition, wholeOf } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
 import {
-  type Attempt,
   attempts,
   draftOf,
   initialStates,
   isSameState,
   openChoices,
   type PlainStep,
+  type TriedStep,
 } from "../model/plain.ts";
 import { type Always, eventIn, isOfRuns, isWitness, type Property } from "../model/property.ts";
 import { violationAt } from "../model/violation.ts";
@@ -264,7 +264,7 @@ export function readBy(
   instance: Instance,
   state: object,
   { body }: Transition,
-  { label }: Attempt,
+  { label }: TriedStep,
 ): string[] {
   return readsOf(instance, state, (draft) => body(draft, label.choice));
 }

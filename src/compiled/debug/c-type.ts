@@ -20,14 +20,14 @@ export type CNumber = {
   readonly size: number;
   readonly isSigned: boolean;
   /** Present for a bit field. Its `size` then counts the bytes that hold any of its bits. */
-  readonly bits?: Bits;
+  readonly bits?: BitFieldPlace;
 } & (
   | { readonly kind: "integer" /** The name of the built-in type. */; readonly name?: string }
   | { readonly kind: "enum"; readonly names: readonly CName[] }
 );
 
 /** The place of a bit field: it starts `shift` bits above the lowest bit of its first byte. */
-export interface Bits {
+export interface BitFieldPlace {
   readonly shift: number;
   readonly width: number;
 }

@@ -16,7 +16,7 @@ export interface CodeRange {
   readonly calledAt?: SourceLine;
 }
 
-export interface Variable {
+export interface DebugVariable {
   readonly name: string;
   readonly address: number;
   readonly size: number;
@@ -44,7 +44,7 @@ export interface DebugInfo {
   readonly structs: ReadonlyMap<string, readonly Definition[]>;
   /** The signatures of the functions that are not `static`, by symbol. */
   readonly signatures: ReadonlyMap<string, readonly Signature[]>;
-  readonly variables: readonly Variable[];
+  readonly variables: readonly DebugVariable[];
   /** The code ranges of functions. An inlined function comes after the one that contains it. */
   readonly functions: readonly CodeRange[];
   readonly lines: readonly Line[];

@@ -1,9 +1,9 @@
 /** Reads and writes the bit fields of a struct. */
 
-import { type Bits, type CType, isCNumber } from "../debug/c-type.ts";
+import { type BitFieldPlace, type CType, isCNumber } from "../debug/c-type.ts";
 
 /** A bit field, as generated code describes it. */
-export interface BitField extends Bits {
+export interface BitField extends BitFieldPlace {
   readonly isSigned: boolean;
   readonly path: string;
 }

@@ -8,7 +8,7 @@ import { type IntegerType, IntegerTypes, isWide } from "./integer-types.ts";
 import { between, combine, extrapolate, type Interval, isDisjoint, isWithin } from "./intervals.ts";
 import { bare, partsOf, type Syntax, spellingOf } from "./syntax-tree.ts";
 
-export interface Finding {
+export interface WidthFinding {
   /** The width of a type, or the sign of `char`. */
   readonly kind: "width" | "sign";
   readonly place: string;
@@ -52,7 +52,7 @@ const join = (a: Value | undefined, b: Value): Value =>
  * @param files the declarations of each file
  * @param largestInput bounds the fields and arguments that the model provides
  */
-export function findingsIn(files: readonly (readonly Syntax[])[], largestInput: number): Finding[] {
+export function findingsIn(files: readonly (readonly Syntax[])[], largestInput: number): WidthFinding[] {
   const analysis = new WidthAnalysis(largestInput);
   const typed = files.map((declarations) => ({ declarations, types: new IntegerTypes(declarations) }));
   for (let pass = 0; pass < PASSES; pass++)
@@ -62,7 +62,7 @@ export function findingsIn(files: readonly (readonly Syntax[])[], largestInput: 
 
 class WidthAnalysis {
   /** At most one finding of each kind for each line. */
-  readonly findings = new Map<string, Finding>();
+  readonly findings = new Map<string, WidthFinding>();
   readonly #largestInput: number;
   /** The arguments and results of functions, by name. */
   readonly #passed = new Map<string, Value>();
@@ -89,7 +89,7 @@ class WidthAnalysis {
     }
   }
 
-  #note({ place }: Syntax, what: string, kind: Finding["kind"] = "width"): void {
+  #note({ place }: Syntax, what: string, kind: WidthFinding["kind"] = "width"): void {
     if (place && !this.findings.has(kind + place)) this.findings.set(kind + place, { kind, place, what });
   }
 

@@ -2,15 +2,15 @@
 
 import { type CStruct, leavesOf } from "../debug/c-type.ts";
 import { declarationsOf } from "./syntax-tree.ts";
-import { type Finding, findingsIn } from "./width-analysis.ts";
+import { findingsIn, type WidthFinding } from "./width-analysis.ts";
 
 /** Most models pass only numbers up to this to their code, and then fewer expressions can overflow. */
 const SMALL_INPUT = 2 ** 16 - 1;
 
 /** Where C sources depend on the machine. */
 export interface WidthFindings {
-  readonly forSmallInputs: readonly Finding[];
-  readonly forAnyInputs: readonly Finding[];
+  readonly forSmallInputs: readonly WidthFinding[];
+  readonly forAnyInputs: readonly WidthFinding[];
 }
 
 export interface SourceCode {
@@ -38,7 +38,9 @@ export function widthFindings(code: SourceCode): WidthFindings {
     return analyse(code);
   } catch {
     // A tree can be missing, too large for a string, or too deep. The code can be checked all the same.
-    const all: Finding[] = [{ kind: "width", place: "the code", what: "its types could not be analysed" }];
+    const all: WidthFinding[] = [
+      { kind: "width", place: "the code", what: "its types could not be analysed" },
+    ];
     return { forSmallInputs: all, forAnyInputs: all };
   }
 }
@@ -46,7 +48,7 @@ export function widthFindings(code: SourceCode): WidthFindings {
 function analyse({ trees, texts, options }: SourceCode): WidthFindings {
   const files = trees.map((tree) => declarationsOf(String(tree)));
   const isSignChosen = options.some((option) => /^-f(?:no-)?(?:un)?signed-char$/.test(option));
-  const findingsFor = (largestInput: number): Finding[] =>
+  const findingsFor = (largestInput: number): WidthFinding[] =>
     [...machineMacrosIn(texts), ...findingsIn(files, largestInput)].filter(
       ({ kind }) => kind !== "sign" || !isSignChosen,
     );
@@ -85,12 +87,12 @@ function warningOf(facts: readonly string[], advice: string): string[] {
   return [`${facts.slice(0, MAX_PLACES).join("; ")}${more}; ${advice}`];
 }
 
-function machineMacrosIn(texts: SourceCode["texts"]): Finding[] {
+function machineMacrosIn(texts: SourceCode["texts"]): WidthFinding[] {
   return Object.entries(texts).flatMap(([file, text]) =>
     text
       .replace(COMMENTS_AND_STRINGS, (found) => found.replace(/[^\n]/g, ""))
       .split("\n")
-      .flatMap((line, i): Finding[] => {
+      .flatMap((line, i): WidthFinding[] => {
         const [macro] = MACHINE_MACROS.exec(line) ?? MACHINE_CONDITIONS.exec(line) ?? [];
         return macro
           ? [{ kind: "width", place: `${file}:${i + 1}`, what: `the code depends on ${macro}` }]

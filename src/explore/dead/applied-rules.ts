@@ -3,17 +3,17 @@
  * could count as live in the representative of its state.
  */
 
-import type { Bits } from "../../schema/drafts/bits.ts";
+import type { WordMasks } from "../../schema/drafts/bits.ts";
 import { type Image, type MovedIds, renamedCode } from "../../schema/moved-ids.ts";
 import { exchanging } from "../../schema/renaming.ts";
 import { type IdGroup, idsOf } from "../reduce/symmetry.ts";
 import { type Cell, codesOf, countValuations, valuationOf } from "./cells.ts";
-import { type Fields, type ResetPart, type Rule, revived } from "./rules.ts";
+import { type FieldValues, type ResetPart, type Rule, revived } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 
 export interface AppliedRule {
   readonly part: ResetPart;
-  readonly bits: Bits;
+  readonly bits: WordMasks;
   readonly guards: readonly Cell[];
   /** 1 for each valuation in which the part is dead. */
   readonly table: Uint8Array;
@@ -140,7 +140,10 @@ function partImage(map: StateMap, part: ResetPart, ids: MovedIds, image: Image):
   const from = map.leaves[part.leaf]!;
   const [leaf, values] = [map.leaves.indexOf(ids.targetOf(from, image)), ids.valuesOf(from)];
   if (part.kind !== "messages" || values === undefined) return { ...part, leaf };
-  const message = values.rename({ ...map.recordsIn(part.leaf)!.initial, ...part.fields }, image) as Fields;
+  const message = values.rename(
+    { ...map.recordsIn(part.leaf)!.initial, ...part.fields },
+    image,
+  ) as FieldValues;
   return {
     ...part,
     leaf,

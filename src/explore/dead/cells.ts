@@ -1,13 +1,13 @@
 /** The cells of a state: the small fields, and the bits of small sets, that can be the guards of a rule. */
 
-import type { Position } from "../../schema/drafts/layout.ts";
+import type { BitPosition } from "../../schema/drafts/layout.ts";
 import { Scalar } from "../../schema/drafts/type.ts";
 import type { Leaf } from "../../schema/leaves.ts";
 import { internedIn } from "../../schema/parts.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 
 /** A run of bits in one word that holds one of `size` codes. */
-export interface Codes extends Position {
+export interface Codes extends BitPosition {
   readonly size: number;
   /** Its bits in the word. */
   readonly mask: number;
@@ -27,7 +27,7 @@ export function cellsOf(leaf: Leaf): Cell[] {
   if (internedIn(type).length > 0) return [];
   if (type instanceof Scalar)
     return type.size > 1 && type.size <= MAX_CODES
-      ? [{ ...codesAt(address as Position, type.size), leaf, element: undefined }]
+      ? [{ ...codesAt(address as BitPosition, type.size), leaf, element: undefined }]
       : [];
   if (!(type instanceof SetPlace) || type.sparse !== undefined) return [];
   return Array.from({ length: type.item.size }, (_, element) => ({
@@ -37,7 +37,7 @@ export function cellsOf(leaf: Leaf): Cell[] {
   }));
 }
 
-export function codesAt({ word, shift }: Position, size: number): Codes {
+export function codesAt({ word, shift }: BitPosition, size: number): Codes {
   return { word, shift, size, mask: (-1 >>> Math.clz32(size - 1)) << shift };
 }
 

@@ -1,7 +1,7 @@
 /** Watches one call of a body for accesses to the parts that are dead in its state. */
 
 import { muted, unswallowed } from "../../schema/drafts/alarm.ts";
-import { addBits, type Bits, bitsOf, differ, isWithin, meets } from "../../schema/drafts/bits.ts";
+import { addBits, bitsOf, differ, isWithin, meets, type WordMasks } from "../../schema/drafts/bits.ts";
 import type { Scalar } from "../../schema/drafts/type.ts";
 import type { SetWatcher, Watcher } from "../../schema/drafts/watcher.ts";
 import { codeMap } from "../../schema/exchange.ts";
@@ -11,7 +11,7 @@ import type { Activity } from "../steps/activity.ts";
 import { offHeap } from "../steps/words.ts";
 import type { AppliedRule } from "./applied-rules.ts";
 import { type Codes, codeIn } from "./cells.ts";
-import type { Fields } from "./rules.ts";
+import type { FieldValues } from "./rules.ts";
 import { overlap, type StateMap } from "./state-map.ts";
 import { isHarmless, MAX_LOOKS, MAX_TESTED } from "./watched-call.ts";
 
@@ -39,7 +39,7 @@ export class DeadAccesses implements Watcher {
   /** A rule whose part it has read in a way that trying values cannot excuse. */
   broken: AppliedRule | undefined;
   /** The dead message that the call receives, and all bits that such calls have touched. */
-  ghost: Fields | undefined;
+  ghost: FieldValues | undefined;
   readonly touched: Int32Array;
   /** The counts of the faults that may take a dead message, and how often they were read since the proof last asked. */
   readonly counts: Int32Array;
@@ -52,7 +52,7 @@ export class DeadAccesses implements Watcher {
   readonly #unknown: Int32Array;
   readonly #codes: readonly (Codes | undefined)[];
   readonly #sets = new Map<string, SetWatcher>();
-  readonly #messages = new Map<AppliedRule, readonly Fields[]>();
+  readonly #messages = new Map<AppliedRule, readonly FieldValues[]>();
   readonly #rules: readonly AppliedRule[];
   /** The words that hold parts of rules. Outside them, the masks of a call are empty. */
   readonly #places: readonly number[];
@@ -193,8 +193,8 @@ export class DeadAccesses implements Watcher {
 
   #watcherOf(leaf: number): SetWatcher {
     const { type, address } = this.#map.leaves[leaf]!;
-    const item = valuesIn(this.#map.leaves[leaf]!) as Scalar<Fields>;
-    const bitsFor = (fields: Fields): number =>
+    const item = valuesIn(this.#map.leaves[leaf]!) as Scalar<FieldValues>;
+    const bitsFor = (fields: FieldValues): number =>
       this.#rules.reduce(
         (bits, { part }, i) =>
           part.leaf === leaf && part.kind === "messages" && overlap(part.fields, fields)
@@ -206,7 +206,7 @@ export class DeadAccesses implements Watcher {
     const owners = codeMap(item, (code) => bitsFor(item.decode(code)));
     const match = (fields: object): void => {
       if ((all & this.#summary) !== 0)
-        this.#ask(leaf, (_, own) => Object(fields) !== fields || overlap(own, fields as Fields));
+        this.#ask(leaf, (_, own) => Object(fields) !== fields || overlap(own, fields as FieldValues));
     };
     return {
       match,
@@ -225,7 +225,7 @@ export class DeadAccesses implements Watcher {
   }
 
   /** Notes a query of a set.  @param concerns whether it is about some of the messages of a rule, which have these fields */
-  #ask(leaf: number, concerns: (rule: AppliedRule, fields: Fields) => boolean): void {
+  #ask(leaf: number, concerns: (rule: AppliedRule, fields: FieldValues) => boolean): void {
     for (const rule of this.dead) {
       const { part } = rule;
       if (part.leaf !== leaf || part.kind !== "messages" || !concerns(rule, part.fields)) continue;
@@ -263,7 +263,7 @@ export class DeadAccesses implements Watcher {
 
 const bitOf = (rule: number): number => 1 << (rule % 30);
 
-function maskIn(bits: Bits, word: number): number {
+function maskIn(bits: WordMasks, word: number): number {
   for (const own of bits) if (own.word === word) return own.mask;
   return 0;
 }

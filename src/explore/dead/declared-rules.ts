@@ -9,7 +9,7 @@ import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { View } from "../steps/view.ts";
 import { type Cell, codesOf, countValuations, setCode } from "./cells.ts";
 import { resetsGuard } from "./guess-rules.ts";
-import type { Fields, ResetPart, Rule } from "./rules.ts";
+import type { FieldValues, ResetPart, Rule } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 
 /** A declaration cannot be made a rule: the message says why. */
@@ -96,7 +96,7 @@ class Declaration {
     const record = map.recordsIn(leaf);
     if (record === undefined) return this.#ruleFor({ kind: "value", leaf });
     const keys = record.fields.filter(([name]) => this.#asked.has(name));
-    const classes = keys.reduce<Fields[]>(
+    const classes = keys.reduce<FieldValues[]>(
       (all, [name, type]) =>
         all.flatMap((fields) => type.values().map((value) => ({ ...fields, [name]: value }))),
       [{}],
@@ -163,11 +163,11 @@ class Declaration {
     return answer;
   }
 
-  #messageWith(fields: Fields): Fields {
+  #messageWith(fields: FieldValues): FieldValues {
     return new Proxy(
       { ...this.#map.recordsIn(this.#leaf)!.initial, ...fields },
       {
-        get: (message: Fields, name) => {
+        get: (message: FieldValues, name) => {
           if (typeof name === "string" && name !== "type") this.#asked.add(name);
           return message[name as string];
         },

@@ -3,6 +3,7 @@
  * each of them is put back as a *ghost*, and no action may do anything with it.
  */
 
+import type { ParameterValues } from "../../model/choice.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { partAt } from "../../schema/received.ts";
 import type { SetPlace } from "../../schema/types/set.ts";
@@ -12,13 +13,12 @@ import { choiceLoops } from "../steps/choice-loops.ts";
 import type { AppliedRule } from "./applied-rules.ts";
 import type { DeadAccesses } from "./dead-accesses.ts";
 import { ProvedStates } from "./proved-states.ts";
-import type { Fields } from "./rules.ts";
+import type { FieldValues } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
-import type { Choice } from "./watched-call.ts";
 
 /** The ghosts of a rule, and the states in which they do nothing. */
 interface Known {
-  readonly ghosts: readonly Fields[];
+  readonly ghosts: readonly FieldValues[];
   readonly states: ProvedStates;
 }
 
@@ -32,7 +32,7 @@ export interface GhostOptions {
   /** Judges a call of a body that has received a ghost of this rule. `state` lacks the ghost. */
   judge(
     rule: AppliedRule,
-    step: { action: number; choice: Choice; answer: unknown },
+    step: { action: number; choice: ParameterValues; answer: unknown },
     state: Int32Array,
   ): void;
 }
@@ -82,7 +82,7 @@ export class Ghosts {
   }
 
   /** Called by generated code, after a body has received the ghost. */
-  received(action: number, choice: Choice, answer: unknown): void {
+  received(action: number, choice: ParameterValues, answer: unknown): void {
     const { before, after, accesses, judge } = this.#options;
     judge(this.rule!, { action, choice, answer }, this.#state);
     after.set(before);
@@ -109,7 +109,7 @@ export class Ghosts {
     }));
     if (states.has(before)) return true;
     const { type, address } = map.leaves[part.leaf]!;
-    const set = type as SetPlace<Fields, Sent<Fields>>;
+    const set = type as SetPlace<FieldValues, Sent<FieldValues>>;
     // No twin has more messages than a full set.
     if (set.load(before, address).length === set.capacity) return false;
     const touched = this.#tryEach(rule, ghosts);
@@ -119,7 +119,7 @@ export class Ghosts {
   }
 
   /** @returns the bits on which the outcome depends */
-  #tryEach(rule: AppliedRule, ghosts: readonly Fields[]): Int32Array {
+  #tryEach(rule: AppliedRule, ghosts: readonly FieldValues[]): Int32Array {
     const { map, before, after, accesses } = this.#options;
     const { leaf } = rule.part;
     const touched = new Int32Array(before.length);
@@ -130,7 +130,7 @@ export class Ghosts {
     try {
       for (const ghost of ghosts) {
         after.set(this.#state);
-        (partAt(this.#draft, map.leaves[leaf]!.keys as string[]) as Sent<Fields>).send(ghost);
+        (partAt(this.#draft, map.leaves[leaf]!.keys as string[]) as Sent<FieldValues>).send(ghost);
         before.set(after);
         accesses.ghost = ghost;
         accesses.touched.fill(0);

@@ -3,7 +3,7 @@
  * part. The part is dead in each valuation from which no observed steps lead to a need for it, unless they overwrite it.
  */
 
-import { addBits, type Bits, bitsOf, differ, isWithin } from "../../schema/drafts/bits.ts";
+import { addBits, bitsOf, differ, isWithin, type WordMasks } from "../../schema/drafts/bits.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type Cell, codesOf, countValuations, setCode, valuationIn } from "./cells.ts";
 import { concerns, type Needs, needsOf } from "./needs.ts";
@@ -127,7 +127,7 @@ function tested(
 function project(
   { states, steps }: Evidence,
   cells: readonly Cell[],
-  part: { readonly needed: ReadonlySet<number>; readonly held: readonly number[]; readonly bits: Bits },
+  part: { readonly needed: ReadonlySet<number>; readonly held: readonly number[]; readonly bits: WordMasks },
 ): Projection {
   const live = new Set<number>();
   const held = new Map<number, number>();

@@ -6,7 +6,7 @@ import { sortOf } from "../../schema/renaming.ts";
 import { type Cell, codeIn, valuationIn } from "./cells.ts";
 import { BETTER, type Guessed, guessRule, subsets } from "./guess-guards.ts";
 import { needsOf } from "./needs.ts";
-import type { Fields, Rule } from "./rules.ts";
+import type { FieldValues, Rule } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 import type { Evidence } from "./walks.ts";
 
@@ -70,14 +70,15 @@ function ofContent(map: StateMap, evidence: Evidence, leaf: number): Guessed | u
 /** Tries ways to sort a set's messages into classes, such as by ballot, with one rule for each class. */
 function ofMessages(map: StateMap, evidence: Evidence, leaf: number, mortal: ReadonlySet<string>): Guessed[] {
   const { type, address } = map.leaves[leaf]!;
-  const statesOf = new Map<Fields, number[]>();
+  const statesOf = new Map<FieldValues, number[]>();
   for (const [i, state] of evidence.states.entries())
-    for (const message of type.load(state, address) as Fields[]) entry(statesOf, message, () => []).push(i);
+    for (const message of type.load(state, address) as FieldValues[])
+      entry(statesOf, message, () => []).push(i);
   let [best, bestKeys]: [Guessed[], readonly string[]] = [[], []];
   for (const keys of subsets(map.keysOf(leaf).slice(0, FIRST_KEYS), MAX_KEYS)) {
     // Once a field has paid, further fields only refine its classes.
     if (keys.length > bestKeys.length && !bestKeys.every((name) => keys.includes(name))) continue;
-    const classes = new Map<string, { readonly fields: Fields; readonly held: number[] }>();
+    const classes = new Map<string, { readonly fields: FieldValues; readonly held: number[] }>();
     for (const [message, states] of statesOf) {
       const fields = Object.fromEntries(keys.map((name) => [name, message[name]]));
       const { held } = entry(classes, JSON.stringify(fields), () => ({

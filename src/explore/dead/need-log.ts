@@ -2,7 +2,7 @@
 
 import { entry } from "../../schema/plain/entry.ts";
 import { hasField } from "../../schema/types/record-values.ts";
-import type { Fields, ResetPart } from "./rules.ts";
+import type { FieldValues, ResetPart } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 
 /** The evidence that a part is live. */
@@ -54,9 +54,9 @@ export class NeedLog {
   }
 
   /** Notes a need for the messages of a set that have the `given` fields. */
-  askForMessages(leaf: number, given: Fields): void {
+  askForMessages(leaf: number, given: FieldValues): void {
     const keys = entry(this.#keys, leaf, () => this.#map.keysOf(leaf));
-    const fields = (): Fields =>
+    const fields = (): FieldValues =>
       Object.fromEntries(keys.flatMap((name) => (hasField(given, name) ? [[name, given[name]]] : [])));
     this.ask(
       this.#needOf(`${leaf} ${keys.map((name) => String(given[name]))}`, () => ({

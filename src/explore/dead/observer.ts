@@ -13,7 +13,7 @@ import { draftSource } from "../steps/word-source.ts";
 import { offHeap } from "../steps/words.ts";
 import { type Codes, codeIn, setCode } from "./cells.ts";
 import { NeedLog } from "./need-log.ts";
-import type { Fields, ResetPart } from "./rules.ts";
+import type { FieldValues, ResetPart } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";
 import {
   type BodyCall,
@@ -164,7 +164,7 @@ export class Observer implements Watcher, CallWatcher {
     return {
       match,
       has: (code) => {
-        const element = valuesIn(this.#map.leaves[leaf]!).decode(code) as Fields;
+        const element = valuesIn(this.#map.leaves[leaf]!).decode(code) as FieldValues;
         if (element !== this.#received) match(element);
         return false;
       },
@@ -175,7 +175,7 @@ export class Observer implements Watcher, CallWatcher {
   }
 
   /** The messages for which a test has the result `sought`. If that cannot be told, no fields, which all messages have. */
-  #passing(leaf: number, test: (element: never) => unknown, sought: boolean): readonly Fields[] {
+  #passing(leaf: number, test: (element: never) => unknown, sought: boolean): readonly FieldValues[] {
     const type = this.#map.messagesOf(leaf, MAX_TESTED);
     if (type === undefined || !isHarmless(test)) return [{}];
     this.looks += type.size;
@@ -269,13 +269,13 @@ export class Observer implements Watcher, CallWatcher {
     const { draws, leaves, bits, spent } = this.#map;
     const leaf = draws.find((draw) => draw.action === action)?.leaf;
     if (leaf === undefined) return;
-    const [before, result, message] = [this.#before, this.#result, this.#received as Fields];
+    const [before, result, message] = [this.#before, this.#result, this.#received as FieldValues];
     const changed = result.map((word, i) => (word ^ before[i]!) & ~spent[i]!);
     const own = new Int32Array(changed.length);
     addBits(own, bits[leaf]!);
     const { type, address } = leaves[leaf]!;
     const othersIn = (state: Int32Array): string =>
-      JSON.stringify((type.load(state, address) as Fields[]).filter((one) => one !== message));
+      JSON.stringify((type.load(state, address) as FieldValues[]).filter((one) => one !== message));
     const isUsed =
       changed.some((word, i) => (word & ~own[i]!) !== 0) ||
       (meets(bits[leaf]!, changed) && othersIn(before) !== othersIn(result));

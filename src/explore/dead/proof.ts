@@ -13,7 +13,7 @@
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { labelOf } from "../../model/plain.ts";
 import { takeError } from "../../schema/drafts/alarm.ts";
-import { addBits, type Bits, bitsOf, differ, isWithin, meets } from "../../schema/drafts/bits.ts";
+import { addBits, bitsOf, differ, isWithin, meets, type WordMasks } from "../../schema/drafts/bits.ts";
 import { Unforeseen } from "../../schema/drafts/replaced.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import type { Activity } from "../steps/activity.ts";
@@ -50,7 +50,7 @@ export class DeadProof implements CallWatcher {
   readonly #rules: readonly AppliedRule[];
   readonly #reset: Reset;
   readonly #refutations = new Map<string, Refutation>();
-  readonly #guards: Bits;
+  readonly #guards: WordMasks;
   /** For each rule, whether its part is dead before the step, and in some other state. */
   readonly #wasDead: Int32Array;
   readonly #isDead: Int32Array;

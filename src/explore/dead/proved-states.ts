@@ -1,6 +1,6 @@
 /** The states in which something is proved, by the bits that have ever mattered for that. */
 
-import { type Bits, bitsOf } from "../../schema/drafts/bits.ts";
+import { bitsOf, type WordMasks } from "../../schema/drafts/bits.ts";
 import { Interner } from "../steps/interner.ts";
 
 const MAX_BYTES = 2 ** 24;
@@ -8,7 +8,7 @@ const MAX_BYTES = 2 ** 24;
 export class ProvedStates {
   readonly #mask: Int32Array;
   readonly #key: Int32Array;
-  #bits!: Bits;
+  #bits!: WordMasks;
   #states!: Interner;
   #isProved!: boolean[];
 

@@ -6,7 +6,7 @@ import { entry } from "../../schema/plain/entry.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 import type { Elements } from "../../schema/types/set-drafts.ts";
 import type { AppliedRule } from "./applied-rules.ts";
-import type { Fields } from "./rules.ts";
+import type { FieldValues } from "./rules.ts";
 import { overlap, type StateMap } from "./state-map.ts";
 
 export interface Reset {
@@ -62,8 +62,8 @@ function hasOwnBits(map: StateMap, leaf: number): boolean {
 /** Generates code that drops from a set the messages of those `rules` whose bits are set in `dead`. */
 function dropSource(unit: Unit, map: StateMap, leaf: number, rules: readonly AppliedRule[]): string {
   const { type, address } = map.leaves[leaf]!;
-  const set = type as SetPlace<Fields, Elements<Fields>>;
-  const rulesOf = (message: Fields): number =>
+  const set = type as SetPlace<FieldValues, Elements<FieldValues>>;
+  const rulesOf = (message: FieldValues): number =>
     rules.reduce(
       (bits, { part }, i) =>
         part.kind === "messages" && overlap(part.fields, message) ? bits | (1 << i) : bits,

@@ -13,9 +13,9 @@ export type ResetPart =
   /** Which value an option holds. Whether it holds one stays. */
   | { readonly kind: "content"; readonly leaf: number }
   /** The elements of a set that have these fields. */
-  | { readonly kind: "messages"; readonly leaf: number; readonly fields: Fields };
+  | { readonly kind: "messages"; readonly leaf: number; readonly fields: FieldValues };
 
-export type Fields = { readonly [name: string]: unknown };
+export type FieldValues = { readonly [name: string]: unknown };
 
 export interface Rule {
   readonly part: ResetPart;

@@ -1,8 +1,8 @@
 /** A map of an instance's states for dead-value reduction: its leaves and cells, their bits, and who draws from them. */
 
 import { type Instance, SPENT } from "../../model/instance.ts";
-import { type Bits, bitsOf, maskOf } from "../../schema/drafts/bits.ts";
-import type { Position } from "../../schema/drafts/layout.ts";
+import { bitsOf, maskOf, type WordMasks } from "../../schema/drafts/bits.ts";
+import type { BitPosition } from "../../schema/drafts/layout.ts";
 import { Scalar } from "../../schema/drafts/type.ts";
 import type { Leaf } from "../../schema/leaves.ts";
 import { internedIn, typesIn } from "../../schema/parts.ts";
@@ -13,7 +13,7 @@ import { OptionType } from "../../schema/types/values.ts";
 import { unwrapped } from "../../schema/types/wide.ts";
 import { leavesIn } from "../reduce/symmetry.ts";
 import { type Cell, type Codes, cellsOf, codesAt } from "./cells.ts";
-import type { Fields, ResetPart, Rule } from "./rules.ts";
+import type { FieldValues, ResetPart, Rule } from "./rules.ts";
 
 /** A parameter of an action that is drawn from a set of messages. */
 export interface Draw {
@@ -37,7 +37,7 @@ export class StateMap {
   readonly leaves: readonly Leaf[];
   readonly cells: readonly Cell[];
   /** The bits of each leaf. */
-  readonly bits: readonly Bits[];
+  readonly bits: readonly WordMasks[];
   readonly draws: readonly Draw[];
   /** The bits that count faults. */
   readonly spent: Int32Array;
@@ -81,13 +81,13 @@ export class StateMap {
   }
 
   /** The bits that count each of the faults which receive the messages of a part. */
-  countsOfFaultsOn({ kind, leaf }: ResetPart): Bits[] {
+  countsOfFaultsOn({ kind, leaf }: ResetPart): WordMasks[] {
     const draws = this.draws.filter((draw) => kind === "messages" && draw.leaf === leaf);
     return draws.map(({ action }) => this.countOf(action)).filter((bits) => bits.length > 0);
   }
 
   /** The bits that count the steps of a fault; none for another action. */
-  countOf(action: number): Bits {
+  countOf(action: number): WordMasks {
     const { name } = this.instance.transitions[action]!;
     return this.bits[this.leaves.findIndex(({ keys }) => keys[0] === SPENT && keys[1] === name)] ?? [];
   }
@@ -97,15 +97,15 @@ export class StateMap {
   }
 
   /** The type of the elements, if the leaf is a set of records or messages. */
-  recordsIn(leaf: number): RecordValueType<Fields> | undefined {
+  recordsIn(leaf: number): RecordValueType<FieldValues> | undefined {
     const { type } = this.leaves[leaf]!;
     const item = type instanceof SetPlace ? unwrapped(type.item) : undefined;
     return item instanceof RecordValueType ? item : undefined;
   }
 
   /** The type of a set's elements, if it can list all its values, and they are at most so many. */
-  messagesOf(leaf: number, most: number): Scalar<Fields> | undefined {
-    const { item } = this.leaves[leaf]!.type as SetPlace<Fields, never>;
+  messagesOf(leaf: number, most: number): Scalar<FieldValues> | undefined {
+    const { item } = this.leaves[leaf]!.type as SetPlace<FieldValues, never>;
     return item.size <= most && internedIn(item).length === 0 ? item : undefined;
   }
 
@@ -124,7 +124,7 @@ export class StateMap {
     const isDense = type instanceof SetPlace && type.sparse === undefined && !this.recordsIn(leaf);
     const size = type instanceof Scalar ? type.size : isDense ? 2 ** type.item.size : Infinity;
     return size <= MAX_VALUES && internedIn(type).length === 0
-      ? codesAt(address as Position, size)
+      ? codesAt(address as BitPosition, size)
       : undefined;
   }
 
@@ -135,7 +135,7 @@ export class StateMap {
   }
 
   /** The bits that hold a part. In a sorted set, a message can be in any. */
-  bitsOf(part: ResetPart): Bits {
+  bitsOf(part: ResetPart): WordMasks {
     const { type, address } = this.leaves[part.leaf]!;
     if (
       part.kind !== "messages" ||
@@ -150,7 +150,7 @@ export class StateMap {
   }
 
   /** All messages that a part stands for. Their type must be one that {@link messagesOf} accepts. */
-  messagesIn({ leaf, fields }: { readonly leaf: number; readonly fields: Fields }): Fields[] {
+  messagesIn({ leaf, fields }: { readonly leaf: number; readonly fields: FieldValues }): FieldValues[] {
     return this.messagesOf(leaf, Infinity)!
       .values()
       .filter((message) => overlap(fields, message));
@@ -172,12 +172,12 @@ export class StateMap {
 }
 
 /** Whether a message can have both these fields and those. */
-export function overlap(these: Fields, those: Fields): boolean {
+export function overlap(these: FieldValues, those: FieldValues): boolean {
   for (const name in these) if (hasField(those, name) && these[name] !== those[name]) return false;
   return true;
 }
 
-function ownersOf(all: readonly Bits[], words: number): Int32Array {
+function ownersOf(all: readonly WordMasks[], words: number): Int32Array {
   const owners = new Int32Array(32 * words).fill(-1);
   for (const [owner, bits] of all.entries())
     for (const { word, mask } of bits)

@@ -1,15 +1,14 @@
 /** Generates calls of action bodies that a watcher follows, and can repeat. */
 
 import { sourceOf } from "../../model/audit/probes.ts";
+import type { ParameterValues } from "../../model/choice.ts";
 import { bodyCall, type PlainReruns } from "../steps/body-call.ts";
-
-export type Choice = { readonly [parameter: string]: unknown };
 
 /** A call of a body with one choice. */
 export interface BodyCall {
   readonly action: number;
   /** The parameters of the current call. */
-  readonly choice: Choice;
+  readonly choice: ParameterValues;
   /** Calls the body again, on the state that the words hold now. */
   again(draft: unknown): unknown;
 }

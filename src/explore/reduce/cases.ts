@@ -7,7 +7,7 @@
  */
 
 import type { Instance } from "../../model/instance.ts";
-import { type Bits, bitsOf, meets } from "../../schema/drafts/bits.ts";
+import { bitsOf, meets, type WordMasks } from "../../schema/drafts/bits.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type Images, mixed } from "./images.ts";
 import { leavesIn } from "./symmetry.ts";
@@ -18,7 +18,7 @@ interface Fields {
   /** One bit for each field. */
   readonly set: bigint;
   readonly size: number;
-  readonly bits: Bits;
+  readonly bits: WordMasks;
   readonly unions: Map<Fields, Fields>;
 }
 
@@ -29,7 +29,7 @@ const TESTED = 0;
 export class Cases {
   readonly #words: number;
   /** The bits of each field. */
-  readonly #fields: readonly Bits[];
+  readonly #fields: readonly WordMasks[];
   readonly #singles: readonly Fields[];
   readonly #byId: Fields[] = [];
   readonly #bySet = new Map<bigint, Fields>();

@@ -1,6 +1,6 @@
 /** Computes the dependence relation between moves from the overlap of their footprints. */
 
-import type { Position } from "../../schema/drafts/layout.ts";
+import type { BitPosition } from "../../schema/drafts/layout.ts";
 import type { Footprints, Moves } from "../steps/moves.ts";
 
 /** A set of moves, one bit each. */
@@ -56,7 +56,7 @@ export class Dependence {
   }
 
   /** Moves that can set a bit. */
-  setters({ word, shift }: Position): MoveSet {
+  setters({ word, shift }: BitPosition): MoveSet {
     const at = 32 * word + shift;
     return this.#writing[at]!.map((moves, i) => moves | this.#adding[at]![i]!);
   }

@@ -12,14 +12,14 @@
  */
 
 import type { Instance } from "../../model/instance.ts";
-import type { Address, Position } from "../../schema/drafts/layout.ts";
+import type { Address, BitPosition } from "../../schema/drafts/layout.ts";
 import type { AnyType } from "../../schema/drafts/type.ts";
 import { RowsPlace } from "../../schema/types/array.ts";
 import { part, RecordPlace } from "../../schema/types/record.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 import { NodeType, RangeType } from "../../schema/types/values.ts";
 import { type Footprints, Moves } from "../steps/moves.ts";
-import { type Bits, PartialEvaluator } from "../steps/partial-evaluator.ts";
+import { type BitRange, PartialEvaluator } from "../steps/partial-evaluator.ts";
 import { add, Dependence, has, type MoveSet } from "./dependence.ts";
 import { symmetricFootprints } from "./symmetric-footprints.ts";
 import { Canonicalizer, type IdGroup } from "./symmetry.ts";
@@ -60,7 +60,7 @@ function either(a: Int32Array, b: Int32Array): Int32Array {
 }
 
 /** An integer field of a record. */
-interface Field extends Bits {
+interface Field extends BitRange {
   readonly type: RangeType;
 }
 
@@ -365,6 +365,6 @@ function placesIn(type: AnyType, address: Address): PlaceAt[] {
 /** The place as an integer field, if it is one. */
 function fieldAt({ type, address }: PlaceAt): Field[] {
   return type instanceof RangeType && !(type instanceof NodeType)
-    ? [{ ...(address as Position), type, mask: 2 ** type.bits - 1 }]
+    ? [{ ...(address as BitPosition), type, mask: 2 ** type.bits - 1 }]
     : [];
 }

@@ -8,7 +8,7 @@
  */
 
 import type { Instance } from "../../model/instance.ts";
-import type { Position } from "../../schema/drafts/layout.ts";
+import type { BitPosition } from "../../schema/drafts/layout.ts";
 import { keysOf } from "../../schema/id-keys.ts";
 import { type Leaf, leavesOf } from "../../schema/leaves.ts";
 import { MovedIds } from "../../schema/moved-ids.ts";
@@ -191,7 +191,7 @@ export class Canonicalizer {
 }
 
 /** The position of an interned value's number in a state. */
-interface Interned extends Position {
+interface Interned extends BitPosition {
   readonly type: InternedType<unknown>;
   readonly mask: number;
 }
@@ -201,7 +201,7 @@ function renamedIn(instance: Instance): Interned[] {
   return leavesIn(instance).flatMap(({ type, address, indices }) => {
     if (!(type instanceof InternedType)) return [];
     const hasIds = [type, ...indices.map((index) => index.type)].some((one) => sortsOf(one).length > 0);
-    return hasIds ? { type, ...(address as Position), mask: 2 ** type.bits - 1 } : [];
+    return hasIds ? { type, ...(address as BitPosition), mask: 2 ** type.bits - 1 } : [];
   });
 }
 

@@ -4,6 +4,7 @@
  */
 
 import { BROKEN } from "../../model/audit/breach.ts";
+import type { ParameterValues } from "../../model/choice.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { NamedStep } from "../../model/plain.ts";
 import { unswallowed } from "../../schema/drafts/alarm.ts";
@@ -21,8 +22,6 @@ export interface Successor {
   readonly after: Int32Array;
 }
 
-type Choice = { readonly [parameter: string]: unknown };
-
 /** The generated functions. */
 interface Compiled {
   /** Lists the steps of all actions. */
@@ -30,7 +29,7 @@ interface Compiled {
   /** Lists the steps of one action. */
   readonly listOf: readonly (() => void)[];
   /** Calls back for each enabled step of one action; the state it leads to is in the draft. */
-  readonly eachOf: readonly ((visit: (choice: Choice) => void) => void)[];
+  readonly eachOf: readonly ((visit: (choice: ParameterValues) => void) => void)[];
   /** Checks that no body has changed the guarded arrays of the draft.  @throws Unforeseen */
   readonly audit: () => void;
 }
@@ -194,7 +193,7 @@ export class EnabledSteps {
   }
 
   /** The first step by an action with the highest score above 0; −1 without one. */
-  #search(action: number, score: (choice: Choice, step: number) => number): number {
+  #search(action: number, score: (choice: ParameterValues, step: number) => number): number {
     let step = 0;
     while (step < this.count && this.actions[step]! < action) step++;
     let [best, found] = [0, -1];
@@ -219,7 +218,7 @@ export class EnabledSteps {
   }
 
   /** The fraction of an action's parameters that are equal in two choices. */
-  #likeness(action: number, a: Choice, b: Choice): number {
+  #likeness(action: number, a: ParameterValues, b: ParameterValues): number {
     const { parameters } = this.#instance.transitions[action]!;
     const same = parameters.filter(([name, domain]) => {
       const [x, y] = [a[name], b[name]];

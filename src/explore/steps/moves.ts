@@ -7,9 +7,10 @@
  */
 
 import { BROKEN } from "../../model/audit/breach.ts";
+import type { ParameterValues } from "../../model/choice.ts";
 import { type Instance, locate, type Transition } from "../../model/instance.ts";
 import type { Domain, Numbering } from "../../schema/domain.ts";
-import type { Address, Position } from "../../schema/drafts/layout.ts";
+import type { Address, BitPosition } from "../../schema/drafts/layout.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 import { internedIn } from "../../schema/parts.ts";
 import { bodyCall, PlainReruns } from "./body-call.ts";
@@ -32,9 +33,9 @@ export interface MoveDescription {
   /** Index of the instance's transition. */
   readonly action: number;
   /** The values of its numbered parameters. */
-  readonly choice: { readonly [parameter: string]: unknown };
+  readonly choice: ParameterValues;
   /** Bits that must be set, one for each parameter drawn from a set. If one is missing, the move reads nothing else. */
-  readonly needs: readonly Position[];
+  readonly needs: readonly BitPosition[];
   /** Whether it stands for several steps, because some of its parameters are not numbered. */
   readonly isSeveral: boolean;
   /** Bits of sets and channels that its other parameters are drawn from. */

@@ -2,12 +2,12 @@
 
 import type { Instance } from "../../model/instance.ts";
 import { muted, unswallowed } from "../../schema/drafts/alarm.ts";
-import type { Position } from "../../schema/drafts/layout.ts";
+import type { BitPosition } from "../../schema/drafts/layout.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 import { draftSource } from "./word-source.ts";
 
 /** A run of bits. */
-export interface Bits extends Position {
+export interface BitRange extends BitPosition {
   /** As many ones as there are bits. */
   readonly mask: number;
 }
@@ -38,7 +38,7 @@ export class PartialEvaluator {
   }
 
   /** Whether `test` returns `false` when the given bits hold `code`, without reading other bits and without writing. */
-  isFalse(test: (draft: unknown) => boolean, { word, shift, mask }: Bits, code: number): boolean {
+  isFalse(test: (draft: unknown) => boolean, { word, shift, mask }: BitRange, code: number): boolean {
     this.#words.fill(0);
     this.#words[word] = code << shift;
     this.#word = word;

@@ -20,10 +20,10 @@ export interface RecordedMap {
   readonly fields: Value;
 }
 
-export type Fields = { readonly [name: string]: Value | undefined };
+export type RecordFields = { readonly [name: string]: Value | undefined };
 
 /** The fields of a record; `undefined` if it is no map. */
-export function fieldsOf({ fields }: RecordedMap): Fields | undefined {
+export function fieldsOf({ fields }: RecordedMap): RecordFields | undefined {
   return typeof fields === "object" && fields !== null && !isList(fields) ? fields : undefined;
 }
 

@@ -2,7 +2,7 @@
 
 import { canonicalText, type Value } from "../operations/value.ts";
 import { compareTimes, inOrderOfTime, TIME_HINT, type Time, timesOf } from "./moments.ts";
-import { type Fields, fieldsOf, type RecordedMap, type RecordFile } from "./record-file.ts";
+import { fieldsOf, type RecordedMap, type RecordFields, type RecordFile } from "./record-file.ts";
 
 const eventTypes = ["invoke", "ok", "fail", "info"] as const;
 type EventType = (typeof eventTypes)[number];
@@ -10,7 +10,7 @@ type EventType = (typeof eventTypes)[number];
 /** One event of a client, as a file has it. */
 export interface RecordedEvent {
   readonly record: RecordedMap;
-  readonly fields: Fields;
+  readonly fields: RecordFields;
   readonly client: string;
   readonly type: EventType;
 }

@@ -5,7 +5,7 @@ import { type Call, type HistoryInText, HistoryRecorder } from "../operations/hi
 import { nameOfKey, type RecordedMethod, type Recording } from "../operations/recording.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
 import { compareTimes, inOrderOfTime, type Moment, TIME_HINT, type Time, timesOf } from "./moments.ts";
-import { type Fields, fieldsOf, type RecordedMap, type RecordFile } from "./record-file.ts";
+import { fieldsOf, type RecordedMap, type RecordFields, type RecordFile } from "./record-file.ts";
 import { nameOf } from "./recorded-calls.ts";
 
 /** The history that whole operations tell, one record each in any order: client, method, args, key,
@@ -125,12 +125,12 @@ class OperationReading {
     return cursor.fail(problem, hint, field === undefined ? record.at : placeOf(record, field));
   }
 
-  #refuseTime(record: RecordedMap, field: string, fields: Fields): never {
+  #refuseTime(record: RecordedMap, field: string, fields: RecordFields): never {
     return this.#fail(`${canonicalText(fields[field]!)} is no time`, TIME_HINT, record, field);
   }
 
   /** Refuses fields that would change the history if they were ignored: a misspelt one, or one that reports a failure. */
-  #refuseStrays(record: RecordedMap, fields: Fields): void {
+  #refuseStrays(record: RecordedMap, fields: RecordFields): void {
     for (const name of Object.keys(fields)) {
       if (FIELDS.includes(name)) continue;
       const meant = nearestTo(name, FIELDS);
@@ -151,7 +151,7 @@ class OperationReading {
 
   #callOf(
     record: RecordedMap,
-    { args: given = [], key }: Fields,
+    { args: given = [], key }: RecordFields,
     { method, arity, argsOfList = (list) => list, takes }: RecordedMethod,
   ): Omit<Call, "client"> {
     if (!isList(given))

@@ -8,7 +8,7 @@ export interface Accesses {
   readonly key: Value;
   readonly writes: Write[];
   /** By committed transactions; what others read is not known. */
-  readonly reads: Access[];
+  readonly reads: KeyAccess[];
   readonly hasAppends: boolean;
   readonly hasWrites: boolean;
 }
@@ -22,7 +22,7 @@ export interface Write {
   isOverwritten: boolean;
 }
 
-export interface Access {
+export interface KeyAccess {
   readonly transaction: number;
   readonly value: Value;
   /** How many of the writes of the key came before, by invocation; the last `own` of them are the transaction's. */
@@ -32,7 +32,7 @@ export interface Access {
 
 class Collected implements Accesses {
   readonly writes: Write[] = [];
-  readonly reads: Access[] = [];
+  readonly reads: KeyAccess[] = [];
   hasAppends = false;
   hasWrites = false;
   readonly key: Value;

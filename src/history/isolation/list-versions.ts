@@ -1,7 +1,7 @@
 /** Infers the version order of an append-only list from its reads. */
 
 import { isList, isSame, type Value } from "../operations/value.ts";
-import type { Access, Accesses, Write } from "./accesses.ts";
+import type { Accesses, KeyAccess, Write } from "./accesses.ts";
 import { identityOf, type Transaction } from "./transaction.ts";
 import { type Anomaly, type AnomalyKind, INITIAL, type KeyFindings, type Read } from "./versions.ts";
 
@@ -84,7 +84,7 @@ class ListReading {
     }
   }
 
-  #requireElements(read: Access, list: readonly Value[]): void {
+  #requireElements(read: KeyAccess, list: readonly Value[]): void {
     if (listOf(read.value) === undefined) {
       this.#tell("garbage-read", read, [], read.value);
       return;
@@ -163,7 +163,7 @@ class ListReading {
     return reads;
   }
 
-  #endsWithOwn(access: Access, list: readonly Value[]): boolean {
+  #endsWithOwn(access: KeyAccess, list: readonly Value[]): boolean {
     const { own, writesBefore } = access;
     for (let back = 1; back <= own; back++) {
       const { value } = this.#accesses.writes[writesBefore - back]!;
@@ -174,7 +174,7 @@ class ListReading {
     return true;
   }
 
-  #tell(kind: AnomalyKind, read: Access, others: readonly number[], other: Value): void {
+  #tell(kind: AnomalyKind, read: KeyAccess, others: readonly number[], other: Value): void {
     const { transaction, value } = read;
     this.anomalies.push({
       kind,

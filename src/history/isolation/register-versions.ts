@@ -1,7 +1,7 @@
 /** Matches the reads of a register to the transactions that wrote their values. */
 
 import { isSame, type Value } from "../operations/value.ts";
-import type { Access, Accesses } from "./accesses.ts";
+import type { Accesses, KeyAccess } from "./accesses.ts";
 import { identityOf, type Transaction } from "./transaction.ts";
 import { type Anomaly, INITIAL, type KeyFindings, type Read } from "./versions.ts";
 
@@ -26,7 +26,7 @@ export function registerVersions(
     isOverwritten || transactions[transaction]!.outcome === "failed" ? [] : [transaction],
   );
 
-  let previous: Access | undefined;
+  let previous: KeyAccess | undefined;
   for (const read of accesses.reads) {
     const { transaction, value, own, writesBefore } = read;
     const expected = own > 0 ? writes[writesBefore - 1]!.value : undefined;

@@ -18,14 +18,14 @@ export type Possibilities<State> = readonly Possibility<State>[];
 export interface Possibility<State> {
   readonly state: State;
   /** Pending calls that have not taken effect. */
-  readonly waiting: readonly (readonly [client: number, call: Call])[];
+  readonly waiting: readonly (readonly [client: number, call: PendingCall])[];
   /** Pending calls that have, with the result that the client is to see. */
   readonly done: readonly (readonly [client: number, result: Value])[];
   /** Calls that nobody waits for and that have not taken effect. */
-  readonly abandoned: readonly Call[];
+  readonly abandoned: readonly PendingCall[];
 }
 
-export interface Call {
+export interface PendingCall {
   readonly method: string;
   readonly args: readonly Value[];
 }
@@ -39,7 +39,7 @@ export function possibilitiesOf<State>(states: readonly State[]): Possibilities<
 export function invoked<State>(
   possibilities: Possibilities<State>,
   client: number,
-  call: Call,
+  call: PendingCall,
 ): Possibilities<State> {
   return inOrder(
     possibilities.map((possibility) => ({
@@ -183,7 +183,7 @@ function shortest<State>(
 }
 
 /** Whether `calls` has each call of `part` as often as `part` has. */
-function includes(calls: readonly Call[], part: readonly Call[]): boolean {
+function includes(calls: readonly PendingCall[], part: readonly PendingCall[]): boolean {
   const left = calls.map(textOf);
   return part.every((call) => {
     const at = left.indexOf(textOf(call));
@@ -197,12 +197,12 @@ function inOrder<State>(possibilities: Possibilities<State>): Possibilities<Stat
   return [...texts].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, possibility]) => possibility);
 }
 
-function sortedCalls(calls: readonly Call[]): Call[] {
+function sortedCalls(calls: readonly PendingCall[]): PendingCall[] {
   return calls.toSorted((a, b) => (textOf(a) < textOf(b) ? -1 : 1));
 }
 
 /** Whether the call, whose result nobody will see, leaves every state as it is. */
-function changesNothing<State>({ method, args }: Call, object: SequentialObject<State>): boolean {
+function changesNothing<State>({ method, args }: PendingCall, object: SequentialObject<State>): boolean {
   return object.isReadOnly?.({ kind: "pending", client: "", invoked: 0, method, args }) ?? false;
 }
 

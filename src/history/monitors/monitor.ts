@@ -1,7 +1,7 @@
 /** Chooses the polynomial algorithm for a history, if its object has one. */
 
 import type { Operation } from "../operations/history.ts";
-import type { Collection } from "../operations/traits.ts";
+import type { CollectionTrait } from "../operations/traits.ts";
 import { decideQueue } from "./queue-monitor.ts";
 import { decideSet } from "./set-monitor.ts";
 import { decideStack } from "./stack-monitor.ts";
@@ -12,7 +12,7 @@ const METHODS = { queue: { put: "enqueue", take: "dequeue" }, stack: { put: "pus
 /** Decides the operations on one collection. They may come in any order. */
 export function monitor(
   operations: readonly Operation[],
-  collection: Collection,
+  collection: CollectionTrait,
   keepGoing: () => boolean,
 ): Decision {
   const decision = decide(operations, collection, keepGoing);
@@ -23,7 +23,7 @@ export function monitor(
 
 function decide(
   operations: readonly Operation[],
-  { kind, initial }: Collection,
+  { kind, initial }: CollectionTrait,
   keepGoing: () => boolean,
 ): Decision {
   if (kind === "set") return decideSet(operations, initial, keepGoing);

@@ -6,7 +6,7 @@ import type { Value } from "./value.ts";
 
 export interface Traits {
   readonly origins?: Origins;
-  readonly collection?: Collection;
+  readonly collection?: CollectionTrait;
 }
 
 /** Where the values of an object come from, if each that a result shows is one that the object began with or that a call
@@ -21,7 +21,7 @@ export interface Origins {
 }
 
 /** That an object is a queue, a stack or a set, with the methods of the built-in one. */
-export interface Collection {
+export interface CollectionTrait {
   readonly kind: "queue" | "stack" | "set";
   /** Its initial items, in the order of insertion. */
   readonly initial: readonly Value[];

@@ -1,12 +1,19 @@
 /** The plain atoms of some terms: comparisons, flags, and whether a set has an element. */
 
-import { compare, constant, type Expression, type Formula, joined, type Variable } from "./expression.ts";
+import {
+  compare,
+  constant,
+  type Expression,
+  type Formula,
+  joined,
+  type QuantifiedVariable,
+} from "./expression.ts";
 import type { NumberForm } from "./forms.ts";
 import { positionAtoms } from "./positions.ts";
 import type { Signature } from "./signature.ts";
 import {
   binderOver,
-  type Collection,
+  type CollectionTerm,
   fits,
   productOf,
   type Term,
@@ -21,7 +28,7 @@ export interface Atom extends Test {
 }
 
 /** The variable of a quantifier over the elements of a set. */
-export const ELEMENT: Variable = { kind: "variable", id: "element", noun: "x" };
+export const ELEMENT: QuantifiedVariable = { kind: "variable", id: "element", noun: "x" };
 
 /** A fixed range is compared with so many of its values. */
 const MAX_CONSTANTS = 6;
@@ -117,7 +124,7 @@ function comparisonsOf(signature: Signature, a: Term, b: Term): Atom[] {
 
 function sizeAtoms(
   signature: Signature,
-  { expression, form, name, isFar }: Collection,
+  { expression, form, name, isFar }: CollectionTerm,
   terms: readonly Term[],
 ): Atom[] {
   if (form.item.kind !== "number") return [];
@@ -133,7 +140,7 @@ function sizeAtoms(
 }
 
 /** Whether a set has an element that is made of some terms. */
-function lookupsIn(set: Collection, terms: readonly Term[]): Atom[] {
+function lookupsIn(set: CollectionTerm, terms: readonly Term[]): Atom[] {
   const fields = fieldsOf(set);
   const isWide = fields.length > 1;
   const choices = fields.map((field) =>
@@ -150,7 +157,7 @@ function lookupsIn(set: Collection, terms: readonly Term[]): Atom[] {
 }
 
 /** The numbers, names and flags in an element. */
-export function fieldsOf(collection: Collection): Term[] {
+export function fieldsOf(collection: CollectionTerm): Term[] {
   const { terms, tests } = termsOfBinders([binderOver(collection, ELEMENT, true)]);
   const flags = tests.filter(({ test }) => test.kind !== "compare");
   return [...terms, ...flags.map(({ test }): Term => ({ expression: test, name: "", form: FLAG }))];
@@ -178,7 +185,7 @@ export const testOf = ({ field, by, value }: Condition): Expression =>
   by === "===" ? equality(field, value) : compare(numberOf(field), by, numberOf(value));
 
 /** Whether some element meets all conditions. */
-export function patternIn(collection: Collection, conditions: readonly Condition[]): Expression {
+export function patternIn(collection: CollectionTerm, conditions: readonly Condition[]): Expression {
   const { form, item } = collection;
   const parts = item.kind === "record" ? item.fields.map(([, field]) => field) : [item];
   const isDetermined =

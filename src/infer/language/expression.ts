@@ -28,7 +28,7 @@ export interface Domain {
 export const valuesOf = ({ count, low }: Domain, bounds: Assignments): number[] =>
   Array.from({ length: count.at(bounds) as number }, (_, i) => low + i);
 
-export interface Variable {
+export interface QuantifiedVariable {
   readonly kind: "variable";
   /** Its name in generated code. */
   readonly id: string;
@@ -38,16 +38,16 @@ export interface Variable {
 
 /** A variable for each value of a domain, or for each element of a set or list. */
 export interface Binder {
-  readonly variable: Variable;
+  readonly variable: QuantifiedVariable;
   readonly over: Domain | Expression;
   /** In a list, where the element is. */
-  readonly position?: Variable | undefined;
+  readonly position?: QuantifiedVariable | undefined;
   /** In a channel, only messages of this type count. */
   readonly tag?: string | undefined;
 }
 
 export type Expression =
-  | Variable
+  | QuantifiedVariable
   | { readonly kind: "constant"; readonly value: Primitive }
   | { readonly kind: "field"; readonly of: Expression; readonly name: string; readonly isOptional: boolean }
   | {
@@ -97,7 +97,7 @@ export interface Quantifier {
   readonly isLookup?: boolean;
 }
 
-export const STATE: Variable = { kind: "variable", id: "s", noun: "s" };
+export const STATE: QuantifiedVariable = { kind: "variable", id: "s", noun: "s" };
 
 export const constant = (value: Primitive): Expression => ({ kind: "constant", value });
 
@@ -154,5 +154,5 @@ export const partsOf = (expression: Expression): Expression[] => [
   expression,
 ];
 
-export const mentions = (expression: Expression, variable: Variable): boolean =>
+export const mentions = (expression: Expression, variable: QuantifiedVariable): boolean =>
   expression === variable || operandsOf(expression).some((one) => mentions(one, variable));

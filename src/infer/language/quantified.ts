@@ -20,14 +20,14 @@ import {
   joined,
   mentions,
   negated,
-  type Variable,
+  type QuantifiedVariable,
 } from "./expression.ts";
 import { formulaOf } from "./formulas.ts";
 import { isUpTo, pairsIn } from "./positions.ts";
 import type { NamedDomain, Signature } from "./signature.ts";
 import {
   binderOver,
-  type Collection,
+  type CollectionTerm,
   type Term,
   type Terms,
   type TypedBinder,
@@ -71,7 +71,7 @@ const MAX_PAIRS = 12_000;
 const LAST_RESORT = 6;
 
 const [ONE, TWO] = [constant(1), constant(2)];
-const VOTER: Variable = { kind: "variable", id: "voter", noun: "q" };
+const VOTER: QuantifiedVariable = { kind: "variable", id: "voter", noun: "q" };
 const DOUBLE = formulaOf("2 * $", []);
 
 export function groupsOf(signature: Signature, binders: readonly TypedBinder[], found: Terms): Group[] {
@@ -84,13 +84,13 @@ export function groupsOf(signature: Signature, binders: readonly TypedBinder[], 
   ];
 }
 
-const hasPatterns = (collection: Collection): boolean =>
+const hasPatterns = (collection: CollectionTerm): boolean =>
   !collection.isFar &&
   (collection.form.kind === "list" || collection.form.isBag || fieldsOf(collection).length > 1);
 
 /** Each field is free or equal to a term, and one may be above or below a term if `isOrdered` says so. */
 function patternsIn(
-  collection: Collection,
+  collection: CollectionTerm,
   terms: readonly Term[],
   isOrdered: (field: Term) => boolean,
 ): Condition[][] {
@@ -113,7 +113,7 @@ function patternsIn(
   return patterns;
 }
 
-function patternGroup(signature: Signature, collection: Collection, terms: readonly Term[]): Group {
+function patternGroup(signature: Signature, collection: CollectionTerm, terms: readonly Term[]): Group {
   const binder = binderOver(collection, ELEMENT, true);
   const patterns = patternsIn(collection, terms, (field) => hasOrder(signature, field));
   const conditions = [...new Set(patterns.flat())];
@@ -245,7 +245,7 @@ export const mayHaveReports = (signature: Signature, binders: readonly TypedBind
 /** That the voter has sent a message for a round of the ADO, and perhaps that what it reports is at most, or at least, some term. */
 function reportsIn(
   signature: Signature,
-  collection: Collection,
+  collection: CollectionTerm,
   known: readonly Term[],
   near: Terms,
 ): Expression[] {

@@ -2,9 +2,9 @@
 
 import { spend } from "../../prove/logic/work.ts";
 import { fieldsOf } from "./atoms.ts";
-import { type Expression, partsOf, type Variable } from "./expression.ts";
+import { type Expression, partsOf, type QuantifiedVariable } from "./expression.ts";
 import type { Signature } from "./signature.ts";
-import { binderOver, type Collection, type TypedBinder, termsOf } from "./terms.ts";
+import { binderOver, type CollectionTerm, type TypedBinder, termsOf } from "./terms.ts";
 
 export interface Template {
   readonly binders: readonly TypedBinder[];
@@ -21,7 +21,11 @@ export const hasRoomForMore = ({ cost, binders }: Template): boolean =>
 
 /** All templates, cheap ones first. Each has variables for nodes and indices, and then for elements of sets and lists. */
 export function templatesOf(signature: Signature): Template[] {
-  const variable = (at: number, noun: string): Variable => ({ kind: "variable", id: `v${at}`, noun });
+  const variable = (at: number, noun: string): QuantifiedVariable => ({
+    kind: "variable",
+    id: `v${at}`,
+    noun,
+  });
   const templates: Template[] = [];
   for (const domains of multisets(signature.domains, MAX.indices)) {
     const outer = domains.map(({ domain, form, noun }, i) => ({
@@ -60,11 +64,11 @@ export function templatesOf(signature: Signature): Template[] {
   );
 }
 
-const indicesOf = ({ expression }: Collection): Expression[] =>
+const indicesOf = ({ expression }: CollectionTerm): Expression[] =>
   partsOf(expression).flatMap((part) => (part.kind === "element" ? part.index : []));
 
 /** A variable for nodes, with `has`, says all about a set of nodes. */
-function needsVariable(collection: Collection): boolean {
+function needsVariable(collection: CollectionTerm): boolean {
   const fields = fieldsOf(collection).map(({ form }) => form);
   const grows = fields.some((form) =>
     form.kind === "name" ? !form.names && form.sort !== "flag" : form.prefix === undefined,

@@ -6,8 +6,8 @@ import {
   constant,
   type Expression,
   partsOf,
+  type QuantifiedVariable,
   STATE,
-  type Variable,
 } from "./expression.ts";
 import {
   type CollectionForm,
@@ -40,7 +40,7 @@ export interface Test {
 }
 
 /** A set or a list; of a channel, the messages of one type. */
-export interface Collection extends Reached {
+export interface CollectionTerm extends Reached {
   readonly form: CollectionForm;
   readonly item: Form;
   /** What its elements are called. */
@@ -55,7 +55,7 @@ export interface RecordTerm extends Reached {
 export interface Terms {
   readonly terms: Term[];
   readonly tests: Test[];
-  readonly collections: Collection[];
+  readonly collections: CollectionTerm[];
   readonly records: RecordTerm[];
 }
 
@@ -75,8 +75,8 @@ export const fits = ({ form, isNullable }: Term, other: Form): boolean =>
     : "sort" in other && form.sort === other.sort);
 
 export function binderOver(
-  { expression, form, item, tag }: Collection,
-  variable: Variable,
+  { expression, form, item, tag }: CollectionTerm,
+  variable: QuantifiedVariable,
   isInner = false,
 ): TypedBinder {
   const over: Expression =

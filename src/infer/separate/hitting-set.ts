@@ -6,7 +6,7 @@
 import { spend } from "../../prove/logic/work.ts";
 import { bitCount } from "../../schema/drafts/layout.ts";
 import type { Sample } from "./sizes.ts";
-import { hasBit, type Row, type Table } from "./table.ts";
+import { type AtomTable, hasBit, type Row } from "./table.ts";
 
 /** A step from a state that no simple clause excludes. It is no use to try a clause that holds before it and not after it. */
 export interface DeadEnd {
@@ -17,7 +17,7 @@ export interface DeadEnd {
 /** Some quantified atoms: the index of a word and its bits, for each word that has any. */
 type Members = readonly number[];
 
-export interface Choice {
+export interface ChosenAtoms {
   readonly atoms: readonly number[];
   /** If the clause has a quantified atom: those that will do. */
   readonly members: Members | undefined;
@@ -36,19 +36,24 @@ function bitsIn(word: number, bits: number): number[] {
 }
 
 export class HittingSet {
-  readonly #table: Table;
+  readonly #table: AtomTable;
   readonly #bad: Row;
   readonly #deadEnds: readonly DeadEnd[];
 
   /** @param deadEnds may grow between searches */
-  constructor(table: Table, bad: Row, deadEnds: readonly DeadEnd[]) {
+  constructor(table: AtomTable, bad: Row, deadEnds: readonly DeadEnd[]) {
     this.#table = table;
     this.#bad = bad;
     this.#deadEnds = deadEnds;
   }
 
   /** Adds at most `left` of the `allowed` atoms to a choice, so that it hits some rows. */
-  extend(choice: Choice, rows: readonly Row[], left: number, allowed: Int32Array): Choice | undefined {
+  extend(
+    choice: ChosenAtoms,
+    rows: readonly Row[],
+    left: number,
+    allowed: Int32Array,
+  ): ChosenAtoms | undefined {
     let { atoms, members } = choice;
     if (left === 1 && members === undefined && rows.length > 0) return this.#withLast(atoms, rows, allowed);
     const open = [...rows];
@@ -73,7 +78,7 @@ export class HittingSet {
   }
 
   /** The last atom of a plain clause must hit all rows that are left. */
-  #withLast(atoms: readonly number[], rows: readonly Row[], allowed: Int32Array): Choice | undefined {
+  #withLast(atoms: readonly number[], rows: readonly Row[], allowed: Int32Array): ChosenAtoms | undefined {
     for (const atom of this.#hitting(rows, allowed)) {
       const found = this.#avoidingDeadEnds({ atoms: [...atoms, atom], members: undefined }, 0, allowed);
       if (found !== undefined) return found;
@@ -81,7 +86,11 @@ export class HittingSet {
     return undefined;
   }
 
-  #avoidingDeadEnds({ atoms, members }: Choice, left: number, allowed: Int32Array): Choice | undefined {
+  #avoidingDeadEnds(
+    { atoms, members }: ChosenAtoms,
+    left: number,
+    allowed: Int32Array,
+  ): ChosenAtoms | undefined {
     for (const step of this.#deadEnds) {
       const after = this.#missed(this.#table.rowsOf(step.after), atoms);
       if (after.length === 0) continue;

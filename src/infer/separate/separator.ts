@@ -10,9 +10,9 @@ import { mayHaveReports } from "../language/quantified.ts";
 import type { Signature } from "../language/signature.ts";
 import { hasRoomForMore, type Template, templatesOf } from "../language/templates.ts";
 import { type Clause, clauseOf, excludes } from "./clause.ts";
-import { type Choice, type DeadEnd, HittingSet, membersIn } from "./hitting-set.ts";
+import { type ChosenAtoms, type DeadEnd, HittingSet, membersIn } from "./hitting-set.ts";
 import type { Sample } from "./sizes.ts";
-import { hasBit, type Row, Table, type Tier } from "./table.ts";
+import { AtomTable, hasBit, type Row, type Tier } from "./table.ts";
 
 export interface Sought {
   readonly maxCost: number;
@@ -25,7 +25,7 @@ export interface Sought {
 
 /** The clauses of one template with the same kinds of atoms. */
 interface Family {
-  readonly table: Table;
+  readonly table: AtomTable;
   readonly hasFarAtoms: boolean;
   readonly tier: Tier | undefined;
   /** The most plain literals. */
@@ -49,9 +49,9 @@ export class Separator {
   readonly samples: Sample[] = [];
   readonly templates: readonly Template[];
   readonly #signature: Signature;
-  readonly #tables = new Map<Template, Table>();
+  readonly #tables = new Map<Template, AtomTable>();
   /** The dead ends that have ruled out a clause of each table. */
-  readonly #deadEnds = new Map<Table, DeadEnd[]>();
+  readonly #deadEnds = new Map<AtomTable, DeadEnd[]>();
   /** By its key, how many samples there were when a clause held in all. Samples are never removed. */
   readonly #held = new Map<string, number>();
 
@@ -100,7 +100,7 @@ export class Separator {
       const table = entry(
         this.#tables,
         template,
-        () => new Table(this.#signature, template, this.samples.slice(-TYPICAL_SAMPLES)),
+        () => new AtomTable(this.#signature, template, this.samples.slice(-TYPICAL_SAMPLES)),
       );
       const left = cost - template.cost;
       const plain = { table, cost, hasFarAtoms: false, tier: undefined };
@@ -148,7 +148,7 @@ export class Separator {
   }
 
   /** Whether a clause holds in all samples. If it does not, its table gets a row. */
-  #holds(table: Table, clause: Clause): boolean {
+  #holds(table: AtomTable, clause: Clause): boolean {
     const { samples } = this;
     if (this.#held.get(clause.key) === samples.length) return true;
     for (let i = 0; i < samples.length; i++) {
@@ -165,7 +165,7 @@ export class Separator {
   }
 
   /** The clause with `<` for `!==` and the like, where that holds too. */
-  #strictest(family: Family, first: Clause, { atoms }: Choice, deadEnds: readonly DeadEnd[]): Clause {
+  #strictest(family: Family, first: Clause, { atoms }: ChosenAtoms, deadEnds: readonly DeadEnd[]): Clause {
     let clause = first;
     for (const [i, atom] of atoms.toSorted((a, b) => a - b).entries()) {
       const literal = clause.literals[i]!;
@@ -199,7 +199,7 @@ function badRows({ table, tier }: Family, state: Sample): Iterable<Row> {
 }
 
 /** The members of a tier that give a literal which is false in a row. */
-function falseMembers({ quantified }: Table, { bits }: Tier, row: Row, also: Row): number[] {
+function falseMembers({ quantified }: AtomTable, { bits }: Tier, row: Row, also: Row): number[] {
   const members: number[] = [];
   const own = quantified.bitsOf(row);
   const other = quantified.bitsOf(also);
@@ -210,7 +210,7 @@ function falseMembers({ quantified }: Table, { bits }: Tier, row: Row, also: Row
   return members;
 }
 
-function literalsOf(table: Table, bad: Row, { atoms, members }: Choice): Expression[] {
+function literalsOf(table: AtomTable, bad: Row, { atoms, members }: ChosenAtoms): Expression[] {
   const falseIn = (bits: Int32Array, i: number, test: Expression): Expression =>
     hasBit(bits, i) ? negated(test) : test;
   const plain = atoms.toSorted((a, b) => a - b).map((i) => falseIn(bad.plain, i, table.atoms[i]!.test));

@@ -28,7 +28,7 @@ function bitsWhere<T>(items: readonly T[], test: (item: T) => boolean): Int32Arr
   return bits;
 }
 
-export class Table {
+export class AtomTable {
   readonly template: Template;
   readonly generator: Generator;
   readonly atoms: readonly Atom[];

@@ -33,7 +33,7 @@ interface KnownState extends WiredState {
 }
 
 /** Whether a step of one action can break a goal. */
-export interface Attempt {
+export interface InductionQuery {
   /** @returns the clauses that it cannot do without, the two states of a counterexample, or `undefined` if it gives up */
   assuming(
     clauses: readonly Expression[],
@@ -88,7 +88,7 @@ export class FiniteInduction {
     goal: Expression | undefined,
     action: string | undefined,
     { assumesModel = true, assumesProperties = true, isImplied = false } = {},
-  ): Attempt[] {
+  ): InductionQuery[] {
     const failures =
       goal === undefined
         ? entry(this.#failures, JSON.stringify([action, isImplied]), () =>
@@ -106,7 +106,7 @@ export class FiniteInduction {
     return failures.flatMap((failure) => (failure === OFF ? [] : this.#attempt(failure, givens, after)));
   }
 
-  #attempt(failure: Wire, givens: readonly Wire[], after: Store): Attempt {
+  #attempt(failure: Wire, givens: readonly Wire[], after: Store): InductionQuery {
     let question: Question;
     const before = this.#system.arbitrary;
     const read = (store: Store) => asState(this.#instance.root, plainOf(this.#stateOf(store).data, question));

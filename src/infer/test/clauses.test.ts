@@ -14,7 +14,7 @@ import { laidOut } from "../layout.ts";
 import { pathTo, Sampling } from "../samples.ts";
 import { type Clause, clauseOf, excludes } from "../separate/clause.ts";
 import { Separator } from "../separate/separator.ts";
-import { Table } from "../separate/table.ts";
+import { AtomTable } from "../separate/table.ts";
 import { FiniteInduction } from "../solver/finite-induction.ts";
 import { EVERYTHING, RING } from "./fixtures/models.ts";
 
@@ -25,7 +25,7 @@ const size = sizes[0]!;
 
 function randomClauses(random: Random, count: number): Clause[] {
   const templates = separator.templates.filter(hasRoomForMore);
-  const tables = Array.from({ length: 8 }, () => new Table(signature, random.pick(templates)));
+  const tables = Array.from({ length: 8 }, () => new AtomTable(signature, random.pick(templates)));
   return Array.from({ length: count }, () => {
     const { template, generator, atoms, quantified } = random.pick(tables);
     const { kind, conjuncts } = random.pick(quantified.members);

@@ -23,7 +23,7 @@ export type Instruction =
       readonly kind: "set";
       readonly slot: number;
       /** Which part of the slot's value is set; the whole if empty. */
-      readonly path: readonly Access[];
+      readonly path: readonly PathStep[];
       readonly value: Term;
       readonly span: Span;
     }
@@ -79,7 +79,7 @@ export function failTest(condition: Term, slot: number): "==" | "!=" | undefined
 }
 
 /** A step into a value: to a field of a record, a component of a tuple, an entry of a map. */
-export type Access =
+export type PathStep =
   | { readonly kind: "field"; readonly name: string }
   | { readonly kind: "component"; readonly index: number }
   | { readonly kind: "entry"; readonly key: Term; readonly absent: Value };

@@ -1,8 +1,8 @@
 /** Compiles the claim, workloads and bounds of a theorem. */
 
 import {
+  type CheckItem,
   type Expression,
-  type Given,
   RETURNING,
   type Returning,
   type Setting,
@@ -17,7 +17,7 @@ import { isBound, wrongCount } from "../types/check-theorem.ts";
 import { type TypedDapp, type TypedProgram, withUsesOf } from "../types/typed.ts";
 import { type ClientNames, clientNames } from "./client-names.ts";
 import type { Term } from "./code.ts";
-import { EvaluationError, evaluateTruth, type World } from "./evaluate.ts";
+import { EvaluationError, evaluateTruth, type PredicateView } from "./evaluate.ts";
 import {
   type Application,
   type CompiledAdo,
@@ -150,7 +150,7 @@ function whyUnlike(workloads: CompiledTheorem["workloads"]): string | undefined 
 }
 
 /** Whether the predicate holds in `world`. */
-export function evaluatePredicate(predicate: Predicate, world: World): boolean | Fault {
+export function evaluatePredicate(predicate: Predicate, world: PredicateView): boolean | Fault {
   try {
     return evaluateTruth(predicate.term, new Array<Value>(predicate.locals).fill(unset), { world });
   } catch (error) {
@@ -252,7 +252,7 @@ function numbersOf(owner: Owner, settings: readonly Setting[]): ReadonlyMap<stri
 /** The calls of one client: its own, or what each does; `calls` repeats the last step, or cuts the sequence short. */
 function compileWorkload(
   owner: Owner,
-  given: readonly Given[],
+  given: readonly CheckItem[],
   client: number,
   calls: number | undefined,
 ): CompiledCall[][] {

@@ -2,7 +2,7 @@
 
 import type { BinaryOperator, Span } from "../syntax/ast.ts";
 import { numberRange } from "../syntax/tokens.ts";
-import type { Access, Term, WorldTerm } from "./code.ts";
+import type { PathStep, Term, WorldTerm } from "./code.ts";
 import {
   entryOf,
   hashOf,
@@ -24,11 +24,11 @@ export interface EvaluationContext {
   /** The call that a method answers. */
   readonly request?: Value;
   /** The whole system, for predicates. */
-  readonly world?: World;
+  readonly world?: PredicateView;
 }
 
 /** What a predicate looks at: the committed state of every object and every client's variables. */
-export interface World {
+export interface PredicateView {
   /** By number of the object: the values of its fields. */
   readonly objects: readonly (readonly Value[])[];
   /** By number of the client, less one. */
@@ -111,7 +111,7 @@ export function evaluatePlain(term: Term, frame: readonly Value[], surroundings:
 /** `whole` with the part at `path` replaced. */
 export function replacePart(
   whole: Value,
-  path: readonly Access[],
+  path: readonly PathStep[],
   value: Value,
   at: Span,
   keyOf: (term: Term) => Value,
@@ -325,7 +325,7 @@ function decideInAnyOrder(
   return !decisive;
 }
 
-function clientOf(world: World, term: Term, inner: (term: Term) => Value): ClientView {
+function clientOf(world: PredicateView, term: Term, inner: (term: Term) => Value): ClientView {
   const number = inner(term);
   const client = world.clients[(number as number) - 1];
   if (client === undefined) throw new EvaluationError(term.span, `there is no client ${number}`);
@@ -334,7 +334,7 @@ function clientOf(world: World, term: Term, inner: (term: Term) => Value): Clien
 
 function domainOf(
   term: WorldTerm & { kind: "quantifier" },
-  world: World,
+  world: PredicateView,
   inner: (term: Term) => Value,
 ): Value[] {
   const { domain } = term;

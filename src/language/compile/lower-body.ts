@@ -2,7 +2,7 @@
 
 import type { Expression, Procedure, Span, Statement } from "../syntax/ast.ts";
 import { assignedNames } from "../syntax/visit.ts";
-import type { Access, Term } from "./code.ts";
+import type { PathStep, Term } from "./code.ts";
 import { keep, lowerAll, lowerCall, lowerExpression, runsProcedure } from "./lower-expression.ts";
 import type { Lowering } from "./lowering.ts";
 import { fail, nothingValue, unset } from "./values.ts";
@@ -83,7 +83,7 @@ function lowerPlace(
   lowering: Lowering,
   target: Expression,
   keepsKeys = false,
-): { slot: number; path: Access[] } {
+): { slot: number; path: PathStep[] } {
   if (target.kind === "field") {
     const { slot, path } = lowerPlace(lowering, target.of, keepsKeys);
     return { slot, path: [...path, { kind: "field", name: target.name.text }] };

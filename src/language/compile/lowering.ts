@@ -3,7 +3,7 @@
 import type { Expression, Procedure, Span } from "../syntax/ast.ts";
 import type { TypedProgram } from "../types/typed.ts";
 import type { Type } from "../types/types.ts";
-import type { Access, Code, Instruction, Operation, Term } from "./code.ts";
+import type { Code, Instruction, Operation, PathStep, Term } from "./code.ts";
 import { type CountedLoop, withKnownEnds } from "./counted-loops.ts";
 import { absentEntry } from "./defaults.ts";
 import { withLiveness } from "./liveness.ts";
@@ -90,7 +90,7 @@ export class Lowering {
     return this.#instructions.length - 1;
   }
 
-  set(slot: number, value: Term, span: Span, path: readonly Access[] = []): void {
+  set(slot: number, value: Term, span: Span, path: readonly PathStep[] = []): void {
     this.emit({ kind: "set", slot, path, value, span });
   }
 

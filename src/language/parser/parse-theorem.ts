@@ -1,8 +1,8 @@
 /** Parses theorems with their claims, protocols, bounds and workloads. */
 
 import {
+  type CheckItem,
   type Claim,
-  type Given,
   RETURNING,
   type Returning,
   type Setting,
@@ -20,7 +20,7 @@ export function parseTheorem(reader: TokenReader): Theorem {
   reader.expect(":", "theorem");
   const claim = parseClaim(reader);
   const protocol = takeWord(reader, "over") ? parseProtocol(reader) : undefined;
-  const given: Given[] = [];
+  const given: CheckItem[] = [];
   if (takeWord(reader, "given")) {
     do given.push(parseGiven(reader));
     while (takeComma(reader));
@@ -74,7 +74,7 @@ function parseProtocol(reader: TokenReader): NonNullable<Theorem["protocol"]> {
   return { name: { text: names.map(({ text }) => text).join("-"), span }, bounds };
 }
 
-function parseGiven(reader: TokenReader): Given {
+function parseGiven(reader: TokenReader): CheckItem {
   const { span } = reader.next;
   // `each = 2` would be a constant of that name.
   const isSetting = reader.at(1).kind === "=" || reader.at(1).kind === ":=";

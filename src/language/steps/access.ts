@@ -6,7 +6,7 @@
 import type { ProgramStep, StateParts } from "./moves.ts";
 
 /** Reads and writes the named parts of a state. Each part is replaced as a whole. */
-export interface Access<Draft> {
+export interface StateAccess<Draft> {
   /** Reads all parts, in the order of their names. */
   read(s: Draft): StateParts;
   /** Writes the parts that a step changes. */
@@ -18,7 +18,7 @@ export function accessTo<Draft>(
   objects: readonly string[],
   clients: readonly string[],
   hasSeen: boolean,
-): Access<Draft> {
+): StateAccess<Draft> {
   const [objectParts, clientParts] = [partsOf("objects", objects), partsOf("clients", clients)];
   const read = `return {
     objects: [${objectParts}], clients: [${clientParts}]${hasSeen ? ", seen: s.seen" : ""}

@@ -6,7 +6,7 @@
 import type { Condensed, RemainingUse } from "../../ado/condensed.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { PackedSteps } from "../../model/packed-steps.ts";
-import type { Address, Position } from "../../schema/drafts/layout.ts";
+import type { Address, BitPosition } from "../../schema/drafts/layout.ts";
 import type { AnyType, Scalar } from "../../schema/drafts/type.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { RecordPlace } from "../../schema/types/record.ts";
@@ -27,7 +27,7 @@ class Field<V> {
   constructor({ root, address }: Instance, ...path: string[]) {
     const inner = (type: AnyType, name: string): AnyType =>
       new Map((type as RecordPlace<object, unknown>).fields).get(name)!;
-    const { word, shift } = path.reduce<Address>((at, name) => part(at, name), address) as Position;
+    const { word, shift } = path.reduce<Address>((at, name) => part(at, name), address) as BitPosition;
     this.#type = path.reduce(inner, root) as Scalar<V>;
     this.#path = path.join(".");
     this.#word = word;

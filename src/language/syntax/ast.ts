@@ -265,7 +265,7 @@ export interface Theorem {
   readonly expected: "holds" | "violated";
   readonly claim: Claim;
   readonly protocol?: { readonly name: Name; readonly bounds: readonly Setting[] };
-  readonly given: readonly Given[];
+  readonly given: readonly CheckItem[];
   readonly span: Span;
 }
 
@@ -284,7 +284,7 @@ export type Claim =
 export const RETURNING = ["every", "some", "unopposed"] as const;
 export type Returning = (typeof RETURNING)[number];
 
-export type Given =
+export type CheckItem =
   | Setting
   | { readonly kind: "each"; readonly steps: readonly WorkloadStep[]; readonly span: Span }
   | {

@@ -2,10 +2,10 @@
 
 import type {
   Ado,
+  CheckItem,
   Claim,
   Dapp,
   Declaration,
-  Given,
   ObjectParameter,
   Procedure,
   Program,
@@ -179,7 +179,7 @@ function printClaim(claim: Claim): string {
   }
 }
 
-function printGiven(given: Given): string {
+function printGiven(given: CheckItem): string {
   switch (given.kind) {
     case "setting":
       return printSetting(given);

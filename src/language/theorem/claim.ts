@@ -4,7 +4,7 @@ import type { Vocabulary } from "../../model/model.ts";
 import type { Answer, Property } from "../../model/property.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type CompiledTheorem, evaluatePredicate, type Predicate } from "../compile/compile-theorem.ts";
-import type { World } from "../compile/evaluate.ts";
+import type { PredicateView } from "../compile/evaluate.ts";
 import type { Value } from "../compile/values.ts";
 import { faultText } from "../steps/client.ts";
 import type { Observed } from "../steps/observer.ts";
@@ -43,7 +43,7 @@ function propertyOf<D extends Observed>(
       return always((s) => outlook.returns(s));
     default: {
       // A search shows all its states through one draft.
-      const worlds = new WeakMap<D, World>();
+      const worlds = new WeakMap<D, PredicateView>();
       const holds = (s: D) =>
         truth(
           theorem,
@@ -60,7 +60,7 @@ function propertyOf<D extends Observed>(
   }
 }
 
-function truth(theorem: CompiledTheorem, predicate: Predicate, world: World): boolean {
+function truth(theorem: CompiledTheorem, predicate: Predicate, world: PredicateView): boolean {
   const holds = evaluatePredicate(predicate, world);
   if (typeof holds === "boolean") return holds;
   throw new Error(faultText(theorem, holds));
@@ -71,7 +71,7 @@ function worldOf<D extends Observed>(
   { application, workloads }: CompiledTheorem,
   { committed }: Outlook<D>,
   s: D,
-): World {
+): PredicateView {
   const objects: (readonly Value[])[] = [];
   for (const i of application.objects.keys()) {
     Object.defineProperty(objects, i, { get: () => committed(s, i) });

@@ -2,8 +2,8 @@
 
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import {
+  type CheckItem,
   type Expression,
-  type Given,
   MAX_TIMES,
   type Name,
   type Setting,
@@ -125,7 +125,7 @@ function predicateScope(subject: Subject): Scope {
   };
 }
 
-function checkSettingValue(checking: Checking, given: Given): void {
+function checkSettingValue(checking: Checking, given: CheckItem): void {
   if (given.kind === "setting") infer(checking, constantScope, given.value);
 }
 

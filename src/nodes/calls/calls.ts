@@ -17,7 +17,7 @@ import { TimerNames } from "./timer-names.ts";
 import type { UnreadFields } from "./unread-fields.ts";
 import { asInput, type Delivery, type Local, type LocalType } from "./values.ts";
 
-export interface Call {
+export interface RememberedCall {
   readonly local: number;
   readonly input: number;
   readonly next: number;
@@ -30,7 +30,7 @@ export interface Call {
  * new names of timers, something that JSON has lost, or that a run has got through its script.
  */
 type Note =
-  | Call
+  | RememberedCall
   | { readonly drops: true }
   | { readonly keep: number; readonly at: readonly number[] }
   | { readonly asymmetry: string }
@@ -52,7 +52,7 @@ export interface Nodes {
 export class Calls {
   readonly nodes: Nodes;
   /** The known calls, by local state and input. */
-  readonly known = new Map<number, Map<number, Call>>();
+  readonly known = new Map<number, Map<number, RememberedCall>>();
   /** What JSON has lost in any real call. */
   readonly lost = new Set<string>();
   /** Whether a call that this thread has run gave a dump. */
@@ -61,7 +61,7 @@ export class Calls {
   /** Gives the outcome of a call that is new to this instance. */
   recall: Recall = (_local, _input, run) => run();
   /** The call that first led to each local state. */
-  readonly #origins = new Map<number, Call>();
+  readonly #origins = new Map<number, RememberedCall>();
   /** By message, the local states that ignore it but must not drop it. */
   readonly #kept = new Map<number, Set<number>>();
   #drops = false;
@@ -77,14 +77,14 @@ export class Calls {
   }
 
   /** What a node does with an input.  @throws HostError */
-  call(local: number, input: number): Call {
+  call(local: number, input: number): RememberedCall {
     if (!this.known.get(local)?.has(input)) this.catchUp();
     if (!this.known.get(local)?.has(input)) this.#note(this.#make(local, input));
     return this.known.get(local)!.get(input)!;
   }
 
   /** The local states that some calls lead to, each once. */
-  localsAfter(calls: Iterable<Call>): Local[] {
+  localsAfter(calls: Iterable<RememberedCall>): Local[] {
     return [...new Set(Array.from(calls, ({ next }) => next))].map((next) => this.nodes.locals.decode(next));
   }
 
@@ -109,12 +109,12 @@ export class Calls {
   }
 
   /** Whether a node that has got `history` does with an input what a call says. Nothing is remembered. */
-  agrees(history: readonly number[], call: Call): boolean {
+  agrees(history: readonly number[], call: RememberedCall): boolean {
     return areAlike(this.#run(call.local, history, call.input).outcome, this.#outcomeOf(call));
   }
 
   /** Requires what {@link agrees} asks. The history must be a way along known calls.  @throws HostError */
-  confirm(history: readonly number[], call: Call): void {
+  confirm(history: readonly number[], call: RememberedCall): void {
     const found = this.#run(call.local, history, call.input).outcome;
     if (areAlike(found, this.#outcomeOf(call))) return;
     // The node may have left that way earlier.
@@ -130,7 +130,7 @@ export class Calls {
   }
 
   /** The same, but a failure must come again in a new process: an earlier node may have caused it, as by a set-up that works once. */
-  confirmAlone(history: readonly number[], call: Call): void {
+  confirmAlone(history: readonly number[], call: RememberedCall): void {
     const { host, locals } = this.nodes;
     if (locals.decode(call.next)._host.failure !== undefined) host.endProcess?.();
     this.confirm(history, call);
@@ -142,7 +142,7 @@ export class Calls {
   }
 
   /** The error for a call that has had another outcome after `history`. */
-  #mismatch(call: Call, history: readonly number[], found: NumberedOutcome): HostError {
+  #mismatch(call: RememberedCall, history: readonly number[], found: NumberedOutcome): HostError {
     const { locals, inputs } = this.nodes;
     const decoded = (numbers: readonly number[]): Delivery[] => numbers.map((one) => inputs.decode(one));
     return explain(this.nodes, {
@@ -153,13 +153,13 @@ export class Calls {
     });
   }
 
-  #outcomeOf({ next, effects }: Call): NumberedOutcome {
+  #outcomeOf({ next, effects }: RememberedCall): NumberedOutcome {
     const { locals, inputs } = this.nodes;
     const values = effects.map((effect) => (typeof effect === "number" ? inputs.decode(effect) : effect));
     return { next: locals.decode(next), effects: values as NumberedOutcome["effects"] };
   }
 
-  *all(): Generator<Call> {
+  *all(): Generator<RememberedCall> {
     for (const calls of this.known.values()) yield* calls.values();
   }
 
@@ -222,8 +222,8 @@ export class Calls {
     }
   }
 
-  #learn(call: Call): void {
-    const calls = entry(this.known, call.local, () => new Map<number, Call>());
+  #learn(call: RememberedCall): void {
+    const calls = entry(this.known, call.local, () => new Map<number, RememberedCall>());
     const known = calls.get(call.input);
     // Two threads may have made the same call. The journal's first outcome counts.
     if (known && areAlike(this.#outcomeOf(known), this.#outcomeOf(call))) return;
@@ -238,7 +238,7 @@ export class Calls {
     this.catchUp();
   }
 
-  #make(local: number, input: number): Call {
+  #make(local: number, input: number): RememberedCall {
     const { locals, inputs, queues } = this.nodes;
     const run = (): Shown => this.#run(local, this.historyOf(local), input);
     const { outcome, timers } = this.recall(locals.decode(local), inputs.decode(input), run);
@@ -264,7 +264,8 @@ export class Calls {
 }
 
 /** Whether a call changes nothing and has no effect. */
-export const isIgnored = ({ local, next, effects }: Call): boolean => next === local && effects.length === 0;
+export const isIgnored = ({ local, next, effects }: RememberedCall): boolean =>
+  next === local && effects.length === 0;
 
 /** @throws DictionaryFull, which ends a search at its memory limit */
 export function numberIn<V>(type: InternedType<V>, value: V): number {

@@ -6,18 +6,18 @@ import { contrast } from "./difference.ts";
 import { asInput, type Delivery } from "./values.ts";
 
 /** Values as texts, by path. */
-export type Fields = ReadonlyMap<string, string>;
+export type TextsByPath = ReadonlyMap<string, string>;
 
 const MAX_FIELDS = 3;
 
 /** Empty if the host cannot describe the node. */
-export function fieldsAfter(host: Host, history: readonly Delivery[], part: "dump" | "node"): Fields {
+export function fieldsAfter(host: Host, history: readonly Delivery[], part: "dump" | "node"): TextsByPath {
   const text = unwatched(() => host.describe?.(history.map(asInput), part)) ?? "";
   return new Map(Array.from(text.matchAll(/^(.*?) = (.*)$/gm), ([, path, value]) => [path!, value!]));
 }
 
 /** `missed is 0 one time and 2 the other`; `undefined` if no field differs. */
-export function differentFields(one: Fields, other: Fields): string | undefined {
+export function differentFields(one: TextsByPath, other: TextsByPath): string | undefined {
   const paths = [...new Set([...one.keys(), ...other.keys()])].filter(
     (path) => one.get(path) !== other.get(path),
   );

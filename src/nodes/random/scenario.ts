@@ -7,7 +7,7 @@
 import type { Random } from "../../explore/steps/random.ts";
 import type { StepLabel } from "../../model/plain.ts";
 import { committedCount } from "../../refine/observation.ts";
-import type { Call } from "../calls/calls.ts";
+import type { RememberedCall } from "../calls/calls.ts";
 import { choiceOf, crashPointOf } from "../steps/actions.ts";
 import { type Cluster, kindsOf, type NetworkFault, RECEIVE, RESTART } from "../steps/cluster.ts";
 import type { NodeMove } from "../steps/moves.ts";
@@ -170,7 +170,7 @@ export class Scenario {
     }
   }
 
-  #isSuccess({ local, next }: Call): boolean {
+  #isSuccess({ local, next }: RememberedCall): boolean {
     const { locals } = this.#cluster.calls.nodes;
     const [before, after] = [locals.decode(local), locals.decode(next)];
     return (after.leads === true && !before.leads) || committedCount(after) > committedCount(before);

@@ -5,7 +5,7 @@ import { committedCount, lengthOf } from "../../refine/observation.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { type Delivery, type Local, observationOf } from "../calls/values.ts";
-import { CalmCluster, type Given, type Start } from "./calm-cluster.ts";
+import { CalmCluster, type CalmInput, type Start } from "./calm-cluster.ts";
 import type { Plan } from "./plan.ts";
 import { canSpare, mayDecide } from "./spared-nodes.ts";
 import type { TrialNodes } from "./trial-nodes.ts";
@@ -29,12 +29,12 @@ interface Asked {
   readonly ids: number[];
 }
 
-export class Attempt {
+export class RecoveryAttempt {
   readonly cluster: CalmCluster;
   /** The inputs that were due at the start, and those that followed from them. */
-  readonly opening: Given[] = [];
+  readonly opening: CalmInput[] = [];
   /** By round, each timer or request with the inputs that followed from it. */
-  readonly rounds: Given[][][] = [];
+  readonly rounds: CalmInput[][][] = [];
   /** How many rounds in a row have had a leader that all its members hear. */
   #steady = 0;
   readonly #plan: Plan;
@@ -155,7 +155,7 @@ export class Attempt {
     return found < 0 ? undefined : compacted + found + 1;
   }
 
-  #give(at: number, input: Delivery): Given[] {
+  #give(at: number, input: Delivery): CalmInput[] {
     const given = this.cluster.settle({ at, input });
     this.rounds.at(-1)!.push(given);
     return given;

@@ -16,7 +16,7 @@ export interface Start {
   readonly messages: readonly Delivery[] | undefined;
 }
 
-export interface Given {
+export interface CalmInput {
   readonly at: number;
   readonly input: Delivery;
 }
@@ -30,7 +30,7 @@ export class CalmCluster {
   failed: number | undefined;
   readonly #known: TrialNodes;
   readonly #nodes: (TrialNode | undefined)[];
-  #due: Given[] = [];
+  #due: CalmInput[] = [];
 
   constructor(known: TrialNodes, { nodes, messages }: Start) {
     this.#known = known;
@@ -56,10 +56,10 @@ export class CalmCluster {
   }
 
   /** Gives the inputs that are due, and those that follow from them.  @returns all that it has given */
-  settle(...more: Given[]): Given[] {
+  settle(...more: CalmInput[]): CalmInput[] {
     const [due, most] = [this.#due, MAX_FOLLOWING * this.up.length];
     due.push(...more);
-    const given: Given[] = [];
+    const given: CalmInput[] = [];
     let next = 0;
     while (next < due.length && given.length < most && this.failed === undefined) {
       const one = due[next++]!;
@@ -72,12 +72,12 @@ export class CalmCluster {
   }
 
   /** A node that is down gets nothing, and only its latest send to a peer can fail. */
-  #isStill({ at, input }: Given): boolean {
+  #isStill({ at, input }: CalmInput): boolean {
     if (this.#nodes[at] === undefined) return false;
     return input.kind !== "sendFailed" || isSame(firstIn(this.localOf(at)._host.open, input.peer), input);
   }
 
-  #give({ at, input }: Given): void {
+  #give({ at, input }: CalmInput): void {
     const before = this.#nodes[at]!;
     const { next, caused, answered } = this.#known.call(before, input);
     this.#nodes[at] = next;

@@ -9,7 +9,7 @@ import type { Calls } from "../calls/calls.ts";
 import type { Delivery } from "../calls/values.ts";
 import { HostError } from "../hosts/host.ts";
 import type { Draft } from "../steps/state.ts";
-import { Attempt, type Stimuli, showsCommits } from "./attempt.ts";
+import { RecoveryAttempt, type Stimuli, showsCommits } from "./attempt.ts";
 import type { CalmCluster, Start } from "./calm-cluster.ts";
 import type { Plan } from "./plan.ts";
 import { stuckText } from "./stuck-text.ts";
@@ -96,9 +96,9 @@ class Memory {
   }
 
   #testFrom(first: number, start: Start, down: readonly number[]): Answer {
-    const failures: Attempt[] = [];
+    const failures: RecoveryAttempt[] = [];
     for (const timeouts of timeoutOrders(start.nodes.flatMap((node, at) => (node ? at : [])))) {
-      const attempt = new Attempt(this, start);
+      const attempt = new RecoveryAttempt(this, start);
       if (attempt.succeeds(timeouts, first)) return true;
       failures.push(attempt);
       if (attempt.isFinal) break;

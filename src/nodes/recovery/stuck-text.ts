@@ -2,14 +2,14 @@
 
 import { showOwner } from "../../ado/ado-r.ts";
 import { printDelivery, printLocal } from "../calls/values.ts";
-import type { Attempt } from "./attempt.ts";
-import type { Given } from "./calm-cluster.ts";
+import type { RecoveryAttempt } from "./attempt.ts";
+import type { CalmInput } from "./calm-cluster.ts";
 
 /** The most inputs that a line lists. */
 const MAX_LISTED = 6;
 
 /** A sentence, a line for each timer and request that still comes in the later half of the attempt, and a line for each node. */
-export function stuckText({ cluster, opening, rounds }: Attempt, down: readonly number[]): string {
+export function stuckText({ cluster, opening, rounds }: RecoveryAttempt, down: readonly number[]): string {
   const { failed, up } = cluster;
   const when = `once faults stop${down.length === 0 ? "" : `, with ${down.map(showOwner).join(" and ")} down for good`}`;
   if (failed !== undefined) {
@@ -36,15 +36,15 @@ export function stuckText({ cluster, opening, rounds }: Attempt, down: readonly 
   ].join("\n");
 }
 
-const nameOf = ({ at, input }: Given): string =>
+const nameOf = ({ at, input }: CalmInput): string =>
   `${showOwner(at)} ${input.kind === "timer" ? input.name : input.kind}`;
 
 /** `n1 heartbeat: n1→n2 ping; n2→n1 pong` */
-const lineOf = ([first, ...following]: readonly Given[]): string =>
+const lineOf = ([first, ...following]: readonly CalmInput[]): string =>
   `  ${nameOf(first!)}: ${listOf(following) || "reaches nobody"}`;
 
-function listOf(inputs: readonly Given[]): string {
-  const print = ({ at, input }: Given): string =>
+function listOf(inputs: readonly CalmInput[]): string {
+  const print = ({ at, input }: CalmInput): string =>
     `${input.kind === "message" ? "" : `${showOwner(at)} `}${printDelivery(input)}`;
   const more = inputs.length > MAX_LISTED ? [`${inputs.length - MAX_LISTED} more`] : [];
   return [...inputs.slice(0, MAX_LISTED).map(print), ...more].join("; ");

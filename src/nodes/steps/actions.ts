@@ -11,13 +11,13 @@ import { type Delivery, printDelivery } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 import {
   type Cluster,
-  type Given,
+  type ClusterRules,
+  type ConsumedInput,
   kindsOf,
   LOCALS,
   NETWORK_FAULTS,
   RECEIVE,
   RESTART,
-  type World,
 } from "./cluster.ts";
 import { Deviations } from "./deviations.ts";
 import type { Options } from "./moves.ts";
@@ -37,7 +37,7 @@ interface CrashPoint {
 }
 
 /** A step in which a node moves, and the input that it consumes. */
-interface NodeStep extends Given {
+interface NodeStep extends ConsumedInput {
   readonly at: number;
 }
 
@@ -46,13 +46,13 @@ type Choice = { at: number; peer: number; message: Delivery; request: Json; poin
 
 export class Actions {
   readonly #cluster: () => Cluster;
-  readonly #world: World;
+  readonly #world: ClusterRules;
   readonly #fields: ReturnType<typeof fieldsOf>;
   /** The kind of input of each action. */
   readonly #kinds: ReadonlyMap<string, number>;
   readonly #deviations = new WeakMap<Cluster, Deviations>();
 
-  constructor(cluster: () => Cluster, world: World, fields: ReturnType<typeof fieldsOf>) {
+  constructor(cluster: () => Cluster, world: ClusterRules, fields: ReturnType<typeof fieldsOf>) {
     this.#cluster = cluster;
     this.#world = world;
     this.#fields = fields;

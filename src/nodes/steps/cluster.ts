@@ -21,7 +21,7 @@ import { type Requests, withAnswers, withRequest } from "./requests.ts";
 import type { ScheduleType } from "./schedule.ts";
 
 /** The environment of the nodes at given bounds. */
-export interface World extends ObserverRules {
+export interface ClusterRules extends ObserverRules {
   readonly network: NetworkKind;
   readonly queues: readonly string[];
   /** The timers that can fire and `sendFailed`, and then `request` if there can be any. */
@@ -61,14 +61,14 @@ export interface World extends ObserverRules {
 }
 
 /** Whether its bounds leave out runs that its budgets allow. */
-export const isRestricted = ({ deviations, inputs, script }: World): boolean =>
+export const isRestricted = ({ deviations, inputs, script }: ClusterRules): boolean =>
   deviations > 0 || inputs > 0 || script.length > 0;
 
-/** The kinds of input that have no budget; a crash between two calls counts as a restart. The others are indices into {@link World.budgets}. */
+/** The kinds of input that have no budget; a crash between two calls counts as a restart. The others are indices into {@link ClusterRules.budgets}. */
 export const [RECEIVE, RESTART] = [-1, -2];
 
 /** The names of the actions, each with its kind of input, from the least kind on. The kinds of the queues lie below {@link RESTART}. */
-export function kindsOf({ queues, budgets }: World): (readonly [name: string, kind: number])[] {
+export function kindsOf({ queues, budgets }: ClusterRules): (readonly [name: string, kind: number])[] {
   const names = [...queues, "restart", "receive", ...budgets.map(([name]) => name)];
   return names.map((name, i) => [name, RESTART - queues.length + i]);
 }
@@ -77,7 +77,7 @@ export function kindsOf({ queues, budgets }: World): (readonly [name: string, ki
 export const [ADO, REQUESTS, LOCALS] = [0, 1, 2];
 
 /** An input that a node consumes, and the move that it makes. */
-export interface Given {
+export interface ConsumedInput {
   readonly kind: number;
   readonly input: number;
   readonly move: NodeMove;
@@ -100,7 +100,7 @@ export class Cluster {
   readonly schedule: number;
   readonly calls: Calls;
   readonly moves: Moves;
-  readonly world: World;
+  readonly world: ClusterRules;
   /** Where the current state is in its preparation; see {@link enter}. */
   phase = FREE;
   readonly #network: Network;
@@ -121,7 +121,7 @@ export class Cluster {
   );
 
   /** @param drops whether steps drop the messages that their receivers ignore */
-  constructor(calls: Calls, world: World, drops: boolean) {
+  constructor(calls: Calls, world: ClusterRules, drops: boolean) {
     const { count, inputs } = calls.nodes;
     const { budgets, types } = world;
     this.calls = calls;
@@ -249,7 +249,7 @@ export class Cluster {
   }
 
   /** Lets a node consume an offered input, and make a move that begins with it.  @returns true: only `Deviations` refuse a step */
-  give(at: number, given: Given): boolean {
+  give(at: number, given: ConsumedInput): boolean {
     const { state, inboxes } = this;
     const { kind, input, move } = given;
     if (kind >= 0) state[this.used + kind]!++;
@@ -265,7 +265,7 @@ export class Cluster {
   }
 
   /** A node's own inbox after its move: without the message that it got and those that it now drops, and with what it sent itself. */
-  inboxAfter(at: number, inbox: number, { kind, input, move }: Given): number {
+  inboxAfter(at: number, inbox: number, { kind, input, move }: ConsumedInput): number {
     let left =
       kind === RECEIVE && this.world.network !== "messages" ? this.#network.without(inbox, input) : inbox;
     if (this.#drops) left = this.#pruned.at(move.local, left);

@@ -10,12 +10,12 @@ import { numberIn } from "../calls/calls.ts";
 import type { OpenInput } from "../calls/open-inputs.ts";
 import {
   type Cluster,
-  type Given,
+  type ClusterRules,
+  type ConsumedInput,
   kindsOf,
   type NetworkFault,
   RECEIVE,
   RESTART,
-  type World,
 } from "./cluster.ts";
 import { MemoTable } from "./memo-table.ts";
 import type { NodeMove } from "./moves.ts";
@@ -23,13 +23,16 @@ import { FREE } from "./preparation.ts";
 import type { Schedule, ScheduleType } from "./schedule.ts";
 
 /** @throws BoundsError if the harness has taken the name of a deviation */
-export function requireFreeNames(model: string, world: World): void {
+export function requireFreeNames(model: string, world: ClusterRules): void {
   const [taken] = kindsOf(world).find(([name]) => ["delay", "isolate", "heal"].includes(name)) ?? [];
   if (taken !== undefined)
     throw new BoundsError(`${model}: deviations has an action ${taken}: rename the harness's`);
 }
 
-export function deviationsRemark({ deviations, canCrash, queues }: World, isSymmetric: boolean): string {
+export function deviationsRemark(
+  { deviations, canCrash, queues }: ClusterRules,
+  isSymmetric: boolean,
+): string {
   const calm =
     queues.length > 0 ? "delivering messages and finishing jobs in one order" : "delivering in order";
   return [
@@ -111,7 +114,7 @@ export class Deviations {
     return this.#canPay(this.#priceOf(this.#takenBy(at, kind, input), isCrash, kind === RESTART));
   }
 
-  give(at: number, given: Given): boolean {
+  give(at: number, given: ConsumedInput): boolean {
     const { kind, input, move } = given;
     const taken = this.#takenBy(at, kind, input);
     const price = this.#priceOf(taken, move.parts.includes(undefined), kind === RESTART);

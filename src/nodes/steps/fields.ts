@@ -1,7 +1,7 @@
 /** Finds the numbers in a packed state. */
 
 import type { Instance } from "../../model/instance.ts";
-import type { Position } from "../../schema/drafts/layout.ts";
+import type { BitPosition } from "../../schema/drafts/layout.ts";
 import type { Scalar } from "../../schema/drafts/type.ts";
 import type { CellsPlace } from "../../schema/types/array.ts";
 import { part, type RecordPlace } from "../../schema/types/record.ts";
@@ -17,18 +17,18 @@ export interface Field<Word = number> {
 /** A field of the state; or, with `inner`, an element of that array or a field of that record. */
 export function fieldAt({ root, address }: Instance, name: string, inner?: number | string): Field {
   const [type, at] = [new Map(root.fields).get(name)!, part(address, name)];
-  const field = ({ word, shift }: Position, { bits }: Scalar<unknown>): Field => ({
+  const field = ({ word, shift }: BitPosition, { bits }: Scalar<unknown>): Field => ({
     word,
     shift,
     mask: 2 ** bits - 1,
   });
-  if (inner === undefined) return field(at as Position, type as Scalar<unknown>);
+  if (inner === undefined) return field(at as BitPosition, type as Scalar<unknown>);
   if (typeof inner === "number") {
     const cells = type as CellsPlace<unknown>;
     return field(cells.positionOf(at, inner), cells.item);
   }
   const fields = new Map((type as RecordPlace<object, unknown>).fields);
-  return field(part(at, inner) as Position, fields.get(inner) as Scalar<unknown>);
+  return field(part(at, inner) as BitPosition, fields.get(inner) as Scalar<unknown>);
 }
 
 /** Where each slot of a cluster's state lies. */

@@ -1,7 +1,7 @@
 /** Turns calls into moves: what a step does to its node, the network, the clients and the observer, with or without a crash. */
 
 import { entry } from "../../schema/plain/entry.ts";
-import { type Call, type Calls, isIgnored } from "../calls/calls.ts";
+import { type Calls, isIgnored, type RememberedCall } from "../calls/calls.ts";
 import { storedAfter } from "../calls/outcome.ts";
 import { MemoTable } from "./memo-table.ts";
 import type { ObserverTable } from "./observer-table.ts";
@@ -22,7 +22,7 @@ export interface NodeMove {
 
 /** What a node can do with one input. */
 export interface Options {
-  readonly call: Call;
+  readonly call: RememberedCall;
   readonly isIgnored: boolean;
   readonly whole: NodeMove;
   /** The numbers of effects after which a crash is worth trying. */
@@ -96,7 +96,7 @@ export class Moves {
    * The points within a call at which a crash can lead somewhere new. Where a message may as well stay undelivered, a crash
    * before a send or a job is like one after it, and only the points before stores count, and those before answers if a property may miss one.
    */
-  cutsOf({ local, effects }: Call): number[] {
+  cutsOf({ local, effects }: RememberedCall): number[] {
     const { isEveryMessageDue, isEveryRequestSeen, isEveryStepCounted } = this.#rules;
     return effects.flatMap((effect, i) => {
       const kind = typeof effect === "number" ? "send" : effect.kind;

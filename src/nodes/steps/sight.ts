@@ -6,12 +6,12 @@ import { committedCount, type Observation } from "../../refine/observation.ts";
 import type { Forgotten } from "../../refine/observed.ts";
 import type { Sight } from "../../refine/observer.ts";
 import { isSame } from "../../schema/plain/same.ts";
-import type { Call } from "../calls/calls.ts";
+import type { RememberedCall } from "../calls/calls.ts";
 import { type LocalType, observationOf } from "../calls/values.ts";
 
 /** A call, and how many of its effects happen. */
 export interface PartialCall {
-  readonly call: Call;
+  readonly call: RememberedCall;
   readonly effects: number;
 }
 

@@ -8,7 +8,7 @@ import { counters } from "../../schema/types/counters.ts";
 import { RangeType } from "../../schema/types/values.ts";
 import type { Nodes } from "../calls/calls.ts";
 import type { Delivery, Local } from "../calls/values.ts";
-import { ADO, type Cluster, LOCALS, REQUESTS, type World } from "./cluster.ts";
+import { ADO, type Cluster, type ClusterRules, LOCALS, REQUESTS } from "./cluster.ts";
 import { FREE } from "./preparation.ts";
 import type { Requests } from "./requests.ts";
 import type { Schedule } from "./schedule.ts";
@@ -34,7 +34,7 @@ class Receivers extends RangeType {
   }
 }
 
-export function fieldsOf({ count, locals }: Nodes, { types, allBudgets, script }: World) {
+export function fieldsOf({ count, locals }: Nodes, { types, allBudgets, script }: ClusterRules) {
   return {
     nodes: array(node(count), locals),
     network: array(new Receivers(0, count - 1), types.inbox),

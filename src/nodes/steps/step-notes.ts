@@ -1,7 +1,7 @@
 /** Tells what a node writes in a step, and what a crash loses. A step's label only counts effects, since replays go by it. */
 
 import { isSame } from "../../schema/plain/same.ts";
-import type { Call, Nodes } from "../calls/calls.ts";
+import type { Nodes, RememberedCall } from "../calls/calls.ts";
 import { openAfter } from "../calls/open-inputs.ts";
 import { storedAfter } from "../calls/outcome.ts";
 import { printJson } from "../calls/print-json.ts";
@@ -12,7 +12,7 @@ import type { NodeMove } from "./moves.ts";
 /** Lines such as `written: vote = 2`, in the order of the effects.  @param before the node that moves */
 export function notesOn({ inputs }: Nodes, before: Local, { parts }: NodeMove): string[] {
   const notes: string[] = [];
-  const lost = (effect: Call["effects"][number], stored: Stored): string => {
+  const lost = (effect: RememberedCall["effects"][number], stored: Stored): string => {
     if (typeof effect === "number") return `lost message: ${printDelivery(inputs.decode(effect))}`;
     if (effect.kind === "store") return `lost write: ${printWrite(stored, effect.values)}`;
     if (effect.kind === "job") return `lost job: ${printDelivery(effect)}`;

@@ -4,9 +4,9 @@ import { membersOf } from "../../refine/members.ts";
 import { committedCount, lengthOf } from "../../refine/observation.ts";
 import { NO_OP } from "../../refine/observed.ts";
 import { isSameData } from "../../schema/plain/same.ts";
-import type { Call, Calls } from "../calls/calls.ts";
+import type { Calls, RememberedCall } from "../calls/calls.ts";
 import type { Local } from "../calls/values.ts";
-import type { World } from "../steps/cluster.ts";
+import type { ClusterRules } from "../steps/cluster.ts";
 import { unansweredMethods } from "./unanswered-methods.ts";
 
 const APPLIES_ITS_LOG =
@@ -46,7 +46,7 @@ interface Readers {
 export function blindSpots(
   calls: Calls,
   reached: readonly Local[],
-  world: World,
+  world: ClusterRules,
   readers: Readers,
 ): string[] {
   const { canCrash, hasFailingSends } = world;
@@ -54,7 +54,7 @@ export function blindSpots(
   const all = [...calls.all()];
   const allEffects = [...new Set(all.flatMap(({ effects }) => effects))];
   const hasStore = allEffects.some((effect) => typeof effect !== "number" && effect.kind === "store");
-  const stepOf = ({ local, next, effects }: Call): Step => ({
+  const stepOf = ({ local, next, effects }: RememberedCall): Step => ({
     before: locals.decode(local),
     after: locals.decode(next),
     effects,
@@ -111,7 +111,7 @@ function commitsOnlyNoOps(reached: readonly Local[]): boolean {
 }
 
 /** A call, with its numbers decoded. */
-interface Step extends Pick<Call, "effects"> {
+interface Step extends Pick<RememberedCall, "effects"> {
   readonly before: Local;
   readonly after: Local;
 }
@@ -149,7 +149,7 @@ function changesWhenOvertaken(changes: readonly Step[], reached: readonly Local[
 }
 
 /** The observer does not see the commit of a call that a crash interrupts, nor a leader that has only answered. */
-function tellsEarly({ before, after, effects }: Step, { isEveryMessageDue }: World): boolean {
+function tellsEarly({ before, after, effects }: Step, { isEveryMessageDue }: ClusterRules): boolean {
   const commits = progressOf(after) > progressOf(before);
   const takesLead = after.leads && (!before.leads || before.term !== after.term);
   if (!commits && !takesLead) return false;
@@ -165,7 +165,7 @@ function tellsEarly({ before, after, effects }: Step, { isEveryMessageDue }: Wor
 function standInsOf(
   calls: Calls,
   reached: readonly Local[],
-  effects: Call["effects"],
+  effects: RememberedCall["effects"],
   readers: Readers,
 ): string[] {
   const { hasOwnProperties, isNetworkRead, hasObject } = readers;

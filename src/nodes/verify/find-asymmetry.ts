@@ -10,7 +10,7 @@ import { showOwner } from "../../ado/ado-r.ts";
 import { randomBelow } from "../../explore/steps/sample.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { without } from "../../schema/plain/without.ts";
-import { type Call, type Calls, numberIn } from "../calls/calls.ts";
+import { type Calls, numberIn, type RememberedCall } from "../calls/calls.ts";
 import { firstIn, isOpenInput } from "../calls/open-inputs.ts";
 import { type Local, printDelivery } from "../calls/values.ts";
 import { downAfter } from "../steps/moves.ts";
@@ -36,10 +36,10 @@ export interface SymmetryRules extends Pick<LikenessOptions, "canCrash" | "order
  */
 export function* findAsymmetry(
   calls: Calls,
-  all: readonly Call[],
+  all: readonly RememberedCall[],
   rules: SymmetryRules,
 ): Generator<void, string | undefined> {
-  const departures = new Map<number, Call[]>();
+  const departures = new Map<number, RememberedCall[]>();
   for (const call of all) entry(departures, call.local, () => []).push(call);
   const { count } = calls.nodes;
   const most = all.length <= FEW_CALLS ? MAX_NEW_CALLS.few : MAX_NEW_CALLS.many;
@@ -56,20 +56,20 @@ const PROPERTY_TESTS = 2000;
 
 class Rotation {
   readonly #calls: Calls;
-  readonly #departures: ReadonlyMap<number, readonly Call[]>;
+  readonly #departures: ReadonlyMap<number, readonly RememberedCall[]>;
   readonly #rules: SymmetryRules;
   readonly #likeness: Likeness;
   /** The images of each local state. A dump may tell apart what behaves alike, so there can be several. */
   readonly #locals = new Map<number, Set<number>>();
   readonly #messages = new Map<number, number>();
   /** Calls of the search, each with an image of its local state. */
-  readonly #queue: (readonly [Call, number])[] = [];
+  readonly #queue: (readonly [RememberedCall, number])[] = [];
   /** Those whose message has no image yet, by that message. */
-  readonly #waiting = new Map<number, (readonly [Call, number])[]>();
+  readonly #waiting = new Map<number, (readonly [RememberedCall, number])[]>();
 
   constructor(
     calls: Calls,
-    departures: ReadonlyMap<number, readonly Call[]>,
+    departures: ReadonlyMap<number, readonly RememberedCall[]>,
     by: number,
     rules: SymmetryRules,
   ) {
@@ -144,7 +144,7 @@ class Rotation {
       : numberIn(inputs, { ...given, to: this.#likeness.imageOf(given.to) });
   }
 
-  #learn(call: Call, image: Call): void {
+  #learn(call: RememberedCall, image: RememberedCall): void {
     this.#pair(call.next, image.next);
     for (const [message, twin] of this.#likeness.pairedSends(call, image)) {
       if (this.#messages.has(message)) continue;
@@ -170,7 +170,7 @@ class Rotation {
   }
 
   /** `n1 gets [election]` */
-  #print({ local, input }: Call): string {
+  #print({ local, input }: RememberedCall): string {
     const { locals, inputs } = this.#calls.nodes;
     const given = [...this.#calls.historyOf(local), input].slice(1);
     const list = given.map((one) => printDelivery(inputs.decode(one))).join(", ");

@@ -3,7 +3,7 @@
 import { showOwner } from "../../ado/ado-r.ts";
 import { membersOf } from "../../refine/members.ts";
 import { isSame, isSameData } from "../../schema/plain/same.ts";
-import type { Call, Nodes } from "../calls/calls.ts";
+import type { Nodes, RememberedCall } from "../calls/calls.ts";
 import { printJson } from "../calls/print-json.ts";
 import { isDistinctive } from "../calls/unread-fields.ts";
 import { type Local, observationOf } from "../calls/values.ts";
@@ -37,7 +37,7 @@ export class Likeness {
   }
 
   /** `their term is 3 and 4`; `undefined` if the calls look alike. */
-  differenceOf(call: Call, image: Call): string | undefined {
+  differenceOf(call: RememberedCall, image: RememberedCall): string | undefined {
     const { locals, count } = this.#nodes;
     const [one, other] = [locals.decode(call.next), locals.decode(image.next)];
     if ((one._host.failure === undefined) !== (other._host.failure === undefined))
@@ -60,8 +60,8 @@ export class Likeness {
   }
 
   /** The messages of a call with those of its image, which looks alike. */
-  pairedSends(call: Call, image: Call): [number, number][] {
-    const sends = ({ effects }: Call, to: number): number[] =>
+  pairedSends(call: RememberedCall, image: RememberedCall): [number, number][] {
+    const sends = ({ effects }: RememberedCall, to: number): number[] =>
       effects.filter((one) => typeof one === "number").filter((one) => this.#receiverOf(one) === to);
     return Array.from({ length: this.#nodes.count }, (_, to) => {
       const twins = sends(image, this.imageOf(to));
@@ -69,7 +69,7 @@ export class Likeness {
     }).flat();
   }
 
-  #receiversOf({ effects }: Call): number[] {
+  #receiversOf({ effects }: RememberedCall): number[] {
     return effects.flatMap((effect) => (typeof effect === "number" ? this.#receiverOf(effect) : []));
   }
 
@@ -94,7 +94,7 @@ export class Likeness {
     };
   }
 
-  #effectsSeenBy({ effects }: Call, to: number): string {
+  #effectsSeenBy({ effects }: RememberedCall, to: number): string {
     const words = effects.flatMap((effect) => {
       if (typeof effect === "number") return this.#receiverOf(effect) === to ? "send" : [];
       if (effect.kind === "answer") return effect.id;
@@ -145,7 +145,7 @@ const SEQUENCES = ["list of values", "list of applied values"];
 
 const withoutDigits = (text: string): string => text.replaceAll(/\d/g, "");
 
-const resultsOf = ({ effects }: Call): Json[] =>
+const resultsOf = ({ effects }: RememberedCall): Json[] =>
   effects.flatMap((effect) =>
     typeof effect !== "number" && effect.kind === "answer" ? [effect.result] : [],
   );

@@ -1,6 +1,6 @@
 /** A request without an answer is always linearizable, so a harness that forgets to answer reads would pass any stale one. */
 
-import type { Call, Calls } from "../calls/calls.ts";
+import type { Calls, RememberedCall } from "../calls/calls.ts";
 import type { Json } from "../hosts/host.ts";
 import { possibleCalls } from "./possible-calls.ts";
 
@@ -19,5 +19,5 @@ export function unansweredMethods(calls: Calls, requests: readonly (readonly Jso
 
 const methodOf = (request: Json): string => String(Object(request)[0]);
 
-const answers = ({ effects }: Call, client: number): boolean =>
+const answers = ({ effects }: RememberedCall, client: number): boolean =>
   effects.some((effect) => typeof effect !== "number" && effect.kind === "answer" && effect.id === client);

@@ -1,6 +1,6 @@
 /** Finds out whether the observations ever show what a client has asked. If not, all logs are equal for lack of content. */
 
-import type { Call, Calls } from "../calls/calls.ts";
+import type { Calls, RememberedCall } from "../calls/calls.ts";
 import { isEmpty } from "../calls/unread-fields.ts";
 import type { Local } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
@@ -37,7 +37,7 @@ function valuesOf({ log = [], applied }: Local): Json[] {
 }
 
 /** Whether different requests each add an entry with a value. If there is only one value, it then does not show the request. */
-function appendAlike({ nodes: { inputs, locals } }: Calls, all: readonly Call[]): boolean {
+function appendAlike({ nodes: { inputs, locals } }: Calls, all: readonly RememberedCall[]): boolean {
   const count = (local: number): number =>
     locals.decode(local).log?.filter(({ value = null }) => value !== null).length ?? 0;
   const requests = all.flatMap(({ local, input, next }) => {

@@ -2,7 +2,7 @@
 
 import { randomBelow } from "../../explore/steps/sample.ts";
 import { entry } from "../../schema/plain/entry.ts";
-import type { Call, Calls } from "../calls/calls.ts";
+import type { Calls, RememberedCall } from "../calls/calls.ts";
 import type { Json } from "../hosts/host.ts";
 
 /** Up to this many calls, the tests are more thorough. Beyond, they would take longer than the search. */
@@ -25,7 +25,7 @@ const RUNS = {
 };
 
 /** A call, and a history after which it must have its outcome. */
-type Test = readonly [history: readonly number[], call: Call];
+type Test = readonly [history: readonly number[], call: RememberedCall];
 
 interface Repeats {
   /** How often the bounds let a run give one input. */
@@ -40,7 +40,7 @@ interface Repeats {
  */
 export function* verifyCalls(
   calls: Calls,
-  all: readonly Call[],
+  all: readonly RememberedCall[],
   { maxTimes, keepsMessages }: Repeats,
 ): Generator<void, void> {
   const graph = new CallGraph(calls, all);
@@ -75,11 +75,11 @@ function* withoutRepeats(tests: Iterable<Test>): Generator<Test> {
 /** An input is *idle* in a local state if it leads back to that. A field that the dump leaves out makes inputs look idle. */
 class CallGraph {
   readonly #calls: Calls;
-  readonly #all: readonly Call[];
-  readonly #departures = new Map<number, Call[]>();
-  readonly #arrivals = new Map<number, Call[]>();
+  readonly #all: readonly RememberedCall[];
+  readonly #departures = new Map<number, RememberedCall[]>();
+  readonly #arrivals = new Map<number, RememberedCall[]>();
 
-  constructor(calls: Calls, all: readonly Call[]) {
+  constructor(calls: Calls, all: readonly RememberedCall[]) {
     this.#calls = calls;
     this.#all = all;
     for (const call of all) {
@@ -129,13 +129,14 @@ class CallGraph {
   *walking(times: number, runs: number): Generator<Test> {
     const below = randomBelow();
     const starts = this.#all.filter(({ input }) => this.#calls.nodes.inputs.decode(input).kind === "start");
-    let [history, choices]: [number[], readonly Call[]] = [[], starts];
+    let [history, choices]: [number[], readonly RememberedCall[]] = [[], starts];
     for (let left = runs; left > 0; left--) {
       if (choices.length === 0) [history, choices] = [[], starts];
       const call = choices[below(choices.length)]!;
       yield [history, call];
       history.push(call.input);
-      const isLeft = ({ input }: Call): boolean => history.filter((one) => one === input).length < times;
+      const isLeft = ({ input }: RememberedCall): boolean =>
+        history.filter((one) => one === input).length < times;
       choices = this.#departures.get(call.next)?.filter(isLeft) ?? [];
       if (history.length >= WALK_LENGTH) choices = choices.filter((one) => this.#leadsDeeper(one));
     }
@@ -169,7 +170,7 @@ class CallGraph {
       yield [this.#calls.historyOf(call.local), call];
   }
 
-  #leadsDeeper({ local, next }: Call): boolean {
+  #leadsDeeper({ local, next }: RememberedCall): boolean {
     return this.#calls.historyOf(next).length > this.#calls.historyOf(local).length;
   }
 
@@ -179,8 +180,8 @@ class CallGraph {
   }
 
   /** Each call `times` times, but at most `most` in all. Every kind of call has an equal share, so rare branches get their turn. */
-  *#spread(some: readonly Call[], times: number, most: number): Generator<Call> {
-    const byKind = new Map<string, Call[]>();
+  *#spread(some: readonly RememberedCall[], times: number, most: number): Generator<RememberedCall> {
+    const byKind = new Map<string, RememberedCall[]>();
     for (const call of some) entry(byKind, this.#kindOf(call), () => []).push(call);
     let left = most;
     const kinds = [...byKind.values()].sort((a, b) => a.length - b.length);
@@ -192,7 +193,7 @@ class CallGraph {
   }
 
   /** Calls of one kind probably take one branch of the code. */
-  #kindOf(call: Call): string {
+  #kindOf(call: RememberedCall): string {
     const { inputs, locals } = this.#calls.nodes;
     const shapeOf = (input: number): string => {
       const given = inputs.decode(input);
@@ -204,10 +205,13 @@ class CallGraph {
   }
 }
 
-const isIdle = ({ local, next }: Call): boolean => next === local;
+const isIdle = ({ local, next }: RememberedCall): boolean => next === local;
 
 /** The calls that need no timer and no request: each can follow one of them and be followed by one, and its input is at hand or sent by one. */
-function endlessAmong(all: readonly Call[], isAtHand: (input: number) => boolean): Set<Call> {
+function endlessAmong(
+  all: readonly RememberedCall[],
+  isAtHand: (input: number) => boolean,
+): Set<RememberedCall> {
   for (let calls = all; ; ) {
     const sent = new Set(calls.flatMap(({ effects }) => effects));
     const [left, reached] = [

@@ -16,9 +16,9 @@ import {
   type Meaning,
   ONE,
   Term,
+  type TermValues,
   TRUE,
   variable,
-  type World,
   ZERO,
 } from "../logic/term.ts";
 import { iterate } from "../loops/iterate.ts";
@@ -110,7 +110,7 @@ export class Branches {
     const shape = new SequenceShape(item, { isStored: false });
     const { theory } = shape;
     /** The positions on the branch to `end` that have a method, from the root on. */
-    const walk = (world: World, ...end: Datum[]): Datum[][] => {
+    const walk = (world: TermValues, ...end: Datum[]): Datum[][] => {
       const found: Datum[][] = [];
       for (let at = end; world.with(position, at, () => world.value(goesOn)); ) {
         if ((at[1] as number) >= 1) found.unshift(at);

@@ -2,7 +2,7 @@
 
 import { below } from "../logic/formulas.ts";
 import { literal, ONE, type Term, ZERO } from "../logic/term.ts";
-import { functions, lookUp, type Table } from "../values/built-in.ts";
+import { type BuiltInTable, functions, lookUp } from "../values/built-in.ts";
 import { Callable, call } from "../values/callable.ts";
 import { Compound } from "../values/compound.ts";
 import { execution, hazard, noteTruthValue, refuse } from "../values/execution.ts";
@@ -45,9 +45,9 @@ import { unary } from "./operators.ts";
 
 /** A global object, of which a proof knows some functions. */
 class Namespace extends Opaque {
-  readonly #table: Table;
+  readonly #table: BuiltInTable;
 
-  constructor(name: string, table: Table) {
+  constructor(name: string, table: BuiltInTable) {
     super(name);
     this.#table = table;
   }
@@ -58,7 +58,7 @@ class Namespace extends Opaque {
 }
 
 interface Statics {
-  readonly functions?: Table;
+  readonly functions?: BuiltInTable;
   readonly constants?: ReadonlyMap<unknown, number>;
   /** What it does without `new`. */
   readonly plain?: Callable | undefined;

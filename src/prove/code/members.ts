@@ -2,7 +2,7 @@
 
 import { equals } from "../logic/formulas.ts";
 import { literal, Term, TRUE } from "../logic/term.ts";
-import { lookUp, methods, type Table } from "../values/built-in.ts";
+import { type BuiltInTable, lookUp, methods } from "../values/built-in.ts";
 import { hazard, refuse, where } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { byValue, numberValue } from "../values/numbers.ts";
@@ -87,7 +87,7 @@ function primitive(what: string, value: unknown): Single {
 }
 
 /** The methods of a primitive are JavaScript's own, which run on each value that it can have. */
-function realMethods(noun: string, sample: unknown, names: string): Table {
+function realMethods(noun: string, sample: unknown, names: string): BuiltInTable {
   const receive = (self: Single): Term | undefined =>
     self instanceof Term && nounOf(self) === noun ? self : undefined;
   const entries = names.split(/\s+/).map((name) => {
@@ -101,7 +101,7 @@ function realMethods(noun: string, sample: unknown, names: string): Table {
   return methods(noun, receive, Object.fromEntries(entries));
 }
 
-const OF_PRIMITIVES: { readonly [sort: string]: Table } = {
+const OF_PRIMITIVES: { readonly [sort: string]: BuiltInTable } = {
   Bool: realMethods("a boolean", true, "toString valueOf"),
   Int: realMethods("a number", 0, "toFixed toString valueOf"),
   Name: realMethods(

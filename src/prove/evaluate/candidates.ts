@@ -21,7 +21,7 @@ export interface Evaluator {
 const FEW = 4;
 
 /** An open variable and its range. */
-export interface Choice {
+export interface OpenVariable {
   readonly variable: Node;
   readonly range: Range;
 }
@@ -32,8 +32,8 @@ export function narrowest(
   open: readonly Node[],
   formula: Node,
   wanted: boolean,
-): Choice {
-  let best: Choice | undefined;
+): OpenVariable {
+  let best: OpenVariable | undefined;
   for (let i = 0; i < open.length; i++) {
     const variable = open[i]!;
     const range =

@@ -6,14 +6,14 @@
 import { entry } from "../../schema/plain/entry.ts";
 import { blankDatum, type Datum, isSameDatum, keyOf } from "../logic/data.ts";
 import { exact } from "../logic/sums.ts";
-import type { FunctionSymbol, Sort, Term, World } from "../logic/term.ts";
+import type { FunctionSymbol, Sort, Term, TermValues } from "../logic/term.ts";
 import { TooMuchWork, tick } from "../logic/work.ts";
 import { type Evaluator, narrowest } from "./candidates.ts";
 import { binding, type Node, nodeOf } from "./node.ts";
 import { sizeOf, valueAt } from "./ranges.ts";
 
 /** The values of a symbol that has no meaning of its own. */
-export interface Table {
+export interface FunctionTable {
   at(given: readonly Datum[]): Datum;
   /** For a set or a bag: the arguments at which it is neither false nor 0. */
   readonly support?: readonly Datum[][] | undefined;
@@ -30,10 +30,10 @@ class Epoch {
   readonly results = new Map<object, Map<string, unknown>>();
 }
 
-export class Interpretation implements World, Evaluator {
+export class Interpretation implements TermValues, Evaluator {
   /** The values of each sort that defined symbols have had. */
   readonly seen = new Map<Sort, Datum[]>();
-  readonly #tables = new Map<FunctionSymbol, Table>();
+  readonly #tables = new Map<FunctionSymbol, FunctionTable>();
   readonly #chosen = new Map<FunctionSymbol, Datum>();
   /** Many steps are tried from one state, so what depends on no choice is kept apart. */
   #ofState = new Epoch();
@@ -43,7 +43,7 @@ export class Interpretation implements World, Evaluator {
   /** How many nested terms are being computed. */
   #depth = 0;
 
-  assign(symbol: FunctionSymbol, table: Table): void {
+  assign(symbol: FunctionSymbol, table: FunctionTable): void {
     this.#tables.set(symbol, table);
     this.#ofState = new Epoch();
     this.#ofChoice = new Epoch();

@@ -3,11 +3,11 @@
 import { blankDatum } from "./data.ts";
 import { and, conjunctsOf, implies, not, or } from "./formulas.ts";
 import { opened, substitution } from "./quantifiers.ts";
-import { constant, type Term, type World } from "./term.ts";
+import { constant, type Term, type TermValues } from "./term.ts";
 
 /** The body of a `forall`, with new constants that stand for a counterexample if it has one. */
 function atWitness(quantifier: Term): Term {
-  const find = (world: World) =>
+  const find = (world: TermValues) =>
     world.remember(quantifier, [], () =>
       world.solutions(quantifier.details.bound!, not(quantifier.operands[0]!), 1),
     )[0];

@@ -2,7 +2,7 @@
 
 import { compareNumbers, type Datum } from "./data.ts";
 import type { Subject } from "./definitions.ts";
-import { FALSE, FunctionSymbol, freeIn, literal, type Sort, type Term, type World } from "./term.ts";
+import { FALSE, FunctionSymbol, freeIn, literal, type Sort, type Term, type TermValues } from "./term.ts";
 import { TooMuchWork, Unbounded } from "./work.ts";
 
 /** One item for each value of the binders that satisfies the guard, in the lexicographic order of some terms. */
@@ -19,7 +19,7 @@ const FAR: { readonly [sort: Sort]: readonly Datum[] } = {
 };
 
 /** The values of the binders, in any order.  @throws TooMuchWork, which is Unbounded if they have no end */
-export function membersIn(world: World, binders: readonly Term[], guard: Term): Datum[][] {
+export function membersIn(world: TermValues, binders: readonly Term[], guard: Term): Datum[][] {
   const reaches = (binder: Term, value: Datum): boolean => {
     const others = binders.filter((one) => one !== binder);
     return world.with([binder], [value], () => world.solutions(others, guard, 1).length > 0);
@@ -34,7 +34,7 @@ export function membersIn(world: World, binders: readonly Term[], guard: Term): 
 }
 
 /** The values of the binders, in order. */
-export function itemsIn(world: World, { binders, guard, order }: Family): Datum[][] {
+export function itemsIn(world: TermValues, { binders, guard, order }: Family): Datum[][] {
   const rankOf = (item: Datum[]): number[] =>
     world.with(binders, item, () => order.map((term) => world.value(term) as number));
   return membersIn(world, binders, guard)
@@ -92,7 +92,7 @@ export class Loop {
   unknown(
     name: string,
     sort: Sort,
-    meaning: (run: LoopRun, world: World) => Datum,
+    meaning: (run: LoopRun, world: TermValues) => Datum,
     further: readonly Term[] = [],
   ): Term {
     const all = [...this.#parameters, ...further];
@@ -104,13 +104,13 @@ export class Loop {
 
   /** Whether a condition on its variables holds in some iteration. The solver knows nothing of this term. */
   ever(condition: Term): Term {
-    const holdsIn = (world: World) => (data: readonly Datum[]) =>
+    const holdsIn = (world: TermValues) => (data: readonly Datum[]) =>
       world.with(this.variables, data, () => world.value(condition));
     const further = condition.free.filter((one) => ![...this.variables, ...this.#parameters].includes(one));
     return this.unknown("ever", "Bool", ({ iterations }, world) => iterations.some(holdsIn(world)), further);
   }
 
-  run(world: World): LoopRun {
+  run(world: TermValues): LoopRun {
     return world.remember(this, this.#parameters, () => {
       const iterations: Datum[][] = [];
       let finals = this.handed.map(({ initial }) => world.value(initial));

@@ -6,7 +6,7 @@ import { allEqual, and, atMost, equals, greatest, implies, ite, least, not, or }
 import { forall } from "./quantifiers.ts";
 import { isIn } from "./sizes.ts";
 import { shifted } from "./sums.ts";
-import { FunctionSymbol, type Sort, type Term, variable, type World, ZERO } from "./term.ts";
+import { FunctionSymbol, type Sort, type Term, type TermValues, variable, ZERO } from "./term.ts";
 import { tick } from "./work.ts";
 
 const theories = new Map<Sort, Sequences>();
@@ -45,7 +45,7 @@ export class Sequences {
     this.#length = new FunctionSymbol("length", [sort], "Int", (_, whole) => itemsIn(whole).length);
     this.#length.isLength = true;
     this.#parts = sorts.map((part, i) => {
-      const meaning = (_: World, whole: Datum, at: Datum) =>
+      const meaning = (_: TermValues, whole: Datum, at: Datum) =>
         itemsIn(whole)[at as number]?.[i] ?? blankDatum(part);
       return new FunctionSymbol("item", [sort, "Int"], part, meaning);
     });
@@ -114,7 +114,7 @@ export class Sequences {
 
   /** The sequence that has `item` at each `position`. `length` must never be negative. */
   tabulate(length: Term, position: Term, item: readonly Term[]): Term {
-    const meaning = (world: World): Sequence => {
+    const meaning = (world: TermValues): Sequence => {
       const items: Datum[][] = [];
       for (let i = 0, end = world.value(length) as number; i < end; i++) {
         tick();

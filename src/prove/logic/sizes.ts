@@ -13,7 +13,16 @@ import { and, atMost, below, conjunctsOf, equals, greatest, implies, not, or } f
 import { membersIn } from "./loop.ts";
 import { exists, forall, opened } from "./quantifiers.ts";
 import { linear, minus, plus } from "./sums.ts";
-import { FunctionSymbol, literal, ONE, subterms, type Term, variable, type World, ZERO } from "./term.ts";
+import {
+  FunctionSymbol,
+  literal,
+  ONE,
+  subterms,
+  type Term,
+  type TermValues,
+  variable,
+  ZERO,
+} from "./term.ts";
 
 /** The integers from `low` up to but not including `high`. */
 export interface Span {
@@ -51,7 +60,7 @@ type Test = (element: Term) => Term;
 /** A function of some sets, which means `pick` of the integers that pass a test. */
 function ofPassing(name: string, sets: readonly Term[], passes: Test, pick: (all: Datum[]) => Datum): Term {
   const test = passes(x);
-  const meaning = (world: World, ...given: Datum[]): Datum =>
+  const meaning = (world: TermValues, ...given: Datum[]): Datum =>
     pick(world.with(sets, given, () => world.solutions([x], test).flat()));
   return new FunctionSymbol(name, Array<string>(sets.length).fill("Set"), "Int", meaning).of(...sets);
 }
@@ -112,13 +121,13 @@ const spans = new WeakMap<FunctionSymbol, Span>();
 /** Whether a set is a subset of `span`, whose ends have no variables. */
 export function within(set: Term, span: Span): Term {
   const [isWithin] = define({ name: "within", terms: [span.low, span.high], own: [] }, (declare) => {
-    const isInside = (world: World, element: Datum): boolean =>
+    const isInside = (world: TermValues, element: Datum): boolean =>
       world.value(span.low) <= element && element < world.value(span.high);
     const own = declare("Bool", (world, set) => elementsIn(set).every((one) => isInside(world, one)), [
       "Set",
     ]);
     const { symbol, of } = own;
-    const shared = (_: World, one: Datum, other: Datum): FiniteSet =>
+    const shared = (_: TermValues, one: Datum, other: Datum): FiniteSet =>
       new FiniteSet(elementsIn(one).filter((element) => elementsIn(other).includes(element)));
     const common = declare("Set", shared, ["Set", "Set"]).of(a, b);
     const length = lengthOf(span);

@@ -24,7 +24,7 @@ export type Operator =
   | "forall";
 
 /** Gives concrete values to terms; see `interpretation.ts`. Its methods throw `TooMuchWork` if they cannot tell. */
-export interface World {
+export interface TermValues {
   value(term: Term): Datum;
   /** Runs `code` while some variables have these values. */
   with<T>(variables: readonly Term[], data: readonly Datum[], code: () => T): T;
@@ -35,10 +35,13 @@ export interface World {
 }
 
 /** Computes what a symbol stands for. The solver never sees it; a proof tests its facts and formulas against it. */
-export type Meaning = (world: World, ...given: Datum[]) => Datum;
+export type Meaning = (world: TermValues, ...given: Datum[]) => Datum;
 
 /** The arguments at which a symbol is neither false nor 0, given those that are known; `undefined` if they are too many. */
-export type Support = (world: World, known: readonly (Datum | undefined)[]) => readonly Datum[][] | undefined;
+export type Support = (
+  world: TermValues,
+  known: readonly (Datum | undefined)[],
+) => readonly Datum[][] | undefined;
 
 /** A statement that is true of what a symbol stands for. A query has the facts of the symbols that it mentions. */
 export interface Fact {

@@ -4,7 +4,7 @@ import { and, equals, given, ite, not, or } from "../logic/formulas.ts";
 import { exists, type Substitution, solve, substitution } from "../logic/quantifiers.ts";
 import { FALSE, literal, type Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { where } from "../values/execution.ts";
-import type { Access, Holdable, Table, Write } from "../values/journal.ts";
+import type { Holdable, MutableAccess, StateTable, Write } from "../values/journal.ts";
 import { lastIn, upTo } from "../values/portions.ts";
 import { narrowed, renamed, type Segment, single, variablesOf } from "../values/segment.ts";
 import { blank } from "../values/shapes.ts";
@@ -12,7 +12,7 @@ import { firstOf, replaced, termsOf, type Value } from "../values/value.ts";
 import type { Pass } from "./pass.ts";
 
 /** Whether a loop exits, and at which item. */
-export interface Ending {
+export interface LoopExit {
   readonly when: Term;
   readonly at: Substitution;
 }
@@ -24,14 +24,14 @@ export interface Ending {
 export function sharedIn(
   segment: Segment,
   pass: Pass,
-  traced: readonly Table[],
-): Holdable | Table | undefined {
+  traced: readonly StateTable[],
+): Holdable | StateTable | undefined {
   const [binders, { reads, writes, pushes, exit }] = [variablesOf(segment), pass];
   const isRepeated = ({ when }: { readonly when: Term }): boolean => and(when, not(exit.when)) !== FALSE;
   for (const [{ list }, segments] of pushes)
     if (segments.some(isRepeated) && reads.some(({ target }) => target === list)) return list;
   const clashing = writes.filter((write) => {
-    const isClash = (other: Access): boolean =>
+    const isClash = (other: MutableAccess): boolean =>
       other.target === write.target && !areApart(write, other, binders);
     const isSame = (other: Write): boolean =>
       write.values.every(
@@ -48,7 +48,7 @@ export function sharedIn(
 }
 
 /** All that an iteration writes to a table, as one write.  @returns `undefined` if it writes nothing there */
-export function joinedWrite({ writes, exit }: Pass, table: Table): Write | undefined {
+export function joinedWrite({ writes, exit }: Pass, table: StateTable): Write | undefined {
   const own = writes.filter((write) => write.table === table);
   const places = own.map(({ when, at }) => and(given(when, not(exit.when)), at));
   const latest = (i: number): Value =>
@@ -59,7 +59,7 @@ export function joinedWrite({ writes, exit }: Pass, table: Table): Write | undef
 }
 
 /** Whether two accesses meet only if the same iteration makes both. */
-function areApart(one: Access, other: Access, binders: readonly Term[]): boolean {
+function areApart(one: MutableAccess, other: MutableAccess, binders: readonly Term[]): boolean {
   const others = binders.map(({ sort }) => variable(sort));
   const { condition, replace } = solve(
     [...one.keys, ...others],
@@ -69,7 +69,12 @@ function areApart(one: Access, other: Access, binders: readonly Term[]): boolean
 }
 
 /** Makes the writes and pushes of all iterations that do not exit.  @param pass has no carried variables */
-export function repeatEffects(segment: Segment, pass: Pass, ending: Ending, traced: readonly Table[]): void {
+export function repeatEffects(
+  segment: Segment,
+  pass: Pass,
+  ending: LoopExit,
+  traced: readonly StateTable[],
+): void {
   const binders = variablesOf(segment);
   const goesOn = not(pass.exit.when);
   const variants = [{ when: not(ending.when), items: segment }];

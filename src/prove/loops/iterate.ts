@@ -17,11 +17,11 @@ import { plus } from "../logic/sums.ts";
 import { FALSE, freeIn, literal, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { tick } from "../logic/work.ts";
 import { execution, type Hazard, probeLoop, refuse, where } from "../values/execution.ts";
-import { Journal, type Table } from "../values/journal.ts";
+import { Journal, type StateTable } from "../values/journal.ts";
 import type { List } from "../values/list.ts";
 import { existsFor, firstIn, renamed, replacedIn, type Segment, variablesOf } from "../values/segment.ts";
 import { firstOf, NEVER, replaced, termsOf } from "../values/value.ts";
-import { type Ending, joinedWrite, repeatEffects, sharedIn } from "./effects.ts";
+import { joinedWrite, type LoopExit, repeatEffects, sharedIn } from "./effects.ts";
 import { type Fold, fold } from "./fold.ts";
 import { withSubsetsOf } from "./nested-subsets.ts";
 import { type Body, type Exit, generalPass, NO_EXIT, type Pass, replacedPass } from "./pass.ts";
@@ -94,7 +94,7 @@ const MAX_ATTEMPTS = 24;
 interface Findings {
   readonly attempts: number;
   /** Those that need a trace, and the variables on which the traces depend. */
-  readonly tables: readonly Table[];
+  readonly tables: readonly StateTable[];
   readonly parameters: readonly Term[];
 }
 
@@ -144,7 +144,7 @@ function summarize(
 }
 
 /** Notes the hazard of one iteration for all of them. */
-function repeatHazard(hazard: Hazard, segment: Segment, { loop, during }: Fold, ending: Ending): void {
+function repeatHazard(hazard: Hazard, segment: Segment, { loop, during }: Fold, ending: LoopExit): void {
   const binders = variablesOf(segment);
   // What a variable would be after the exit is of no use to the solver.
   const isLate = (): Term => and(ending.when, precedes(segment.order.map(ending.at), segment.order));
@@ -157,7 +157,7 @@ function repeatHazard(hazard: Hazard, segment: Segment, { loop, during }: Fold, 
 }
 
 /** Whether some item exits, and the first that does. */
-function search(segment: Segment, pass: Pass): Ending {
+function search(segment: Segment, pass: Pass): LoopExit {
   const binders = variablesOf(segment);
   const { left, condition, replace } = solve(binders, and(segment.guard, pass.exit.when));
   const isItemUsed =

@@ -5,7 +5,14 @@ import type { Substitution } from "../logic/quantifiers.ts";
 import { FALSE, type Term, variable } from "../logic/term.ts";
 import type { End } from "../values/changing-items.ts";
 import { apart, execution, type Hazard, type Probe, refuse, where } from "../values/execution.ts";
-import { type Access, type Cell, type Holdable, Journal, Shared, type Write } from "../values/journal.ts";
+import {
+  type Cell,
+  type Holdable,
+  Journal,
+  type MutableAccess,
+  Shared,
+  type Write,
+} from "../values/journal.ts";
 import { replacedIn, type Segment } from "../values/segment.ts";
 import { type Shape, shapeOf } from "../values/shapes.ts";
 import { NEVER, replaced, type Value } from "../values/value.ts";
@@ -36,7 +43,7 @@ export interface Pass {
   readonly after: readonly (readonly Term[])[];
   /** The variables that were assigned, with their values after the pass. */
   readonly cells: ReadonlyMap<Cell, { readonly when: Term; readonly value: Value }>;
-  readonly reads: readonly Access[];
+  readonly reads: readonly MutableAccess[];
   readonly writes: readonly Write[];
   readonly pushes: ReadonlyMap<End, readonly Segment[]>;
   readonly hazards: readonly Hazard[];

@@ -17,9 +17,9 @@ import {
   type Sort,
   subterms,
   type Term,
+  type TermValues,
   TRUE,
   variable,
-  type World,
   ZERO,
 } from "../logic/term.ts";
 import { lastIn, upTo } from "../values/portions.ts";
@@ -138,7 +138,7 @@ class Recurrence {
   #symbol(
     { place, loop }: Pick<Stage, "place" | "loop">,
     sort: Sort,
-    meaning: (run: LoopRun, world: World) => Datum,
+    meaning: (run: LoopRun, world: TermValues) => Datum,
   ): Defined {
     return this.#declare(
       sort,
@@ -189,7 +189,7 @@ class Recurrence {
   /** That what `pick` shows of the values is as at first, or what some iteration has made of something else. */
   #origin(stage: Stage, pick: (terms: readonly Term[]) => Term[]): Term {
     const [own, before, after] = [stage.loop.variables, pick(this.#before), pick(this.#after)];
-    const lastChange = ({ iterations, hasExited }: LoopRun, world: World) => {
+    const lastChange = ({ iterations, hasExited }: LoopRun, world: TermValues) => {
       const keyFor = (terms: readonly Term[]): string => keyOf(terms.map((term) => world.value(term)));
       return (hasExited ? iterations.slice(0, -1) : iterations).findLast((data) =>
         world.with(own, data, () => keyFor(before) !== keyFor(after)),

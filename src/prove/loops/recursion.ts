@@ -6,7 +6,7 @@ import { allEqual, and, not } from "../logic/formulas.ts";
 import { Loop } from "../logic/loop.ts";
 import { forall, substitution } from "../logic/quantifiers.ts";
 import { theoryOf } from "../logic/sequences.ts";
-import { FALSE, type Term, TRUE, variable, type World } from "../logic/term.ts";
+import { FALSE, type Term, type TermValues, TRUE, variable } from "../logic/term.ts";
 import { execution } from "../values/execution.ts";
 import { Cell, Journal } from "../values/journal.ts";
 import type { List } from "../values/list.ts";
@@ -69,7 +69,7 @@ export function reduceSequence(
   }
   execution.probes.push({ kind: "loop", when: execution.path, loop, probes: pass.probes });
   noteIterations(list, () => theory.length(whole));
-  const replay = (world: World, sequence: Datum): Datum[] => {
+  const replay = (world: TermValues, sequence: Datum): Datum[] => {
     const valuesOf = (terms: readonly Term[]): Datum[] => terms.map((term) => world.value(term));
     let data = valuesOf(start);
     for (const own of (sequence as Sequence).items)

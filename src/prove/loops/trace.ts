@@ -14,11 +14,11 @@ import {
   type Meaning,
   subterms,
   type Term,
+  type TermValues,
   variable,
-  type World,
 } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";
-import type { Table, Write } from "../values/journal.ts";
+import type { StateTable, Write } from "../values/journal.ts";
 import { earlierIn } from "../values/portions.ts";
 import { type Segment, variablesOf } from "../values/segment.ts";
 import { lastWriteOf } from "./effects.ts";
@@ -26,7 +26,7 @@ import { lastWriteOf } from "./effects.ts";
 const MAX_STEPS_OF_LISTING = 100_000;
 
 export class Trace {
-  readonly table: Table;
+  readonly table: StateTable;
   /** In which the keys of the table and the binders of the loop are free. */
   readonly terms: readonly Term[];
   readonly #segment: Segment;
@@ -37,7 +37,7 @@ export class Trace {
   readonly #listing = new Set<string>();
 
   /** @param parameters the variables of the loops around this one, as far as it depends on them */
-  constructor(table: Table, segment: Segment, parameters: readonly Term[]) {
+  constructor(table: StateTable, segment: Segment, parameters: readonly Term[]) {
     const variables = [...parameters, ...table.keys, ...variablesOf(segment)];
     this.table = table;
     this.#segment = { ...segment, item: undefined };
@@ -81,7 +81,7 @@ export class Trace {
   }
 
   /** The arguments at which a trace of a set is true, once the item is known. A loop over that set needs them. */
-  #membersOf(i: number, world: World, known: readonly (Datum | undefined)[]): Datum[][] | undefined {
+  #membersOf(i: number, world: TermValues, known: readonly (Datum | undefined)[]): Datum[][] | undefined {
     const [variables, { keys }] = [this.#variables, this.table];
     const others = variables.filter((one) => !keys.includes(one));
     const data = others.map((one) => known[variables.indexOf(one)]);

@@ -8,7 +8,7 @@ import type { Hypothesis, Obligation } from "../system/obligations.ts";
 import type { Queries, Reply } from "./queries.ts";
 import { FIRST, PLAIN, type Strategy } from "./strategies.ts";
 
-export interface Attempt {
+export interface ProofAttempt {
   readonly isProved: boolean;
   /** If it is proved, the queries that prove it; otherwise the last that failed. */
   readonly replies: readonly Reply[];
@@ -21,7 +21,7 @@ export async function discharge(
   obligation: Goal,
   strategies: readonly Strategy[],
   queries: Queries,
-): Promise<Attempt> {
+): Promise<ProofAttempt> {
   const goals = partsOf(obligation.goal);
   const whole = await tryEach(obligation, goals.length > 1 ? FIRST : strategies, queries);
   if (whole.isProved || goals.length <= 1) return whole;
@@ -43,7 +43,7 @@ async function tryEach(
   obligation: Goal,
   strategies: readonly Strategy[],
   queries: Queries,
-): Promise<Attempt> {
+): Promise<ProofAttempt> {
   const key = `strategy for ${obligation.name}`;
   const winner = strategies.filter(({ name }) => name === queries.memory.get(key));
   let replies: Reply[] = [];

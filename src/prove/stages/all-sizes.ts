@@ -7,7 +7,7 @@ import type { Translation } from "../check/translation.ts";
 import { and, not, or } from "../logic/formulas.ts";
 import { FALSE, type Term, ZERO } from "../logic/term.ts";
 import { termText } from "../logic/term-text.ts";
-import { type Attempt, assertionsFor, discharge, Lemmas } from "../solver/discharge.ts";
+import { assertionsFor, discharge, Lemmas, type ProofAttempt } from "../solver/discharge.ts";
 import type { Queries } from "../solver/queries.ts";
 import { PLAIN, QUICK, type Strategy } from "../solver/strategies.ts";
 import type { StatePart } from "../state/layout.ts";
@@ -66,7 +66,7 @@ export class AllSizes implements Translation {
   /** The actions, and the faults that can happen. */
   readonly actions: readonly string[];
   /** Each obligation that needs the solver, with its latest attempt. */
-  readonly attempts = new Map<Obligation, Attempt | undefined>();
+  readonly attempts = new Map<Obligation, ProofAttempt | undefined>();
   readonly lemmas: Lemmas;
   readonly #queries: Queries;
   readonly #pace: Pace;

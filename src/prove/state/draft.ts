@@ -10,7 +10,7 @@ import type { StatePart } from "./layout.ts";
 import type { Tuple } from "./scalars.ts";
 import type { Store } from "./store.ts";
 
-export interface Position {
+export interface StateLocation {
   readonly part: StatePart;
   readonly store: Store;
   /** The indices of the arrays around the part. */
@@ -24,9 +24,9 @@ const kinds = new WeakMap<Store, Map<StatePart, object>>();
 export abstract class Draft extends Thing {
   readonly noun: string;
   override readonly isDraft = true;
-  readonly position: Position;
+  readonly position: StateLocation;
 
-  constructor(position: Position) {
+  constructor(position: StateLocation) {
     super();
     this.noun = position.part.path || "the state";
     this.position = position;
@@ -59,11 +59,11 @@ export abstract class Draft extends Thing {
       keys: keys.map(replace),
       owners: owners.map(({ part, generation }) => ({ part, generation: replace(generation) })),
     };
-    return new (this.constructor as new (position: Position) => Draft)({ ...this.position, ...moved });
+    return new (this.constructor as new (position: StateLocation) => Draft)({ ...this.position, ...moved });
   }
 
   /** Its position. It is a hazard if the part was replaced since the draft was made, because a real draft keeps the old value. */
-  protected get current(): Position {
+  protected get current(): StateLocation {
     const { store, keys, owners } = this.position;
     const now = owners.map(({ part }) => store.read(part.generation, keys.slice(0, part.keys.length))[0]!);
     const message = `a proof cannot use ${this.noun} through a variable after it was replaced: copy its fields first`;
@@ -80,7 +80,7 @@ export abstract class Draft extends Thing {
     return this.position;
   }
 
-  protected child(name: string, ...index: Tuple): Position {
+  protected child(name: string, ...index: Tuple): StateLocation {
     const { current } = this;
     return { ...current, part: current.part.children.get(name)!, keys: [...current.keys, ...index] };
   }

@@ -17,7 +17,7 @@ import { Fields } from "../values/record.ts";
 import { interval, type Segment, single } from "../values/segment.ts";
 import { refuseAsRecord } from "../values/shapes.ts";
 import { branch, contentsOf, distribute, integer, is, NEVER, type Value } from "../values/value.ts";
-import { Draft, type Position } from "./draft.ts";
+import { Draft, type StateLocation } from "./draft.ts";
 import type { StatePart } from "./layout.ts";
 import { type Scalar, taken } from "./scalars.ts";
 import { SetDraft } from "./set-draft.ts";
@@ -29,7 +29,7 @@ export const draftOf = (root: StatePart, store: Store): Draft =>
   new RecordDraft({ part: root, store, keys: [], owners: [] });
 
 /** A draft, or the value of an immutable part. */
-function partAt(position: Position): Value {
+function partAt(position: StateLocation): Value {
   const { part, store, keys } = position;
   const { form } = part.type;
   if (form.kind === "value") return form.scalar.shape.inflate(store.read(part.leaf, keys));
@@ -41,14 +41,14 @@ function partAt(position: Position): Value {
 }
 
 /** Assigns contents, which have no drafts in them, to a part. */
-function fill(position: Position, contents: Value): void {
+function fill(position: StateLocation, contents: Value): void {
   const { part, store, keys } = position;
   const { form } = part.type;
   if (form.kind === "value") store.write(part.leaf, keys, taken(form.scalar, contents, part.path));
   else (partAt(position) as Draft).fill(contents);
 }
 
-function replace(position: Position, value: Value): void {
+function replace(position: StateLocation, value: Value): void {
   const { part, store, keys } = position;
   const contents = contentsOf(value);
   fill(position, contents);
@@ -75,7 +75,7 @@ class RecordDraft extends Draft {
     this.#atField(key, (position) => void replace(position, value));
   }
 
-  #atField(key: Term, use: (position: Position) => Value): Value {
+  #atField(key: Term, use: (position: StateLocation) => Value): Value {
     const { children, path } = this.position.part;
     if (key.sort === "Bool") refuse("a proof cannot take a boolean as the name of a field: choose with ? :");
     if (key.literal === "spent" && path === "" && !children.has("spent"))
@@ -136,7 +136,7 @@ class ArrayDraft extends Draft {
   }
 
   /** The position of an element. It is a hazard if there is none. */
-  element(given: Value): Position {
+  element(given: Value): StateLocation {
     const index = integer(given);
     hazard(
       "throws",

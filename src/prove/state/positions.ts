@@ -2,7 +2,7 @@
 
 import { entry } from "../../schema/plain/entry.ts";
 import { compareNumbers, type Datum } from "../logic/data.ts";
-import { FunctionSymbol, type Sort, type Term, type World } from "../logic/term.ts";
+import { FunctionSymbol, type Sort, type Term, type TermValues } from "../logic/term.ts";
 import { TooMuchWork } from "../logic/work.ts";
 
 /** Leaves room for values that are met later. */
@@ -18,7 +18,7 @@ export const STRAY_RANK = new FunctionSymbol("stray", ["Name"], "Int", (_, name)
 /** @param rankOf gives numbers whose lexicographic order is that of the values */
 export function positions(
   sort: Sort,
-  rankOf: (world: World, value: Datum) => readonly number[],
+  rankOf: (world: TermValues, value: Datum) => readonly number[],
 ): (value: Term) => Term {
   const symbol: FunctionSymbol = new FunctionSymbol("position", [sort], "Int", (world, value) => {
     const met = world.remember(symbol, [], () => [] as { rank: readonly number[]; position: number }[]);

@@ -5,7 +5,7 @@ import { allEqual, and, given, ite, or } from "../logic/formulas.ts";
 import { type Substitution, substitution } from "../logic/quantifiers.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";
 import { along, type CodeLocation, execution, refuse, where } from "../values/execution.ts";
-import { Cell, type Holdable, Journal, type Table } from "../values/journal.ts";
+import { Cell, type Holdable, Journal, type StateTable } from "../values/journal.ts";
 import type { Tuple } from "./scalars.ts";
 
 export interface Leaf {
@@ -31,7 +31,7 @@ export class Store {
   readonly #start: (leaf: Leaf) => Tuple;
   readonly #changed: Map<Leaf, Tuple>;
   readonly #used = new Set<Leaf>();
-  readonly #tables = new Map<Leaf, Table>();
+  readonly #tables = new Map<Leaf, StateTable>();
   #held: readonly Held[] = [];
   /** What was added to each set, anywhere. */
   readonly added: Map<Leaf, readonly Tuple[]>;
@@ -122,7 +122,7 @@ export class Store {
     return result;
   }
 
-  #tableOf(leaf: Leaf): Table {
+  #tableOf(leaf: Leaf): StateTable {
     return entry(this.#tables, leaf, () => ({
       keys: leaf.keys,
       terms: () => this.terms(leaf),

@@ -7,7 +7,7 @@ import { blankDatum, type Datum } from "../logic/data.ts";
 import { and, below, equals, not, or } from "../logic/formulas.ts";
 import { itemsIn } from "../logic/loop.ts";
 import { substitution } from "../logic/quantifiers.ts";
-import { constant, literal, type Term, TRUE, type World, ZERO } from "../logic/term.ts";
+import { constant, literal, type Term, type TermValues, TRUE, ZERO } from "../logic/term.ts";
 import type { Draft } from "../state/draft.ts";
 import type { StatePart } from "../state/layout.ts";
 import { rangeScalar, type Scalar, symbolsFor } from "../state/scalars.ts";
@@ -32,18 +32,18 @@ import {
 } from "../values/value.ts";
 
 /** A value, and the condition under which the parameter can have it. */
-export interface Choice {
+export interface GuardedValue {
   readonly when: Term;
   readonly value: Value;
   /** What the two are made of, besides the state. */
   readonly constants: readonly Term[];
   /** Its type, or else values for the constants: in the order of the real choices, and among them all that satisfy `when`. */
-  readonly source: Scalar | ((world: World) => Datum[][]);
+  readonly source: Scalar | ((world: TermValues) => Datum[][]);
 }
 
 class Domain extends Unique {
   readonly noun = "the domain of a parameter";
-  readonly choose: (name: string, state: Draft) => Choice;
+  readonly choose: (name: string, state: Draft) => GuardedValue;
 
   constructor(choose: Domain["choose"]) {
     super();
@@ -51,16 +51,16 @@ class Domain extends Unique {
   }
 }
 
-export function choose(domain: Value, name: string, state: Draft): Choice {
+export function choose(domain: Value, name: string, state: Draft): GuardedValue {
   return domain instanceof Domain ? domain.choose(name, state) : anyValue(asType(domain).scalar, name);
 }
 
-function anyValue(scalar: Scalar, name: string): Choice {
+function anyValue(scalar: Scalar, name: string): GuardedValue {
   const terms = symbolsFor(scalar, name, 0).map((symbol) => symbol.of());
   return { when: scalar.allows(terms), value: scalar.shape.inflate(terms), constants: terms, source: scalar };
 }
 
-function anyItem({ segments }: List, name: string): Choice {
+function anyItem({ segments }: List, name: string): GuardedValue {
   const which = constant(name, "Int");
   const choices = segments.map((segment, i) => {
     const binders = variablesOf(segment);
@@ -131,13 +131,13 @@ function pathTo(part: StatePart, type: Type): string[] | undefined {
   return undefined;
 }
 
-function anyHead(links: Value, { form }: Type, name: string): Choice {
+function anyHead(links: Value, { form }: Type, name: string): GuardedValue {
   if (form.kind !== "array" || form.element.form.kind !== "array")
     return refuse("received takes a network, or channels");
   const indices = [form.index, form.element.form.index];
   const [from, to] = indices.map(({ span, isNode }) => anyValue(rangeScalar(span, isNode), name)) as [
-    Choice,
-    Choice,
+    GuardedValue,
+    GuardedValue,
   ];
   const exists = and(from.when, to.when);
   const messages = within(

@@ -43,7 +43,7 @@ import {
   replaced,
   type Value,
 } from "../values/value.ts";
-import { type Choice, choose } from "./domains.ts";
+import { choose, type GuardedValue } from "./domains.ts";
 import { codeOfAction, updateApart, withoutHistory } from "./history.ts";
 import { openProgram } from "./vocabulary.ts";
 
@@ -64,7 +64,7 @@ export interface Formula extends Remains {
 }
 
 /** Its hazards and probes are those of choosing it, and its value has the contents of drafts in their place. */
-export interface Parameter extends Choice, Pick<Remains, "hazards" | "probes"> {
+export interface Parameter extends GuardedValue, Pick<Remains, "hazards" | "probes"> {
   readonly name: string;
 }
 

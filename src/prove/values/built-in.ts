@@ -83,11 +83,11 @@ function requireFunction(name: string, callback: Value): void {
   });
 }
 
-export type Table = ReadonlyMap<string, BuiltIn>;
+export type BuiltInTable = ReadonlyMap<string, BuiltIn>;
 
-const tableOf = (all: readonly BuiltIn[]): Table => new Map(all.map((one) => [one.name, one]));
+const tableOf = (all: readonly BuiltIn[]): BuiltInTable => new Map(all.map((one) => [one.name, one]));
 
-export const functions = (owner: string, entries: Entries, Kind = BuiltIn): Table =>
+export const functions = (owner: string, entries: Entries, Kind = BuiltIn): BuiltInTable =>
   tableOf(
     Object.entries(entries).map(
       ([name, [signature, code]]) => new Kind({ owner, name, signature }, (_, given) => code(...given)),
@@ -99,7 +99,7 @@ export const functions = (owner: string, entries: Entries, Kind = BuiltIn): Tabl
  * to say anything about. Elsewhere, a proof has to assume that they do not.
  * @param exact those that reject the same, except for further arguments
  */
-export function declarations(owner: string, entries: Entries, exact: readonly string[] = []): Table {
+export function declarations(owner: string, entries: Entries, exact: readonly string[] = []): BuiltInTable {
   class Declaration extends BuiltIn {
     override call(self: Value, given: List): Value {
       if (!exact.includes(this.name) || given.segments.length > this.arity)
@@ -115,7 +115,7 @@ export function methods<Self>(
   owner: string,
   receive: (self: Single) => Self | undefined,
   entries: Entries<[Self]>,
-): Table {
+): BuiltInTable {
   const made = Object.entries(entries).map(([name, [signature, code]]) => {
     const message = `a proof can only follow ${name} where it is called on ${owner}: write (x) => it.${name}(x)`;
     return new BuiltIn({ owner, name, signature }, (self, given) =>
@@ -138,7 +138,7 @@ export const instanceOf =
     self instanceof kind ? self : undefined;
 
 /** The function of that name.  @throws Unprovable naming those that there are */
-export function lookUp(table: Table, name: unknown): BuiltIn {
+export function lookUp(table: BuiltInTable, name: unknown): BuiltIn {
   const { owner } = table.values().next().value!;
   return (
     table.get(name as string) ??

@@ -2,7 +2,7 @@
 
 import { elementsOf } from "../../schema/drafts/collection.ts";
 import { itemsIn } from "../logic/loop.ts";
-import { Term, type World } from "../logic/term.ts";
+import { Term, type TermValues } from "../logic/term.ts";
 import { Collection } from "./collection.ts";
 import { type CodeLocation, execution, type Probe } from "./execution.ts";
 import { List } from "./list.ts";
@@ -14,7 +14,7 @@ import { casesOf, Thing, type Value } from "./value.ts";
 export const UNKNOWN = Symbol("unknown");
 
 /** The plain data that a value without drafts stands for. */
-export function plainOf(world: World, value: Value): unknown {
+export function plainOf(world: TermValues, value: Value): unknown {
   const one = casesOf(value).find(({ when }) => world.value(when))?.value;
   if (one instanceof Term) return world.value(one);
   if (one instanceof Fields)
@@ -33,7 +33,7 @@ export function plainOf(world: World, value: Value): unknown {
 /** Tells the check of the translation of some operands. They have no drafts in them, and nobody changes them. */
 export function probeOperands(values: readonly Value[], { isWhole = false } = {}): void {
   const { path: when, place } = execution;
-  const valuesIn = (world: World): unknown[] => values.map((value) => plainOf(world, value));
+  const valuesIn = (world: TermValues): unknown[] => values.map((value) => plainOf(world, value));
   if (values.length > 0 && !execution.isFinite)
     execution.probes.push({ kind: "operands", place, when, isWhole, valuesIn });
 }

@@ -6,7 +6,7 @@
 import { and, given, ite, not, or } from "../logic/formulas.ts";
 import type { Loop } from "../logic/loop.ts";
 import { INEXACT, InexactNumber } from "../logic/sums.ts";
-import { FALSE, type Term, TRUE, type World, ZERO } from "../logic/term.ts";
+import { FALSE, type Term, type TermValues, TRUE, ZERO } from "../logic/term.ts";
 
 /** A piece of code. */
 export interface CodeLocation {
@@ -100,7 +100,7 @@ export interface Operands {
   /** Whether they are the contents that `equal` compares. */
   readonly isWhole: boolean;
   /** As plain data. */
-  valuesIn(world: World): unknown[];
+  valuesIn(world: TermValues): unknown[];
 }
 
 /** Operations that the formulas follow without telling their operands. */

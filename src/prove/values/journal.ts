@@ -6,7 +6,7 @@ import { along, type Birth, birth, execution, pathSince, refuse } from "./execut
 import { merge, Thing, type Value } from "./value.ts";
 
 /** A read or a write of something mutable other than a variable. */
-export interface Access {
+export interface MutableAccess {
   readonly target: object;
   /** Variables that stand for a position in the target. */
   readonly keys: readonly Term[];
@@ -23,7 +23,7 @@ export interface Holdable {
 }
 
 /** A part of the state, as terms of the keys of the arrays and sets around it. */
-export interface Table {
+export interface StateTable {
   readonly keys: readonly Term[];
   terms(): readonly Term[];
   /** Runs `code` while it has other terms. */
@@ -43,14 +43,14 @@ export class Shared extends Error {
 }
 
 /** A write to the state, or to an item of an array. */
-export interface Write extends Access {
+export interface Write extends MutableAccess {
   /** The path at the write. */
   readonly when: Term;
   readonly values: readonly Value[];
   /** What it writes, if that can be held. */
   readonly place: Holdable | undefined;
   /** Its target, if symbols can stand for that. */
-  readonly table?: Table | undefined;
+  readonly table?: StateTable | undefined;
   undo(): void;
   /** Writes to the same target. */
   redo(at: Term, values: readonly Value[]): void;
@@ -71,7 +71,7 @@ export class Journal {
   readonly birth: Birth;
   /** The variables from outside the loop that were assigned: their former values, and the assignments. */
   readonly cells = new Map<Cell, { readonly old: Value; readonly assignments: readonly Assignment[] }>();
-  readonly reads: Access[] = [];
+  readonly reads: MutableAccess[] = [];
   readonly writes: Write[] = [];
   /** What is to be added at the ends of arrays from outside the loop. The arrays have not changed yet. */
   readonly pushes = new Map<{ readonly list: Holdable }, readonly { readonly when: Term }[]>();

@@ -19,7 +19,7 @@ import { type Family, itemsIn, membersIn } from "../logic/loop.ts";
 import { exists, forall, type Substitution, solve, substitution } from "../logic/quantifiers.ts";
 import { existsSubset, isIn, lengthOf, member, type Span, setOf, size } from "../logic/sizes.ts";
 import { hullOf, minus, shifted, times } from "../logic/sums.ts";
-import { FALSE, freeIn, literal, ONE, Term, TRUE, variable, type World, ZERO } from "../logic/term.ts";
+import { FALSE, freeIn, literal, ONE, Term, type TermValues, TRUE, variable, ZERO } from "../logic/term.ts";
 import { execution } from "./execution.ts";
 import { replaced, type Value } from "./value.ts";
 
@@ -190,7 +190,7 @@ export function firstIn(segment: Segment): Substitution {
   const own = variablesOf(segment);
   if (own.length === 0) return (term) => term;
   const symbols = define({ name: "first", terms: [guard, ...order], own }, (declare, parameters) => {
-    const items = (world: World): Datum[][] =>
+    const items = (world: TermValues): Datum[][] =>
       world.remember(segment, parameters, () => itemsIn(world, asFamily(segment)));
     const made = own.map(({ sort }, i) => declare(sort, (world) => items(world)[0]?.[i] ?? blankDatum(sort)));
     const first = substitution(
@@ -241,7 +241,7 @@ export function countOf(segment: Segment): Term {
 /** The number of items, given how many different values the main binder has: it is more only if two differ in the `rest` alone. */
 function withRepeats(distinct: Term, guard: Term, own: readonly Term[], rest: readonly Term[]): Term {
   const [count] = define({ name: "count", terms: [guard, distinct, ...rest], own }, (declare, parameters) => {
-    const all = (world: World): Datum[][] =>
+    const all = (world: TermValues): Datum[][] =>
       world.remember(made, parameters, () => membersIn(world, own, guard));
     const made = declare("Int", (world) => all(world).length);
     const witness = (side: number, i: number): Term => {

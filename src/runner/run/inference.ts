@@ -1,6 +1,6 @@
 /** What follows a proof that has failed: a guess at the missing conjunct or, with `--infer`, a search for all of them. */
 
-import { type Ending, guessFor, Inference, type Written } from "../../infer/infer.ts";
+import { guessFor, Inference, type InferenceEnding, type Written } from "../../infer/infer.ts";
 import { modelWith, referenceWith } from "../../infer/invariant-code.ts";
 import { pathTo } from "../../infer/samples.ts";
 import type { Sample } from "../../infer/separate/sizes.ts";
@@ -172,7 +172,7 @@ class Rounds {
     return findings.some(({ name }) => own.includes(name)) ? undefined : findings[0]?.trace;
   }
 
-  async #search(inference: Inference): Promise<Ending> {
+  async #search(inference: Inference): Promise<InferenceEnding> {
     for (const context = this.#context; ; ) {
       const ending = await this.#pace.run(() => inference.advance());
       if (ending !== undefined) return ending;
@@ -181,7 +181,7 @@ class Rounds {
   }
 
   #violated(
-    { breach: { sample, name, property, why } }: Ending & { kind: "violated" },
+    { breach: { sample, name, property, why } }: InferenceEnding & { kind: "violated" },
     samples: number,
   ): Run {
     const { instance } = sample.size;

@@ -36,7 +36,7 @@ import { type Entry, KeptResults, type Result } from "./kept-results.ts";
 import { Searches } from "./searches.ts";
 import { Shares } from "./shares.ts";
 import { switchesOf } from "./switches.ts";
-import { type CheckCost, type Scouted, Table } from "./table.ts";
+import { type CheckCost, type Scouted, SweepTable } from "./table.ts";
 
 /** While other searches wait, a check must be worth this part of the table's largest row. */
 const MIN_WORTH = 1 / 20;
@@ -71,7 +71,7 @@ class Sweeper {
   readonly #sweep: SweepPlan;
   readonly #means: Means;
   readonly #frontier: Frontier;
-  readonly #table: Table;
+  readonly #table: SweepTable;
   readonly #searches: Searches;
   readonly #start = performance.now();
   readonly #clock;
@@ -104,7 +104,7 @@ class Sweeper {
     );
     this.#frontier = new Frontier(this.#sweep.axes, !isAboutProgress);
     const isLibrary = blackBoxOf(plan.instance) !== undefined;
-    this.#table = new Table(this.#sweep.axes, isLibrary ? LIBRARY_CHECK : MODEL_CHECK);
+    this.#table = new SweepTable(this.#sweep.axes, isLibrary ? LIBRARY_CHECK : MODEL_CHECK);
     this.#shares = new Shares(means.settings.workers, isLibrary ? "library" : "model", () => this.#seconds);
     this.#searches = new Searches(means.settings, means.resources);
     this.#clock = startClock(means.settings.limits);

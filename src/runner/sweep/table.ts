@@ -24,7 +24,7 @@ export interface Scouted {
 
 const NEW_VALUE_WORTH = 10;
 
-export class Table {
+export class SweepTable {
   readonly #axes: readonly Axis[];
   readonly #checkCost: CheckCost;
   #rows: { readonly choice: Choice; readonly row: Row }[] = [];

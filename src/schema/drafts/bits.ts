@@ -4,9 +4,9 @@ import type { Address } from "./layout.ts";
 import type { AnyType } from "./type.ts";
 
 /** Some bits of a state, word by word. */
-export type Bits = readonly { readonly word: number; readonly mask: number }[];
+export type WordMasks = readonly { readonly word: number; readonly mask: number }[];
 
-export const bitsOf = (masks: Int32Array): Bits =>
+export const bitsOf = (masks: Int32Array): WordMasks =>
   Array.from(masks, (mask, word) => ({ word, mask })).filter(({ mask }) => mask !== 0);
 
 /** The bits that a part occupies in a state of `words` words. */
@@ -20,21 +20,21 @@ export function maskOf(
 }
 
 /** Whether two states differ in some of these bits. */
-export function differ(bits: Bits, a: Int32Array, b: Int32Array): boolean {
+export function differ(bits: WordMasks, a: Int32Array, b: Int32Array): boolean {
   for (const { word, mask } of bits) if (((a[word]! ^ b[word]!) & mask) !== 0) return true;
   return false;
 }
 
-export function meets(bits: Bits, masks: Int32Array): boolean {
+export function meets(bits: WordMasks, masks: Int32Array): boolean {
   for (const { word, mask } of bits) if ((masks[word]! & mask) !== 0) return true;
   return false;
 }
 
-export function isWithin(bits: Bits, masks: Int32Array): boolean {
+export function isWithin(bits: WordMasks, masks: Int32Array): boolean {
   for (const { word, mask } of bits) if ((~masks[word]! & mask) !== 0) return false;
   return true;
 }
 
-export function addBits(masks: Int32Array, bits: Bits): void {
+export function addBits(masks: Int32Array, bits: WordMasks): void {
   for (const { word, mask } of bits) masks[word]! |= mask;
 }

@@ -15,7 +15,7 @@ import { Misread, noField, requireAtMost, show } from "./errors.ts";
 export type Answered<_T> = any;
 
 /** The draft of a set, list or network. */
-export interface Collection {
+export interface CollectionDraft {
   readonly $path: string;
   values(): unknown[];
 }
@@ -52,16 +52,16 @@ const nowhere: object = new Proxy(
 /** The base prototype of all collections. */
 export const collection: object = Object.setPrototypeOf(
   {
-    toJSON(this: Collection) {
+    toJSON(this: CollectionDraft) {
       return this.values();
     },
-    toString(this: Collection) {
+    toString(this: CollectionDraft) {
       return String(this.values());
     },
-    [Symbol.iterator](this: Collection) {
+    [Symbol.iterator](this: CollectionDraft) {
       return this.values()[Symbol.iterator]();
     },
-    [Symbol.for("nodejs.util.inspect.custom")](this: Collection) {
+    [Symbol.for("nodejs.util.inspect.custom")](this: CollectionDraft) {
       return this.values();
     },
   },
@@ -71,7 +71,7 @@ export const collection: object = Object.setPrototypeOf(
 /** The only enumerable field of a collection. It throws when code copies, clones or compares the fields. */
 const UNREADABLE = "values()";
 const unreadable: PropertyDescriptor = {
-  get(this: Collection) {
+  get(this: CollectionDraft) {
     throw refusal(this.$path);
   },
   enumerable: true,
@@ -98,7 +98,7 @@ export function requireOneElement(path: string, method: string, given: ArrayLike
 /** The prototype of lists. As with an array, a loop sees the changes made while it runs. */
 export const listPrototype: object = Object.create(collection, {
   splice: {
-    value(this: Collection): never {
+    value(this: CollectionDraft): never {
       throw unknownTo(this, "splice");
     },
   },
@@ -118,7 +118,7 @@ export const bagPrototype: object = Object.create(collection, { [UNORDERED]: { v
 /** The prototype of sets. As with a `Set`, a loop sees elements added while it runs, and skips deleted ones. */
 export const setPrototype: object = Object.create(bagPrototype, {
   [Symbol.iterator]: {
-    *value(this: Collection & { readonly size: number; has(element: unknown): boolean }) {
+    *value(this: CollectionDraft & { readonly size: number; has(element: unknown): boolean }) {
       const first = this.values();
       let seen: Set<unknown> | undefined;
       for (let rest = first; rest.length > 0; ) {

@@ -1,13 +1,13 @@
 /** Assigns the parts of a state to bit positions in its words. */
 
 /** Where a run of bits begins: an index into the state's words, and a bit of that word. */
-export interface Position {
+export interface BitPosition {
   readonly word: number;
   readonly shift: number;
 }
 
 /** Positions of a type's parts, shaped like the type. */
-export type Address = Position | readonly Address[] | { readonly [part: string]: Address };
+export type Address = BitPosition | readonly Address[] | { readonly [part: string]: Address };
 
 /** Allocates bit positions in order. A run of bits crosses a word boundary only if it starts at one. */
 export class Allocator {
@@ -28,7 +28,7 @@ export class Allocator {
   }
 
   /** Allocates `bits` within one word if they fit in one, and otherwise as whole words. */
-  take(bits: number): Position {
+  take(bits: number): BitPosition {
     if (this.#bit > 0 && this.#bit + bits > this.#wordBits) {
       this.#word++;
       this.#bit = 0;

@@ -1,6 +1,6 @@
 /** Packs a run of codes of equal width into a state's words. Arrays, lists and sparse sets use this layout. */
 
-import { type Address, type Allocator, bitsFor, type Position } from "./layout.ts";
+import { type Address, type Allocator, type BitPosition, bitsFor } from "./layout.ts";
 import type { Note } from "./unit.ts";
 
 /** `count` codes with `size` possible values each. A short run lies within one word; a longer one starts a new word. */
@@ -22,17 +22,17 @@ export class PackedCodes {
     return this.#isShort ? this.count * this.#bits : Math.ceil(this.count / this.#perWord) * 32;
   }
 
-  allocate(space: Allocator): Position {
+  allocate(space: Allocator): BitPosition {
     return space.take(this.bits);
   }
 
   read(words: Int32Array, address: Address, index: number): number {
-    const { word, shift } = this.at(address as Position, index);
+    const { word, shift } = this.at(address as BitPosition, index);
     return (words[word]! >>> shift) & this.#mask;
   }
 
   write(words: Int32Array, address: Address, index: number, code: number): void {
-    const { word, shift } = this.at(address as Position, index);
+    const { word, shift } = this.at(address as BitPosition, index);
     words[word] = (words[word]! & ~(this.#mask << shift)) | (code << shift);
   }
 
@@ -76,7 +76,7 @@ export class PackedCodes {
   }
 
   /** The position of the code at `index`, in a run that starts at `position`. */
-  at(position: Position, index: number): Position {
+  at(position: BitPosition, index: number): BitPosition {
     if (this.#isShort) return { word: position.word, shift: position.shift + index * this.#bits };
     const word = position.word + Math.floor(index / this.#perWord);
     return { word, shift: (index % this.#perWord) * this.#bits };

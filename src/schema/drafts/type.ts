@@ -9,7 +9,7 @@
 
 import { hashCons, keepForGood, registerCache } from "../plain/hash-consing.ts";
 import { isBoundless } from "./boundless.ts";
-import { type Address, type Allocator, bitsFor, type Position } from "./layout.ts";
+import { type Address, type Allocator, type BitPosition, bitsFor } from "./layout.ts";
 import type { Encodable, Unit } from "./unit.ts";
 
 /** What scalars and places have in common. `V` is the value as plain data, and `D` is what an action body holds. */
@@ -196,18 +196,18 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
   }
 
   load(words: Int32Array, address: Address): V {
-    const { word, shift } = address as Position;
+    const { word, shift } = address as BitPosition;
     return this.decode((words[word]! >>> shift) & (2 ** this.bits - 1));
   }
 
   store(words: Int32Array, address: Address, value: V, path: string): void {
-    const { word, shift } = address as Position;
+    const { word, shift } = address as BitPosition;
     const mask = (2 ** this.bits - 1) << shift;
     words[word] = (words[word]! & ~mask) | (this.encode(value, path) << shift);
   }
 
   mark(mask: Int32Array, address: Address): void {
-    const { word, shift } = address as Position;
+    const { word, shift } = address as BitPosition;
     mask[word]! |= (2 ** this.bits - 1) << shift;
   }
 

@@ -2,7 +2,7 @@
 
 import { elementsFrom, hide } from "../drafts/collection.ts";
 import { OutOfRange } from "../drafts/errors.ts";
-import type { Address, Allocator, Position } from "../drafts/layout.ts";
+import type { Address, Allocator, BitPosition } from "../drafts/layout.ts";
 import { refuseLength, retargetOpenSource } from "../drafts/open-arrays.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
 import { PlainPart } from "../drafts/plain-part.ts";
@@ -55,8 +55,8 @@ export class CellsPlace<V> extends Place<readonly V[], Cells<V>> {
   }
 
   /** The position of the i-th element. */
-  positionOf(address: Address, i: number): Position {
-    return this.#run.at(address as Position, i);
+  positionOf(address: Address, i: number): BitPosition {
+    return this.#run.at(address as BitPosition, i);
   }
 
   load(words: Int32Array, address: Address): readonly V[] {

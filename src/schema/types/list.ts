@@ -8,7 +8,7 @@ import {
   requireOneElement,
 } from "../drafts/collection.ts";
 import { NoRoom, OutOfRange, requireAtMost } from "../drafts/errors.ts";
-import type { Address, Allocator, Position } from "../drafts/layout.ts";
+import type { Address, Allocator, BitPosition } from "../drafts/layout.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
 import { methodSource, withoutSurplus } from "../drafts/surplus.ts";
 import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
@@ -64,13 +64,13 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
   }
 
   load(words: Int32Array, address: Address): readonly V[] {
-    const { length, items } = address as { length: Position; items: Position };
+    const { length, items } = address as { length: BitPosition; items: BitPosition };
     const count = this.#length.read(words, length, 0);
     return Array.from({ length: count }, (_, i) => this.item.decode(this.#items.read(words, items, i)));
   }
 
   store(words: Int32Array, address: Address, value: readonly V[], path: string): void {
-    const { length, items } = address as { length: Position; items: Position };
+    const { length, items } = address as { length: BitPosition; items: BitPosition };
     if (value.length > this.max) throw this.#badLength(path, value.length);
     this.#length.write(words, length, 0, value.length);
     for (let i = 0; i < this.max; i++) {
@@ -81,8 +81,8 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
 
   /** Source that writes the list at `from` in `words` to `to` in `w`, with the `image` of each code. */
   replaceSource(words: string, from: Address, to: Address, image: (code: string) => string): string {
-    const [old, fresh] = [from, to] as { length: Position; items: Position }[];
-    const place = ({ word, shift }: Position): [string, string] => [String(word), String(shift)];
+    const [old, fresh] = [from, to] as { length: BitPosition; items: BitPosition }[];
+    const place = ({ word, shift }: BitPosition): [string, string] => [String(word), String(shift)];
     const code = `i < length ? ${image(this.#items.readSource(words, ...place(old!.items), "i"))} : 0`;
     return `{
       const length = ${this.#length.readSource(words, ...place(old!.length), "0")};
@@ -96,14 +96,14 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
 
   /** Source that mixes the `hash` of each item into `sum`. The result depends on their order. */
   sumSource(words: string, address: Address, hash: (code: string) => string): string {
-    const { length, items } = address as { length: Position; items: Position };
+    const { length, items } = address as { length: BitPosition; items: BitPosition };
     const code = this.#items.readSource(words, String(items.word), String(items.shift), "i");
     return `for (let i = 0, n = ${this.#length.readSource(words, String(length.word), String(length.shift), "0")}; i < n; i++)
       sum = (Math.imul(sum, 31) + ${hash(code)}) | 0;`;
   }
 
   mark(mask: Int32Array, address: Address): void {
-    const { length, items } = address as { length: Position; items: Position };
+    const { length, items } = address as { length: BitPosition; items: BitPosition };
     this.#length.mark(mask, length);
     this.#items.mark(mask, items);
   }
@@ -114,7 +114,7 @@ export class ListPlace<V, D> extends Place<readonly V[], D> {
 
   /** Source of statements that run `body` with the code of the first item in `words`, if there is one. */
   headSource(words: string, address: Address, body: (code: string) => string): string {
-    const { length, items } = address as { length: Position; items: Position };
+    const { length, items } = address as { length: BitPosition; items: BitPosition };
     const count = this.#length.readSource(words, String(length.word), String(length.shift), "0");
     const first = this.#items.readSource(words, String(items.word), String(items.shift), "0");
     return `if (${count} > 0) { const head = ${first}; ${body("head")} }`;

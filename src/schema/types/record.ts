@@ -1,7 +1,7 @@
 /** Records: named fields, as a place (`s.leader.ballot = 2`) or, where another type holds them, as a value. */
 
 import { noted } from "../drafts/alarm.ts";
-import { type Bits, bitsOf, maskOf } from "../drafts/bits.ts";
+import { bitsOf, maskOf, type WordMasks } from "../drafts/bits.ts";
 import { hide } from "../drafts/collection.ts";
 import { join, noField, requireAtMost, show, strayField } from "../drafts/errors.ts";
 import type { Address, Allocator } from "../drafts/layout.ts";
@@ -346,10 +346,10 @@ function copySource(
   };
 }
 
-const knownBits = new WeakMap<object, Bits>();
+const knownBits = new WeakMap<object, WordMasks>();
 
 /** The bits that a place occupies, word by word. */
-function bitsAt(type: AnyType, address: Address, words: number): Bits {
+function bitsAt(type: AnyType, address: Address, words: number): WordMasks {
   return entry(knownBits, address, () => bitsOf(maskOf({ type, address }, words)));
 }
 

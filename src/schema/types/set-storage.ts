@@ -1,6 +1,6 @@
 /** The two packed representations of a set, a bit set and a sorted list of codes, with the source of their operations. */
 
-import type { Address, Allocator, Position } from "../drafts/layout.ts";
+import type { Address, Allocator, BitPosition } from "../drafts/layout.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
 import { type Note, overflow, type Unit } from "../drafts/unit.ts";
 
@@ -57,7 +57,7 @@ export class Bits implements Storage {
 
   codes(words: Int32Array, address: Address): number[] {
     const found: number[] = [];
-    const { word, shift } = this.at(address as Position, 0);
+    const { word, shift } = this.at(address as BitPosition, 0);
     for (let code = 0; code < this.#universe; code++)
       if ((words[word + (code >>> 5)]! >>> (shift + (code & 31))) & 1) found.push(code);
     return found;
@@ -66,14 +66,14 @@ export class Bits implements Storage {
   fill(words: Int32Array, address: Address, codes: readonly number[]): void {
     const elements = new Set(codes);
     for (let code = 0; code < this.#universe; code++) {
-      const { word, shift } = this.at(address as Position, code);
+      const { word, shift } = this.at(address as BitPosition, code);
       words[word] = (words[word]! & ~(1 << shift)) | ((elements.has(code) ? 1 : 0) << shift);
     }
   }
 
   mark(mask: Int32Array, address: Address): void {
     for (let code = 0; code < this.#universe; code++) {
-      const { word, shift } = this.at(address as Position, code);
+      const { word, shift } = this.at(address as BitPosition, code);
       mask[word]! |= 1 << shift;
     }
   }
@@ -155,7 +155,7 @@ export class Bits implements Storage {
   }
 
   /** The bit for `code` in a set that starts at `position`. */
-  at(position: Position, code: number): Position {
+  at(position: BitPosition, code: number): BitPosition {
     if (this.isShort) return { word: position.word, shift: position.shift + code };
     return { word: position.word + (code >>> 5), shift: code & 31 };
   }
@@ -184,13 +184,13 @@ export class SortedCodes implements Storage {
   }
 
   codes(words: Int32Array, address: Address): number[] {
-    const { count, codes } = address as { count: Position; codes: Position };
+    const { count, codes } = address as { count: BitPosition; codes: BitPosition };
     const length = this.#count.read(words, count, 0);
     return Array.from({ length }, (_, i) => this.#codes.read(words, codes, i));
   }
 
   fill(words: Int32Array, address: Address, values: readonly number[], path: string): void {
-    const { count, codes } = address as { count: Position; codes: Position };
+    const { count, codes } = address as { count: BitPosition; codes: BitPosition };
     if (values.length > this.capacity) overflow(path, this.capacity);
     const ascending = values.toSorted((a, b) => a - b);
     this.#count.write(words, count, 0, ascending.length);
@@ -198,15 +198,15 @@ export class SortedCodes implements Storage {
   }
 
   mark(mask: Int32Array, address: Address): void {
-    const { count, codes } = address as { count: Position; codes: Position };
+    const { count, codes } = address as { count: BitPosition; codes: BitPosition };
     this.#count.mark(mask, count);
     this.#codes.mark(mask, codes);
   }
 
   /** Source that writes the set at `from` in `words` to `to` in `w`, with the `image` of each code. */
   replaceSource(words: string, from: Address, to: Address, image: (code: string) => string): string {
-    const [old, fresh] = [from, to] as { count: Position; codes: Position }[];
-    const place = ({ word, shift }: Position): [string, string] => [String(word), String(shift)];
+    const [old, fresh] = [from, to] as { count: BitPosition; codes: BitPosition }[];
+    const place = ({ word, shift }: BitPosition): [string, string] => [String(word), String(shift)];
     const read = (i: string): string => this.#codes.readSource("w", ...place(fresh!.codes), i);
     const write = (i: string, code: string): string =>
       this.#codes.writeSource(...place(fresh!.codes), i, code);
@@ -233,7 +233,7 @@ export class SortedCodes implements Storage {
 
   /** Source that removes from the set in `w` each code that fails a test. */
   filterSource(address: Address, keeps: (code: string) => string): string {
-    const { count, codes } = address as { count: Position; codes: Position };
+    const { count, codes } = address as { count: BitPosition; codes: BitPosition };
     const [o, b] = [String(codes.word), String(codes.shift)];
     return `{
       const length = ${this.#count.readSource("w", String(count.word), String(count.shift), "0")};
@@ -251,7 +251,7 @@ export class SortedCodes implements Storage {
 
   /** Source that adds the `hash` of each code to `sum`. The result does not depend on their order. */
   sumSource(words: string, address: Address, hash: (code: string) => string): string {
-    const { count, codes } = address as { count: Position; codes: Position };
+    const { count, codes } = address as { count: BitPosition; codes: BitPosition };
     const code = this.#codes.readSource(words, String(codes.word), String(codes.shift), "i");
     return `for (let i = 0, n = ${this.#count.readSource(words, String(count.word), String(count.shift), "0")}; i < n; i++)
       sum = (sum + ${hash(code)}) | 0;`;

@@ -13,7 +13,7 @@ import {
   requireOneElement,
   setPrototype,
 } from "../drafts/collection.ts";
-import type { Address, Allocator, Position } from "../drafts/layout.ts";
+import type { Address, Allocator, BitPosition } from "../drafts/layout.ts";
 import { methodSource } from "../drafts/surplus.ts";
 import { Place, type Scalar, type Slot, targetSource } from "../drafts/type.ts";
 import { type Note, overflow, type Unit } from "../drafts/unit.ts";
@@ -102,8 +102,8 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
   }
 
   /** The bit that says whether the element with `code` is in the set, if it has one of its own. */
-  bitOf(address: Address, code: number): Position | undefined {
-    return this.#packed instanceof Bits ? this.#packed.at(address as Position, code) : undefined;
+  bitOf(address: Address, code: number): BitPosition | undefined {
+    return this.#packed instanceof Bits ? this.#packed.at(address as BitPosition, code) : undefined;
   }
 
   /** The storage of the set if it is a sorted list of codes, and `undefined` otherwise. */
@@ -118,7 +118,7 @@ export class SetPlace<V, D extends Elements<V>> extends Place<readonly V[], D> {
 
   /** Source of a loop over the different elements in `words`, for drawing a step's parameter from them. */
   loopSource(unit: Unit, words: string, address: Address, body: (code: string) => string): string {
-    const at = isPosition(address) ? address : (address as { readonly [part: string]: Position });
+    const at = isPosition(address) ? address : (address as { readonly [part: string]: BitPosition });
     if (isPosition(at)) return this.#storage.each(words, String(at.word), String(at.shift), body);
     const o = unit.bind({ count: at.count!.word, codes: at.codes!.word }, "words");
     const b = unit.bind({ count: at.count!.shift, codes: at.codes!.shift }, "shifts");
@@ -282,6 +282,6 @@ function chooseStorage(item: Scalar<unknown>, capacity: number | undefined, isBa
   return !isBag && item.size <= sorted.bits ? new Bits(item.size) : sorted;
 }
 
-function isPosition(address: Address): address is Position {
-  return "word" in (address as object) && typeof (address as Position).word === "number";
+function isPosition(address: Address): address is BitPosition {
+  return "word" in (address as object) && typeof (address as BitPosition).word === "number";
 }

@@ -27,9 +27,9 @@ export interface Launch {
 export type Notice =
   | { readonly kind: "listening"; readonly address: string }
   | { readonly kind: "piped"; readonly paths: PipePaths }
-  | Ending;
+  | ProcessExit;
 
-export interface Ending {
+export interface ProcessExit {
   readonly kind: "ended";
   /** "exited with code 1" */
   readonly how: string;
@@ -107,7 +107,7 @@ function startOn(stdio: Socket, launch: Launch): ChildProcess {
   return child;
 }
 
-function follow(child: ChildProcess, { isTool }: Launch, notify: (ending: Ending) => void): void {
+function follow(child: ChildProcess, { isTool }: Launch, notify: (ending: ProcessExit) => void): void {
   running.add(child);
   let [stdout, stderr] = ["", ""];
   let failure: string | undefined;

@@ -8,7 +8,7 @@ import { connect, type Socket } from "node:net";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type MessagePort, parentPort } from "node:worker_threads";
-import type { Ending, Launch, Notice } from "./broker-process.ts";
+import type { Launch, Notice, ProcessExit } from "./broker-process.ts";
 import {
   closePipes,
   LineCutter,
@@ -34,7 +34,7 @@ export interface Opening {
 export type Heard =
   | string
   | { readonly kind: "piped"; readonly pipes: Pipes }
-  | Ending
+  | ProcessExit
   | { readonly kind: "lost"; readonly why: string };
 
 /** A program that prints without end must not fill the memory. */

@@ -3,7 +3,7 @@
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
 import { HostError } from "../host-error.ts";
 import { brokerAddress } from "./broker.ts";
-import type { Ending, Launch } from "./broker-process.ts";
+import type { Launch, ProcessExit } from "./broker-process.ts";
 import { LineCutter, type Pipes, readSome, SLICE_MILLISECONDS, wake, writeSome } from "./pipes.ts";
 import type { Heard, Opening } from "./relay-worker.ts";
 
@@ -58,7 +58,7 @@ export class RunningProgram {
   }
 
   /** Its next line that is not blank, or how it has ended; `undefined` if neither comes in time. */
-  read(seconds: number): string | Ending | undefined {
+  read(seconds: number): string | ProcessExit | undefined {
     if (this.#pipes !== undefined) return this.#readPipe(this.#pipes, seconds) ?? this.#hear(0);
     return this.#hear(seconds) ?? (this.#pipes && this.read(seconds));
   }
@@ -106,7 +106,7 @@ export class RunningProgram {
   }
 
   /** Waits for a message of the relay; `undefined` if none comes in time, or if it brings the pipes. */
-  #hear(seconds: number): string | Ending | undefined {
+  #hear(seconds: number): string | ProcessExit | undefined {
     for (let left = seconds * 1000; !this.#hasNews; left -= SLICE_MILLISECONDS) {
       if (left <= 0) return undefined;
       Atomics.wait(this.#posted, 0, this.#received, Math.min(left, SLICE_MILLISECONDS));

@@ -4,7 +4,7 @@ import { instantiate } from "../../../model/instance.ts";
 import { model, system } from "../../../model/model.ts";
 import { array, range } from "../../../schema/schema.ts";
 import { compile } from "../../compile.ts";
-import type { Finding } from "../../widths/width-analysis.ts";
+import type { WidthFinding } from "../../widths/width-analysis.ts";
 import { sourceWarnings } from "../../widths/width-warnings.ts";
 import { built, calls, counter, long, sources } from "../fixtures/cases/cases.ts";
 
@@ -13,7 +13,7 @@ const lines = readFileSync(
   "utf8",
 ).split("\n");
 const marked = (mark: string): string[] => lines.filter((line) => line.endsWith(`// ${mark}`)).sort();
-const found = (findings: readonly Finding[], kind: Finding["kind"]): string[] =>
+const found = (findings: readonly WidthFinding[], kind: WidthFinding["kind"]): string[] =>
   findings.flatMap((one) => (one.kind === kind ? lines[Number(one.place.split(":")[1]) - 1]! : [])).sort();
 
 test.each(["width", "sign"] as const)("just the lines that depend on a %s are found", (kind) => {

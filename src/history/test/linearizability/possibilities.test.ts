@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import {
   abandoned,
-  type Call,
   invoked,
+  type PendingCall,
   type Possibilities,
   possibilitiesOf,
   possibleResults,
@@ -13,8 +13,8 @@ import type { Value } from "../../operations/value.ts";
 import { comparePossibilities } from "../fixtures/possibilities.ts";
 
 const object = register(0);
-const write = (value: number): Call => ({ method: "write", args: [value] });
-const read: Call = { method: "read", args: [] };
+const write = (value: number): PendingCall => ({ method: "write", args: [value] });
+const read: PendingCall = { method: "read", args: [] };
 const start = possibilitiesOf<Value>([0]);
 const results = (set: Possibilities<Value>, client: number) => possibleResults(set, object, client).sort();
 

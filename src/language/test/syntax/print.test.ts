@@ -4,9 +4,9 @@ import { sliced } from "../../../test/fixtures/length.ts";
 import { parseProgram } from "../../parser/parse.ts";
 import type {
   Binding,
+  CheckItem,
   Declaration,
   Expression,
-  Given,
   Name,
   Procedure,
   Span,
@@ -159,7 +159,7 @@ const steps = some(
   some(fc.record({ procedure: name, arguments: some(expression), span: fc.constant(span) }), 1),
   1,
 );
-const given: fc.Arbitrary<Given> = fc.oneof(
+const given: fc.Arbitrary<CheckItem> = fc.oneof(
   setting,
   steps.map((list) => ({ kind: "each" as const, steps: list, span })),
   fc

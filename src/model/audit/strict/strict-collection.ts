@@ -2,7 +2,7 @@
 
 import { inspect } from "node:util";
 import { requireTest } from "../../../schema/drafts/callbacks.ts";
-import { type Collection, refusal } from "../../../schema/drafts/collection.ts";
+import { type CollectionDraft, refusal } from "../../../schema/drafts/collection.ts";
 import { Misread } from "../../../schema/drafts/errors.ts";
 import type { AnyType } from "../../../schema/drafts/type.ts";
 import { SetPlace } from "../../../schema/types/set.ts";
@@ -20,7 +20,7 @@ const ASKING = new Map([
 
 export function strictCollection(
   type: AnyType,
-  draft: Collection,
+  draft: CollectionDraft,
   values: StrictValues,
   observer: Observer,
 ): object {
@@ -67,7 +67,7 @@ export function strictCollection(
 }
 
 /** A loop over a bag sees the copies that were there at its start, so it may not change those still to come. */
-function* unchangedAhead(bag: Collection): Generator<unknown> {
+function* unchangedAhead(bag: CollectionDraft): Generator<unknown> {
   const all = bag.values();
   const seen = new Set<unknown>();
   const ahead = (elements: unknown[]): unknown[] => elements.filter((element) => !seen.has(element));
@@ -79,7 +79,7 @@ function* unchangedAhead(bag: Collection): Generator<unknown> {
 }
 
 /** Wraps `test` so that it may change the set only when it returns `last`, which ends the loop. */
-function unchanging(draft: Collection, test: Method, last: boolean | undefined): Method {
+function unchanging(draft: CollectionDraft, test: Method, last: boolean | undefined): Method {
   const all = draft.values();
   return (element) => {
     const answer = test(element);
@@ -88,7 +88,7 @@ function unchanging(draft: Collection, test: Method, last: boolean | undefined):
   };
 }
 
-function requireSame({ $path: path }: Collection, before: unknown[], now: unknown[]): void {
+function requireSame({ $path: path }: CollectionDraft, before: unknown[], now: unknown[]): void {
   if (before.length !== now.length || before.some((element, i) => element !== now[i]))
     throw new Misread(`${path} changed during a loop over it: loop over ${path}.values(), which is a copy`);
 }

@@ -4,7 +4,7 @@
  */
 
 import { muted } from "../../../schema/drafts/alarm.ts";
-import type { Collection } from "../../../schema/drafts/collection.ts";
+import type { CollectionDraft } from "../../../schema/drafts/collection.ts";
 import { join, Misread, OutOfRange } from "../../../schema/drafts/errors.ts";
 import { type AnyType, Scalar } from "../../../schema/drafts/type.ts";
 import { isAskedByLibraries, unknownField } from "../../../schema/drafts/unknown-names.ts";
@@ -41,7 +41,7 @@ class StrictViews {
     if (type instanceof RecordPlace) return this.#record(type, draft, path);
     if (type instanceof RowsPlace || (type instanceof CellsPlace && type.index.low >= 0))
       return this.#array(type, draft, path);
-    return strictCollection(type, draft as Collection, this.#values, this.#observer);
+    return strictCollection(type, draft as CollectionDraft, this.#values, this.#observer);
   }
 
   /** The view that code gets when it reads a field or an element. */
@@ -50,7 +50,7 @@ class StrictViews {
     if (type instanceof Scalar) return this.#values.of(draft);
     let part = this.#parts.get(draft as object);
     if (part === undefined) {
-      const path = (draft as Collection).$path;
+      const path = (draft as CollectionDraft).$path;
       const isRow = isElement && type instanceof RecordPlace;
       part = {
         view: this.of(type, draft as object, path),

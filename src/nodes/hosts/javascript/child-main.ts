@@ -9,8 +9,8 @@ import { ModuleObjects } from "./graph/module-objects.ts";
 import { ModuleState } from "./graph/module-state.ts";
 import { loadHarness } from "./load-harness.ts";
 import type { Start } from "./node-env.ts";
-import { Places, type Position } from "./places.ts";
-import { RunningNode, type Shared, type Trouble } from "./running-node.ts";
+import { Places, type ScriptPosition } from "./places.ts";
+import { type ProcessContext, RunningNode, type Trouble } from "./running-node.ts";
 import type { Describing, Setup } from "./setup.ts";
 import type { WatchdogState } from "./watchdog-worker.ts";
 import { Wire } from "./wire.ts";
@@ -53,7 +53,11 @@ async function serve(): Promise<void> {
 }
 
 /** @param done the line of the inputs that the latest node has taken, if `line` begins with them */
-async function replay(line: string, done: string | undefined, shared: Shared): Promise<Outcome | Trouble> {
+async function replay(
+  line: string,
+  done: string | undefined,
+  shared: ProcessContext,
+): Promise<Outcome | Trouble> {
   const inputs: (Input | Describing)[] =
     done === undefined ? JSON.parse(line).inputs : JSON.parse(`[${line.slice(done.length - 1, -1)}`);
   const node = done === undefined ? new RunningNode(inputs[0] as Start, shared) : RunningNode.latest!;
@@ -110,7 +114,7 @@ function catchFailures(): void {
 function startWatchdog(): Int32Array {
   const calls = new Int32Array(new SharedArrayBuffer(4));
   const workerData: WatchdogState = { calls, callSeconds: setup.callSeconds, event: "muchado:endless" };
-  process.on(workerData.event, (positions: readonly Position[]) => {
+  process.on(workerData.event, (positions: readonly ScriptPosition[]) => {
     const place = positions.map((position) => places.of(position)).find((found) => found !== undefined);
     const what = place === undefined ? "a call" : `the function at ${place}`;
     reply({ failure: `${what} did not return within ${setup.callSeconds} s`, exits: true });

@@ -9,7 +9,7 @@ import { thrownText } from "../../../model/thrown.ts";
 import { bundleOf, type Setup } from "./setup.ts";
 
 /** Lines and columns count from 0. */
-export interface Position {
+export interface ScriptPosition {
   /** A path or a URL. */
   readonly url: string;
   readonly line: number;
@@ -44,7 +44,7 @@ export class Places {
   }
 
   /** That frame as a position in the bundle, if it is in the harness's own file. */
-  inHarness(thrown: unknown): Position | undefined {
+  inHarness(thrown: unknown): ScriptPosition | undefined {
     const top = this.#topOf(thrown);
     return top && this.of(top)!.startsWith(`${basename(this.#setup.harness)}:`) ? top : undefined;
   }
@@ -55,7 +55,7 @@ export class Places {
     return sources.filter((source) => !source.startsWith(`${ENGINE_NAMESPACE}:`)).length > 1;
   }
 
-  #topOf(thrown: unknown): Position | undefined {
+  #topOf(thrown: unknown): ScriptPosition | undefined {
     const stack = thrown instanceof Error ? String(thrown.stack) : "";
     return Array.from(stack.matchAll(FRAME), ([, url, line, column]) => ({
       url: url!,
@@ -65,7 +65,7 @@ export class Places {
   }
 
   /** A path from the folder of the harness, or from `node_modules`; `undefined` for the code of Node and Muchado. */
-  of({ url, line, column }: Position): string | undefined {
+  of({ url, line, column }: ScriptPosition): string | undefined {
     const file = url.startsWith("file:") ? fileURLToPath(url) : url;
     if (!isAbsolute(file) || isEngineFile(file)) return undefined;
     if (file !== bundleOf(this.#setup)) return this.#short(file, line);

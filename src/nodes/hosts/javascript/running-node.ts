@@ -15,7 +15,7 @@ import { Unsendable, type Wire } from "./wire.ts";
 import { current, World } from "./world/world.ts";
 
 /** What the nodes of a process share. */
-export interface Shared {
+export interface ProcessContext {
   readonly harness: Harness<unknown>;
   readonly wire: Wire;
   readonly places: Places;
@@ -39,7 +39,7 @@ export class RunningNode {
 
   /** The first thing that went wrong. The node takes no input after it. */
   trouble: Trouble | undefined;
-  readonly #shared: Shared;
+  readonly #shared: ProcessContext;
   readonly #world: World;
   readonly #env: NodeEnv;
   #node: unknown;
@@ -47,7 +47,7 @@ export class RunningNode {
   #dumped: unknown;
   #effects: Effect[] = [];
 
-  constructor(start: Start, shared: Shared) {
+  constructor(start: Start, shared: ProcessContext) {
     this.#shared = shared;
     shared.modules.restore();
     this.#world = current.world = new World(start.node, startsIn(start.stored));

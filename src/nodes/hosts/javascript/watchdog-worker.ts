@@ -4,7 +4,7 @@ import { type Debugger, Session } from "node:inspector";
 import { setTimeout as wait } from "node:timers/promises";
 import { workerData } from "node:worker_threads";
 import { type Inspector, postSafely } from "../../../explore/calls/follow-call.ts";
-import type { Position } from "./places.ts";
+import type { ScriptPosition } from "./places.ts";
 
 export interface WatchdogState {
   /** It grows when a call begins and when it ends, so it is odd during a call. */
@@ -36,21 +36,21 @@ async function untilEndless(): Promise<void> {
 }
 
 /** Steps out of functions until one does not return. It leaves the main thread paused. */
-async function findEndless(session: Session, post: Inspector["post"]): Promise<Position[]> {
+async function findEndless(session: Session, post: Inspector["post"]): Promise<ScriptPosition[]> {
   const urls = new Map<string, string>();
   session.on("Debugger.scriptParsed", ({ params }) => urls.set(params.scriptId, params.url));
-  const nextPause = (): Promise<Position[]> =>
+  const nextPause = (): Promise<ScriptPosition[]> =>
     new Promise((resolve) =>
       session.once("Debugger.paused", ({ params }) => resolve(params.callFrames.map(positionOf))),
     );
-  const positionOf = ({ functionLocation, location }: Debugger.CallFrame): Position => {
+  const positionOf = ({ functionLocation, location }: Debugger.CallFrame): ScriptPosition => {
     const { scriptId, lineNumber, columnNumber = 0 } = functionLocation ?? location;
     return { url: urls.get(scriptId) ?? "", line: lineNumber, column: columnNumber };
   };
   await post("Debugger.enable");
   let paused = nextPause();
   await postSafely({ post }, "Debugger.pause");
-  const outermost: Position[] = [];
+  const outermost: ScriptPosition[] = [];
   for (let steps = 0; steps < MAX_STEPS; steps++) {
     const stack = await paused;
     outermost.push(...stack.filter(({ url }) => url.startsWith("file:")).slice(-1));

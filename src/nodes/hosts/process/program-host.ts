@@ -3,7 +3,7 @@
 import { foreignExecutables } from "../../../model/foreign-code.ts";
 import { entry } from "../../../schema/plain/entry.ts";
 import { brokerAddress } from "../../../toolchain/processes/broker.ts";
-import type { Ending, Launch } from "../../../toolchain/processes/broker-process.ts";
+import type { Launch, ProcessExit } from "../../../toolchain/processes/broker-process.ts";
 import { RunningProgram } from "../../../toolchain/processes/running-program.ts";
 import { lostInParsing, parseExactly, printExactly } from "../exact-json.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
@@ -155,7 +155,7 @@ export class ProgramHost implements Host {
     return undefined;
   }
 
-  #ask(line: string, seconds: number): string | Ending | undefined {
+  #ask(line: string, seconds: number): string | ProcessExit | undefined {
     const unasked = this.#running!.read(0);
     if (typeof unasked === "string") this.#refuseLine(unasked, "follows its reply");
     if (unasked !== undefined) return unasked;

@@ -17,7 +17,7 @@ interface Shared {
   readonly lost: Set<string>;
 }
 
-export class Call {
+export class WasmCall {
   readonly values: Values;
   readonly effects: Effect[] = [];
   readonly fields: { [name: string]: Json } = {};
@@ -51,4 +51,4 @@ export class Call {
 }
 
 /** Functions that a module can import, by name. */
-export type Imports = { readonly [name: string]: (call: Call, ...values: number[]) => number | void };
+export type Imports = { readonly [name: string]: (call: WasmCall, ...values: number[]) => number | void };

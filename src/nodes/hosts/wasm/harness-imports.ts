@@ -4,7 +4,7 @@ import { Halt } from "../../../compiled/trap.ts";
 import { nearestTo } from "../../../schema/plain/suggestion.ts";
 import { lostInParsing, parseExactly } from "../exact-json.ts";
 import { type Effect, HostError, type Input, type Json, type Stored } from "../host.ts";
-import type { Call, Imports } from "./call.ts";
+import type { Imports, WasmCall } from "./call.ts";
 import { bytesValue, hasBytes, textValue } from "./values.ts";
 
 /** C converts an integer of 64 bits to a double without a word. */
@@ -94,7 +94,7 @@ export const HARNESS_IMPORTS: Imports = {
   },
 };
 
-function sending({ values }: Call, to: number, handle: number, text: number): Effect & { kind: "send" } {
+function sending({ values }: WasmCall, to: number, handle: number, text: number): Effect & { kind: "send" } {
   const message = values.get(handle);
   if (text === 0 && hasBytes(message))
     throw new HostError("the harness sends bytes without a text: give one that says what the message means");
@@ -104,17 +104,17 @@ function sending({ values }: Call, to: number, handle: number, text: number): Ef
 /** A handler with more effects is taken to loop. */
 const MAX_EFFECTS = 10_000;
 
-function cause({ input, effects }: Call, effect: Effect): void {
+function cause({ input, effects }: WasmCall, effect: Effect): void {
   if (input === undefined)
     throw new HostError(`the harness calls ${effect.kind} while it only describes the node`);
   if (effects.push(effect) > MAX_EFFECTS) throw new Halt("a loop without end");
 }
 
-function requireObserving({ input }: Call, what: string): void {
+function requireObserving({ input }: WasmCall, what: string): void {
   if (input !== undefined) throw new HostError(`the harness reports ${what} outside muchado_on_observe`);
 }
 
-function startOf({ input }: Call, doing: string): Input & { kind: "start" } {
+function startOf({ input }: WasmCall, doing: string): Input & { kind: "start" } {
   if (input?.kind === "start") return input;
   throw new HostError(
     `the harness ${doing} outside muchado_on_start: do it there, and keep the value in memory`,
@@ -122,12 +122,12 @@ function startOf({ input }: Call, doing: string): Input & { kind: "start" } {
 }
 
 /** What a node that starts has stored, also in this call. */
-function storedSoFar(call: Call): Stored {
+function storedSoFar(call: WasmCall): Stored {
   const writes = call.effects.flatMap((effect) => (effect.kind === "store" ? [effect.values] : []));
   return Object.fromEntries([startOf(call, "loads a key").stored, ...writes].flatMap(Object.entries));
 }
 
-function lookUp({ values }: Call, table: { readonly [key: string]: Json }, handle: number): number {
+function lookUp({ values }: WasmCall, table: { readonly [key: string]: Json }, handle: number): number {
   const key = values.text(handle);
   return Object.hasOwn(table, key) ? values.add(table[key]) : 0;
 }

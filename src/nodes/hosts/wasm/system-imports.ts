@@ -2,12 +2,12 @@
 
 import { Halt } from "../../../compiled/trap.ts";
 import { EPOCH } from "../epoch.ts";
-import type { Call, Imports } from "./call.ts";
+import type { Imports, WasmCall } from "./call.ts";
 
 const [SUCCESS, BAD_FILE] = [0, 8];
 const STDERR = 2;
 
-function noStrings(call: Call, count: number, size: number): number {
+function noStrings(call: WasmCall, count: number, size: number): number {
   for (const address of [count, size]) call.bytesAt(address, 4).fill(0);
   return SUCCESS;
 }
@@ -49,7 +49,7 @@ export const systemImport = (name: string): Imports[string] | undefined =>
   SYSTEM[name] ?? (name.startsWith("fd_") ? () => BAD_FILE : undefined);
 
 /** Each request draws its own bytes, and all other calls of a node draw the same. So no generator is part of its state. */
-function randomByte({ node, input }: Call, index: number): number {
+function randomByte({ node, input }: WasmCall, index: number): number {
   const request = input?.kind === "request" ? input.id : 0;
   let mixed = Math.imul(node + 1, 0x9e3779b1) + Math.imul(request, 0x2c1b3c6d) + index;
   for (const factor of [0x85ebca6b, 0xc2b2ae35]) mixed = Math.imul(mixed ^ (mixed >>> 15), factor);

@@ -2,7 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { type CType, isCNumber } from "../../../compiled/debug/c-type.ts";
-import type { DebugInfo, Variable } from "../../../compiled/debug/debug-info.ts";
+import type { DebugInfo, DebugVariable } from "../../../compiled/debug/debug-info.ts";
 import { entry } from "../../../schema/plain/entry.ts";
 import { defined, Omissions } from "./omissions.ts";
 
@@ -22,7 +22,7 @@ export class TypedMemory {
   readonly #omissions: Omissions;
   readonly #roots: readonly Part[];
   /** The allocator's variable that leads to the first block. */
-  readonly #heap: Variable | undefined;
+  readonly #heap: DebugVariable | undefined;
 
   /** @throws HostError if an omission matches nothing */
   constructor(debug: DebugInfo | undefined, omit: readonly string[]) {
@@ -77,7 +77,7 @@ export class TypedMemory {
   }
 
   /** A variable, or the fields in one of the pieces that the compiler has split it into. */
-  #partsOfVariable({ name, address, offset, size, type }: Variable): Part[] {
+  #partsOfVariable({ name, address, offset, size, type }: DebugVariable): Part[] {
     const whole = {
       path: name,
       address: address - offset,
@@ -178,7 +178,7 @@ function bytesOfTable(memory: DataView, table: number, room: number): number {
   return end - table;
 }
 
-function isHeadOfHeap({ name, type }: Variable): boolean {
+function isHeadOfHeap({ name, type }: DebugVariable): boolean {
   const pointer = name === "first" ? type() : undefined;
   const block = pointer?.kind === "other" ? pointer.target?.() : undefined;
   return block?.kind === "struct" && /\bmuchado-allocator\.c/.test(block.place ?? "");

@@ -6,7 +6,7 @@ import { EXPORTED } from "../../../compiled/wasm/instrument.ts";
 import type { Observation } from "../../../refine/observation.ts";
 import { type Effect, HostError, type Input } from "../host.ts";
 import { linesOfDump } from "../process/dump-lines.ts";
-import { Call, type ExternalState, type Imports } from "./call.ts";
+import { type ExternalState, type Imports, WasmCall } from "./call.ts";
 import { HARNESS_IMPORTS } from "./harness-imports.ts";
 import { type HeapWatcher, Sandbox, type Snapshot, type WasmFunction } from "./sandbox.ts";
 import { StalePointers } from "./stale-pointers.ts";
@@ -63,7 +63,7 @@ export class WasmNode {
   readonly #omit: readonly string[];
   readonly #stale = new StalePointers();
   #typed: TypedMemory | undefined;
-  #call!: Call;
+  #call!: WasmCall;
 
   /**
    * @param rounds how often the loops of one call may go round
@@ -195,10 +195,10 @@ export class WasmNode {
     return handler;
   }
 
-  #begin(state: Omit<WasmState, "digest">, input?: Input): Call {
+  #begin(state: Omit<WasmState, "digest">, input?: Input): WasmCall {
     this.#sandbox.restore(state.snapshot, this.#rounds);
     this.#stale.begin(this.#sandbox.memory, state.stale);
-    this.#call = new Call({ memory: () => this.#sandbox.memory, lost: this.lost }, state, input);
+    this.#call = new WasmCall({ memory: () => this.#sandbox.memory, lost: this.lost }, state, input);
     return this.#call;
   }
 

@@ -11,7 +11,7 @@ import { type AnyNode, type Class, type Function as FunctionNode, type Program, 
 import { type Insertion, insert, type MappedCode } from "../../../../model/bundling/insertions.ts";
 import { childrenOf } from "../../../../schema/plain/function-source.ts";
 import { PROBE, siteComment } from "./probe.ts";
-import { type Variable, type Variables, variablesIn } from "./scopes.ts";
+import { type ScopeVariable, type Variables, variablesIn } from "./scopes.ts";
 
 /**
  * The code with those insertions. Code that cannot be parsed stays as it is, and Node reports its mistake.
@@ -112,7 +112,7 @@ class Plan {
   }
 }
 
-function accessorOf({ name, isAssigned }: Variable): string {
+function accessorOf({ name, isAssigned }: ScopeVariable): string {
   const given = name === "$value" ? "$given" : "$value";
   return `[()=>${name}${isAssigned ? `,${given}=>${name}=${given}` : ""}]`;
 }

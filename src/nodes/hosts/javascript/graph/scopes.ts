@@ -5,16 +5,16 @@ import { entry } from "../../../../schema/plain/entry.ts";
 import { childrenOf, namesIn } from "../../../../schema/plain/function-source.ts";
 
 /** A declared name, `this`, `arguments` or `new.target`. */
-export interface Variable {
+export interface ScopeVariable {
   readonly name: string;
   isAssigned: boolean;
 }
 
 export interface Variables {
   /** What each function or class uses of the scopes around it, without the file's top level. */
-  readonly captures: ReadonlyMap<AnyNode, ReadonlySet<Variable>>;
+  readonly captures: ReadonlyMap<AnyNode, ReadonlySet<ScopeVariable>>;
   /** The variables of the top level that a function or class uses. */
-  readonly topLevel: ReadonlySet<Variable>;
+  readonly topLevel: ReadonlySet<ScopeVariable>;
 }
 
 interface Scope {
@@ -23,9 +23,9 @@ interface Scope {
   readonly closure: AnyNode | undefined;
   /** Whether `var` declares into it. */
   readonly holdsVars: boolean;
-  readonly variables: Map<string, Variable>;
+  readonly variables: Map<string, ScopeVariable>;
   /** The functions of its inner blocks. They are variables of this scope too, unless the code is strict. */
-  readonly hoisted: Map<string, Variable>;
+  readonly hoisted: Map<string, ScopeVariable>;
 }
 
 interface Use {
@@ -37,8 +37,8 @@ interface Use {
 export function variablesIn(program: Program): Variables {
   const uses = new Uses();
   uses.visit(program, scopeIn(undefined, { holdsVars: true }));
-  const captures = new Map<AnyNode, Set<Variable>>();
-  const topLevel = new Set<Variable>();
+  const captures = new Map<AnyNode, Set<ScopeVariable>>();
+  const topLevel = new Set<ScopeVariable>();
   for (const use of uses.found)
     for (const { variable, home, crossed } of meaningsOf(use)) {
       variable.isAssigned ||= use.isAssignment;
@@ -53,7 +53,7 @@ export function variablesIn(program: Program): Variables {
 function* meaningsOf({
   name,
   scope,
-}: Use): Generator<{ variable: Variable; home: Scope; crossed: AnyNode[] }> {
+}: Use): Generator<{ variable: ScopeVariable; home: Scope; crossed: AnyNode[] }> {
   const crossed: AnyNode[] = [];
   for (let home: Scope | undefined = scope; home !== undefined; home = home.outer) {
     const variable = home.variables.get(name) ?? home.hoisted.get(name);
