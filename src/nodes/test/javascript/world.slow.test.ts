@@ -75,6 +75,10 @@ describe("time", () => {
     expect(sent("arm", "armOverlong", "fire")).toEqual(["overlong"]);
   });
 
+  test("drops the fraction of a delay, as Node does", () => {
+    expect(sent("armFractions", "advance")).toEqual([0.5, 10.5, 10]);
+  });
+
   test("fires all timers that become due when it is advanced", () => {
     expect(sent("arm", "advance")).toEqual(["interval 10", "interval 20"]);
     expect(sent("arm", "advance", "advance")).toEqual([

@@ -59,8 +59,9 @@ function start(run: Run, delay: number | undefined, given: unknown[], repeats = 
   if (typeof run !== "function") throw new TypeError("the callback of a timer must be a function");
   if (typeof delay === "bigint") throw new TypeError("the delay of a timer must not be a bigint");
   const { clock } = current.world;
-  const asked = Math.max(repeats ? 1 : 0, Math.ceil(Number(delay)) || 0);
-  const milliseconds = asked > MAX_DELAY ? 1 : asked;
+  const asked = Number(delay) || 0;
+  const least = repeats || asked > 0 ? 1 : 0;
+  const milliseconds = asked > MAX_DELAY ? 1 : Math.max(least, Math.trunc(asked));
   return clock.schedule(new Timer(clock, { run, given, delay: milliseconds, repeats }));
 }
 
