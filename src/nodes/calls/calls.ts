@@ -6,11 +6,12 @@
  * another's call, and each can reach any local state by replaying the calls that first led to it.
  */
 
+import { unwatched } from "../../model/audit/built-ins/patch.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { DictionaryFull, type InternedType } from "../../schema/types/interned.ts";
 import { type Effect, type Host, HostError, type Json, type Stored, type TimerUses } from "../hosts/host.ts";
 import { checkedRun } from "./checked-run.ts";
-import { explain } from "./mismatch.ts";
+import { blameEarlierNode, explain } from "./mismatch.ts";
 import { areAlike, type NumberedOutcome, type Shown, shownBy } from "./outcome.ts";
 import type { Recall } from "./shared-calls.ts";
 import { TimerNames } from "./timer-names.ts";
@@ -131,9 +132,13 @@ export class Calls {
 
   /** The same, but a failure must come again in a new process: an earlier node may have caused it, as by a set-up that works once. */
   confirmAlone(history: readonly number[], call: RememberedCall): void {
-    const { host, locals } = this.nodes;
-    if (locals.decode(call.next)._host.failure !== undefined) host.endProcess?.();
+    const { host, locals, inputs } = this.nodes;
+    const { node, failure } = locals.decode(call.next)._host;
+    if (failure !== undefined) host.endProcess?.();
     this.confirm(history, call);
+    if (failure === undefined) return;
+    const given = [...history, call.input].map((input) => asInput(inputs.decode(input)));
+    if (unwatched(() => host.succeedsAlone?.(given))) throw blameEarlierNode(node, failure);
   }
 
   #downBefore(start: number): number {

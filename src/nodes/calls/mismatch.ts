@@ -44,6 +44,11 @@ export function explain(nodes: Runner, mismatch: Mismatch): HostError {
   );
 }
 
+export const blameEarlierNode = (node: number, failure: string): HostError =>
+  new HostError(
+    `${showOwner(node)} fails only if another node has started in its process: ${failure}. Does it use a variable that outlives the node?`,
+  );
+
 /** What the real node does with an input after a history that leads to `local`. */
 export function shownAfter(
   { host, count }: Runner,

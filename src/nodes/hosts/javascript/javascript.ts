@@ -63,6 +63,7 @@ export function javascript(file: string | URL, options: JavaScriptOptions = {}):
     isDeterministic: true,
     prepare: () => host.prepare(),
     endProcess: () => host.endProcess(),
+    succeedsAlone: (inputs) => host.succeedsAlone(inputs),
     describe(inputs, part = "dump") {
       const asked: Describing = { kind: "describe", part };
       const outcome = runOn(host, [...inputs, asked as never]);

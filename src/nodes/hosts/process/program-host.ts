@@ -97,6 +97,17 @@ export class ProgramHost implements Host {
     this.#running = undefined;
   }
 
+  succeedsAlone(inputs: readonly Input[]): boolean {
+    this.endProcess();
+    try {
+      this.#launch();
+      const heard = this.#ask(lineOf(inputs), this.#callSeconds);
+      return typeof heard === "string" && !("failure" in this.#parse(heard));
+    } finally {
+      this.endProcess();
+    }
+  }
+
   #call(inputs: readonly Input[]): Reply {
     const isNew = this.#running === undefined;
     const failedStart = isNew ? this.#start(inputs[0]!) : undefined;
@@ -129,12 +140,16 @@ export class ProgramHost implements Host {
     this.endProcess();
   }
 
-  /** Starts the program, and has it start a node twice: one that cannot do that is no harness. Returns a failure of that node. */
-  #start(first: Input): Reply | undefined {
+  #launch(): void {
     this.#built ??= this.#build();
     const { command, folder, needsSocket = false } = this.#built;
     const env = { ...process.env, ...this.#built.env, MUCHADO_CALL_SECONDS: String(this.#callSeconds) };
     this.#running = new RunningProgram({ command, folder, env, needsSocket });
+  }
+
+  /** Starts the program, and has it start a node twice: one that cannot do that is no harness. Returns a failure of that node. */
+  #start(first: Input): Reply | undefined {
+    this.#launch();
     const seconds = Math.max(START_SECONDS, this.#callSeconds);
     const warmUp = warmUpOf(first);
     let hasStartedNode = false;
@@ -142,7 +157,7 @@ export class ProgramHost implements Host {
       const heard = this.#ask(warmUp, seconds);
       if (heard === undefined) {
         const advice = "It must end each reply with a newline and flush stdout";
-        this.#refuse(`was silent for ${seconds} s${when}. ${advice}${tailOf(this.#running.kill())}`);
+        this.#refuse(`was silent for ${seconds} s${when}. ${advice}${tailOf(this.#running!.kill())}`);
       }
       if (typeof heard !== "string") this.#refuse(`${heard.how}${when}${tailOf(heard.stderr)}`);
       const reply = this.#parse(heard);

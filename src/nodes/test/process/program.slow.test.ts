@@ -13,6 +13,7 @@ import { type Host, HostError } from "../../hosts/host.ts";
 import { program } from "../../hosts/process/program.ts";
 import { buildOnce } from "../../hosts/process/toolchain.ts";
 import { nodeModel } from "../../node-model.ts";
+import { modelOf, TICKS } from "../fixtures/two-nodes.ts";
 import { firing, START } from "./fixtures/inputs.ts";
 
 const fixture = (name: string): string => fileURLToPath(new URL(`fixtures/${name}.js`, import.meta.url));
@@ -28,6 +29,27 @@ function isAlive(pid: number): boolean {
 }
 
 const expectGone = (ids: number[]) => expect.poll(() => ids.filter(isAlive), { timeout: 20_000 }).toEqual([]);
+
+describe("a timer that fails", () => {
+  const checkIf = (condition: string) => {
+    const source = `let starts = 0;
+      require("node:readline").createInterface(process.stdin).on("line", (line) => {
+        starts++;
+        const fails = JSON.parse(line).inputs.length > 1 && ${condition};
+        console.log(JSON.stringify(fails ? { failure: "a name is taken" } : { effects: [], observed: {} }));
+      });`;
+    return check(modelOf(program({ command: [process.execPath, "-e", source] }), TICKS));
+  };
+
+  test("in every process violates no-trap", async () => {
+    expect((await checkIf("true")).counterexample?.name).toBe("no-trap");
+  });
+
+  test("only after the start of another node is an error of the harness", async () => {
+    const { failure } = await checkIf("starts > 1");
+    expect(failure?.message).toMatch(/only if another node has started in its process: a name is taken/);
+  });
+});
 
 describe("a program", () => {
   const host = program({ command });
