@@ -18,3 +18,9 @@ export function unknownPropertyError({ properties }: Instance, asked: readonly s
   const suggestion = didYouMean(stray, known) ?? `its properties: ${known.join(", ") || "none"}`;
   return `has no property ${JSON.stringify(stray)}; ${suggestion}`;
 }
+
+/** For `explore` and `simulate`, whose callers may use one list of names for several models. */
+export function warnOfUnknownProperty(instance: Instance, asked: readonly string[]): void {
+  const error = unknownPropertyError(instance, asked);
+  if (error !== undefined) process.emitWarning(`a property is not checked: ${instance.model.name} ${error}`);
+}
