@@ -129,7 +129,7 @@ export class Frontier {
   /** Learns how the search of a turn has ended. */
   settle(turn: Turn, report: Report): void {
     const { choice, isProbe } = turn;
-    if (report.ending === "complete" || report.ending === "vacuous")
+    if ((report.ending === "complete" || report.ending === "vacuous") && !report.isReduced)
       this.#largest = [...this.#largest.filter((other) => !covers(this.#axes, choice, other)), choice];
     if (isProbe) {
       this.#probeSeconds += report.seconds - turn.seconds;

@@ -16,6 +16,9 @@ interface Probe {
 /** How much odder a probe is than the one that it adds to, if that has ended and if it was cut. */
 const [STEP_AFTER_END, STEP_AFTER_CUT] = [1.5, 3];
 
+/** A probe that lowers other sizes gets further in its time. */
+const LOWERED_ODDNESS = 0.5;
+
 /** How far one bound is raised alone. Two more nodes make a larger quorum, with a larger minority. */
 const LEAP = 2;
 
@@ -64,16 +67,19 @@ export class Probes {
     this.#waiting.add(probe);
   }
 
-  /** Offers one more of each size, of each two, and of all. Faults would multiply the states, so they come later. */
+  /**
+   * Offers one more of each size, of each two, and of all: first with the other sizes at their least, then at their usual values.
+   * Faults would multiply the states, so they come last.
+   */
   #offerLargerSizes(usual: Choice): void {
     const sizes = this.#axes.filter(({ kind, usual, max }) => kind === "size" && usual < max);
     const pairs = sizes.flatMap((one, i) => sizes.slice(i + 1).map((other) => [one, other]));
     for (const raised of [...sizes.map((one) => [one]), ...pairs, sizes]) {
       const larger = this.#axes.map((axis, i) => usual[i]! + Number(raised.includes(axis)));
-      this.#offer(
-        this.#axes.map(({ isFault, min }, i) => (isFault ? min : larger[i]!)),
-        1,
-      );
+      const lowering = (lowered: readonly Axis[]): Choice =>
+        this.#axes.map((axis, i) => (axis.isFault || lowered.includes(axis) ? axis.min : larger[i]!));
+      this.#offer(lowering([]), 1);
+      this.#offer(lowering(sizes.filter((size) => !raised.includes(size))), LOWERED_ODDNESS);
       this.#offer(larger, STEP_AFTER_CUT * Math.max(1, raised.length));
     }
   }

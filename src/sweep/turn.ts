@@ -18,6 +18,12 @@ export interface Report extends Cost {
   readonly happened?: readonly string[];
   /** Whether it is vacuous only for the lack of others. */
   readonly lacksOnlyActions?: boolean;
+  /** Whether a scout has relied on a symmetry that only samples have shown. Such a search covers nothing. */
+  readonly isReduced?: boolean;
 }
 
 export const MIN_SHARE_SECONDS = 2;
+
+/** Whether an earlier search of a turn's choice makes the turn needless. */
+export const answers = ({ ending, seconds, isReduced }: Report, turn: Turn): boolean =>
+  (ending !== "cut" || seconds >= turn.seconds) && (!isReduced || turn.isProbe === true);

@@ -35,8 +35,11 @@ export interface PlannedRun extends Plan {
 export interface SweepPlan extends Pick<Sweeping, "folder"> {
   readonly axes: readonly Axis[];
   /** @throws UsageError if the model refuses the choice */
-  planAt(choice: Choice, command?: "check" | "simulate"): PlannedRun;
+  planAt(choice: Choice, purpose?: SweepPurpose): PlannedRun;
 }
+
+/** A `check` has the user's reductions, and a `reduced` one has all that pay. */
+export type SweepPurpose = "check" | "reduced" | "simulate";
 
 /** @throws UsageError for an unknown target, bound, fault or property. */
 export async function planRuns(
@@ -133,8 +136,9 @@ function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping
   const options = { ...given, sweeping: undefined, limits: { typed: [] } };
   const usual = planRun(target, { ...options, ...firstValues(target.model, sweeping), reductions: [] });
   const axes = axesOf(usual.instance, sweeping);
-  const planAt: SweepPlan["planAt"] = (choice, command = "check") => {
-    const reductions = command === "check" ? options.reductions : [];
+  const planAt: SweepPlan["planAt"] = (choice, purpose = "check") => {
+    const reductions = ({ check: options.reductions, reduced: ["all"], simulate: [] } as const)[purpose];
+    const command = purpose === "simulate" ? purpose : "check";
     return planReduced(target, { ...options, ...assignmentsOf(axes, choice), reductions }, command, []);
   };
   const repeat = ["muchado sweep", shellWord(target.name), ...sweepWords(sweeping), ...optionWords(given)];

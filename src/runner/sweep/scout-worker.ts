@@ -1,6 +1,8 @@
 /** A thread that scouts one choice of bounds after another. It keeps a library's harness running, and remembers its calls. */
 
 import { type Exploration, explore } from "../../explore/explore.ts";
+import { countPermutations } from "../../explore/reduce/permutations.ts";
+import type { IdGroup } from "../../explore/reduce/symmetry.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { prepareLibraries } from "../../model/audit/audit.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
@@ -15,6 +17,7 @@ import type { Usage } from "../../sweep/axes.ts";
 import type { Report } from "../../sweep/turn.ts";
 import { judge } from "../../verdict/judge.ts";
 import { missing } from "../../verdict/vacuity.ts";
+import { allowedReducers } from "../plan/reductions.ts";
 import { releaseMemory } from "../process/release-memory.ts";
 
 export interface ScoutTask {
@@ -24,6 +27,8 @@ export interface ScoutTask {
   readonly properties: readonly string[];
   readonly seconds: number;
   readonly maxBytes: number;
+  /** Lets a search use symmetry, if the model seems to have enough of it. */
+  readonly mayReduce?: boolean;
   /** Asks for random runs in place of a search. */
   readonly random?: RandomRuns;
 }
@@ -42,12 +47,16 @@ export interface Suspect {
   readonly ending: "suspect";
   /** That of a library's violating run. */
   readonly usage?: Usage;
+  readonly isReduced?: boolean;
 }
 
 /** How much memory finished turns may keep. With a library's calls on the heap, a collection takes longer than most turns. */
 const MAX_LEFT_BYTES = 2 ** 28;
 /** The garbage that a turn leaves, besides its states. */
 const BYTES_PER_SECOND = 2 ** 22;
+
+/** With fewer permutations, symmetry costs as much as it saves. */
+const MIN_PERMUTATIONS = 6;
 
 let leftBytes = 0;
 
@@ -93,22 +102,30 @@ async function search(task: ScoutTask): Promise<Report | Suspect> {
   blackBoxOf(instance)?.dropIgnored();
   const start = performance.now();
   const until = start + 1000 * task.seconds;
-  const exploration = explore(instance, { properties, maxBytes, until, auditWork: 0 });
+  const groups = task.mayReduce ? payingSymmetry(instance, properties) : [];
+  const isReduced = groups.length > 0;
+  const untested = { auditWork: 0, trustsSymmetry: true };
+  const exploration = explore(instance, { properties, groups, maxBytes, until, ...untested });
   leftBytes += exploration.bytes;
   const report = (ending: Report["ending"]): Report => {
-    return { ending, states: exploration.states, seconds: (performance.now() - start) / 1000 };
+    return { ending, states: exploration.states, seconds: (performance.now() - start) / 1000, isReduced };
   };
   if (exploration.ending === "violation" || exploration.ending === "fault")
-    return suspectIn(instance, exploration);
+    return { ...suspectIn(instance, exploration), isReduced };
   if (exploration.ending !== "complete") return report("cut");
   const run = judge(instance, exploration, { target: "", repeat: "", workers: 1, seconds: 0, properties });
-  if (run.verdict === "violated" || run.failure !== null) return { ending: "suspect" };
+  if (run.verdict === "violated" || run.failure !== null) return { ending: "suspect", isReduced };
   const counts = { ...run.coverage.actions, ...run.coverage.faults };
   const happened = Object.keys(counts).filter((name) => counts[name]! > 0);
   if (run.vacuous.length === 0) return { ...report("complete"), happened };
   const ofActions = Object.keys(counts).flatMap((name) => [missing.action(name), missing.fault(name)]);
   const lacksOnlyActions = run.vacuous.every((lack) => ofActions.includes(lack));
   return { ...report("vacuous"), happened, lacksOnlyActions };
+}
+
+function payingSymmetry(instance: Instance, properties: readonly string[]): readonly IdGroup[] {
+  const { groups } = allowedReducers(instance, properties, ["symmetry"]);
+  return countPermutations(groups) >= MIN_PERMUTATIONS ? groups : [];
 }
 
 function suspectIn(instance: Instance, { violations: [first] }: Exploration): Suspect {

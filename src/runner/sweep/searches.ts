@@ -51,10 +51,10 @@ export class Searches {
   /** A choice needs a check if it is suspect, or if the scout has broken or hung. */
   async scout(
     plan: PlannedRun,
-    seconds: number,
+    asked: Pick<ScoutTask, "seconds" | "mayReduce">,
     signal: AbortSignal,
   ): Promise<Report | Suspect | { readonly ending: "broken" }> {
-    const report = await this.#ask<Report | Suspect>(plan, { seconds }, signal);
+    const report = await this.#ask<Report | Suspect>(plan, asked, signal);
     return report ?? (signal.aborted ? { ending: "cut", states: 0, seconds: 0 } : { ending: "broken" });
   }
 
@@ -82,7 +82,7 @@ export class Searches {
   /** `undefined` if the scout has broken, hung or been stopped. */
   async #ask<Answer>(
     plan: PlannedRun,
-    asked: Pick<ScoutTask, "seconds" | "random">,
+    asked: Pick<ScoutTask, "seconds" | "mayReduce" | "random">,
     signal: AbortSignal,
   ): Promise<Answer | undefined> {
     const { seconds } = asked;

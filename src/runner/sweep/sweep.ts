@@ -21,12 +21,12 @@ import { Frontier } from "../../sweep/frontier.ts";
 import { randomTurns } from "../../sweep/random-choices.ts";
 import { spotChecks } from "../../sweep/spot-checks.ts";
 import { hasSurveys, Surveys, withoutIdle } from "../../sweep/surveys.ts";
-import { MIN_SHARE_SECONDS, type Report, type Turn } from "../../sweep/turn.ts";
+import { answers, MIN_SHARE_SECONDS, type Report, type Turn } from "../../sweep/turn.ts";
 import { brokerAddress } from "../../toolchain/processes/broker.ts";
 import { blankRun, type Circumstances } from "../../verdict/blank-run.ts";
 import { brokenRun } from "../../verdict/broken-run.ts";
 import { holdsFully, type Run } from "../../verdict/run.ts";
-import type { PlannedRun, SweepPlan } from "../plan/plan.ts";
+import type { PlannedRun, SweepPlan, SweepPurpose } from "../plan/plan.ts";
 import { fixedValues } from "../plan/sweep-plan.ts";
 import { nextTurn } from "../process/next-turn.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
@@ -44,6 +44,8 @@ const MIN_WORTH = 1 / 20;
 const FITTED_SECONDS = 4;
 /** With a longer share, a model gets a check at once. That is then as quick as a scout, and quicker with reductions. */
 const MAX_SCOUT_SECONDS = 8;
+/** A false symmetry can feign a violation, so the check of such a find has a limit: this many times the time of a further scout. */
+const REDUCED_PATIENCE = 10;
 /** A model that fails at so many choices, and holds at none, is taken to be wrong at all. */
 const MAX_FAILURES = 5;
 /** A library's harness is tested with thousands of further calls. */
@@ -59,6 +61,15 @@ export async function sweep(plan: PlannedRun, settings: RunSettings, resources: 
   const kept = folder === undefined ? undefined : await KeptResults.open(folder, plan);
   return new Sweeper(plan, { settings, resources, kept }).run();
 }
+
+/** A probe that was cut before tries symmetry, unless the user has chosen reductions, or foreign code keeps the ids. */
+const triesSymmetry = ({ instance, reductions, isChosen }: PlannedRun, { isProbe, seconds }: Turn): boolean =>
+  isProbe === true &&
+  seconds > MIN_SHARE_SECONDS &&
+  reductions.length === 0 &&
+  !isChosen &&
+  blackBoxOf(instance) === undefined &&
+  foreignCodeIn(instance.root).length === 0;
 
 interface Means {
   readonly settings: RunSettings;
@@ -191,11 +202,12 @@ class Sweeper {
     if (plan === undefined) return { ending: "refused", states: 0, seconds: 0 };
     const entry = await this.#means.kept?.entryFor(plan);
     const earlier = entry?.result;
-    const isKnown = earlier !== undefined && (earlier.ending !== "cut" || earlier.seconds >= turn.seconds);
+    const isKnown = earlier !== undefined && answers(earlier, turn);
     const result = isKnown ? earlier : await this.#search(plan, turn);
     if (result.ending === "complete" || result.ending === "vacuous") this.#searched.add(turn.choice.join());
     if (result.row !== undefined) this.#table.add(turn.choice, result.row);
-    else if (result.ending === "complete" && !result.isChecked) this.#table.addScouted(turn.choice, result);
+    else if (result.ending === "complete" && !result.isChecked && !result.isReduced)
+      this.#table.addScouted(turn.choice, result);
     if (!isKnown) this.#keep(entry, result);
     return result;
   }
@@ -232,7 +244,7 @@ class Sweeper {
   async #isSuspect(choice: Choice, seconds: number): Promise<boolean> {
     const plan = this.#ending.aborted ? undefined : this.#planAt(choice);
     return (
-      plan !== undefined && (await this.#searches.scout(plan, seconds, this.#ending)).ending === "suspect"
+      plan !== undefined && (await this.#searches.scout(plan, { seconds }, this.#ending)).ending === "suspect"
     );
   }
 
@@ -259,15 +271,15 @@ class Sweeper {
   }
 
   /** `undefined` if the model refuses these bounds. */
-  #planAt(choice: Choice, command?: "simulate"): PlannedRun | undefined {
+  #planAt(choice: Choice, purpose?: SweepPurpose): PlannedRun | undefined {
     try {
       // It may build a harness, which takes minutes.
-      return this.#shares.excluding(() => this.#sweep.planAt(choice, command));
+      return this.#shares.excluding(() => this.#sweep.planAt(choice, purpose));
     } catch (error) {
       // A harness that cannot be built is no refusal.
       if (!(error instanceof UsageError) || error instanceof ProgramError) throw error;
       // Few models are made for the bounds of random runs.
-      if (command === "simulate") return undefined;
+      if (purpose === "simulate") return undefined;
       const isMistake = error.cause instanceof TypeError || error.cause instanceof ReferenceError;
       if (isMistake) {
         const broken = brokenRun(this.#plan.instance, error.message, undefined, this.#circumstances());
@@ -277,18 +289,23 @@ class Sweeper {
     }
   }
 
-  async #search(plan: PlannedRun, { choice, seconds }: Turn): Promise<Result> {
-    if (blackBoxOf(plan.instance) === undefined && seconds > MAX_SCOUT_SECONDS)
+  async #search(plan: PlannedRun, turn: Turn): Promise<Result> {
+    const { choice, seconds } = turn;
+    const mayReduce = triesSymmetry(plan, turn);
+    if (blackBoxOf(plan.instance) === undefined && seconds > MAX_SCOUT_SECONDS && !mayReduce)
       return this.#check(plan, seconds, this.#ending);
     const start = this.#seconds;
-    const report = await this.#searches.scout(plan, seconds, this.#ending);
+    const report = await this.#searches.scout(plan, { seconds, mayReduce }, this.#ending);
     // The check has the time to find an endless step.
     if (report.ending === "broken")
       return this.#check(plan, seconds + 2 * this.#means.settings.stepSeconds, this.#cancel);
     if (report.ending !== "suspect") return { ...report, isChecked: false };
     const patience = Math.max(MIN_SHARE_SECONDS, 2 * (this.#seconds - start));
     this.#suspects++;
-    return this.#checkSuspect(choice, patience, report.usage).finally(() => this.#suspects--);
+    const checked = report.isReduced
+      ? this.#check(this.#planAt(choice, "reduced") ?? plan, REDUCED_PATIENCE * patience, this.#cancel)
+      : this.#checkSuspect(choice, patience, report.usage);
+    return checked.finally(() => this.#suspects--);
   }
 
   /**

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Axis, type Choice, covers } from "../axes.ts";
 import { Frontier } from "../frontier.ts";
-import type { Report } from "../turn.ts";
+import { answers, type Report } from "../turn.ts";
 
 const axis = (kind: Axis["kind"], min: number, max: number, usual: number): Axis => {
   return { name: kind, isFault: false, kind, min, max, usual };
@@ -106,6 +106,28 @@ test("without budgets, probes raise two sizes at once, and leave out faults", ()
   const states = (choice: Choice): number => choice.reduce((product, value) => product * 10 ** value, 1);
   const { seconds } = order(axes, states, (choice) => choice.join() === "3,3,2,0");
   expect(seconds).toBeLessThan(states([3, 3, 2, 0]) / 1000 / 1000);
+});
+
+test("a probe that raises two sizes lowers the third", () => {
+  const axes = [3, 2, 2].map((usual) => axis("size", 1, 9, usual));
+  const states = (choice: Choice): number => choice.reduce((product, value) => product * 10 ** value, 1);
+  const { seconds } = order(axes, states, (choice) => choice.join() === "4,3,1");
+  expect(seconds).toBeLessThan(states([4, 3, 1]) / 1000 / 1000);
+});
+
+test("a probe that has relied on symmetry spares no other search", () => {
+  const frontier = new Frontier([axis("budget", 0, 3, 1)]);
+  const report: Report = { ending: "complete", states: 10, seconds: 1, isReduced: true };
+  const searched: number[] = [];
+  for (let turn = frontier.next(); turn !== undefined; turn = frontier.next()) {
+    if (!turn.isProbe) searched.push(turn.choice[0]!);
+    frontier.settle(turn, turn.isProbe ? report : { ...report, seconds: 100, isReduced: false });
+  }
+  expect(searched).toContain(3);
+  expect([true, false].map((isProbe) => answers(report, { choice: [3], seconds: 2, isProbe }))).toEqual([
+    true,
+    false,
+  ]);
 });
 
 test.for([

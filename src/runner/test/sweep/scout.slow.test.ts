@@ -1,0 +1,25 @@
+import { expect, test } from "vitest";
+import scout from "../../sweep/scout-worker.ts";
+
+const module = new URL("../../../explore/test/fixtures/crowd.js", import.meta.url).href;
+
+const scouted = (bounds: { counters: number; bad?: number }, mayReduce: boolean) =>
+  scout({
+    reference: { module, export: "default" },
+    bounds,
+    faults: {},
+    properties: ["fewer"],
+    seconds: 600,
+    maxBytes: 2 ** 26,
+    mayReduce,
+  });
+
+test("a scout uses symmetry only if it may, and if that pays", async () => {
+  expect(await scouted({ counters: 3 }, false)).toMatchObject({ states: 1000, isReduced: false });
+  expect(await scouted({ counters: 3 }, true)).toMatchObject({ states: 220, isReduced: true });
+  expect(await scouted({ counters: 2 }, true)).toMatchObject({ states: 100, isReduced: false });
+});
+
+test("a scout says that its find rests on symmetry", async () => {
+  expect(await scouted({ counters: 3, bad: 20 }, true)).toEqual({ ending: "suspect", isReduced: true });
+});
