@@ -94,6 +94,9 @@ export interface RunFacts {
   readonly off: readonly string[];
 }
 
+const when = (applies: boolean | undefined, ...assumptions: string[]): string[] =>
+  applies ? assumptions : [];
+
 /** What the search assumes whatever its host, and whatever the nodes do. */
 function assumptionsOf({ host, count, settings }: Nodes, world: ClusterRules, given: RunFacts): string[] {
   const { canSendsFail, recovery, read, own, hasUntoldBounds } = given;
@@ -101,20 +104,20 @@ function assumptionsOf({ host, count, settings }: Nodes, world: ClusterRules, gi
   const seesProgress = Object.values(own).some(isOfProgress);
   const seesRequests = [...read].some((name) => name !== "nodes");
   return [
-    ...(host.isDeterministic ? [] : [SAME_TWICE]),
+    ...when(!host.isDeterministic, SAME_TWICE),
     OBSERVED_BETWEEN_CALLS,
     ...OF_NETWORK[world.network],
-    ...(world.canCrash ? [STORES_LAST] : []),
-    ...(world.script.length > 0 && world.network === "messages" ? [REPEATED_UNTIL_QUIET] : []),
-    ...(seesSteps ? [STEPS_AS_TAKEN] : []),
-    ...(world.queues.length > 0 ? [JOBS_IN_ORDER] : []),
-    ...(canSendsFail ? [LATEST_SEND_FAILS] : []),
-    ...(canSendsFail && world.network === "channels" ? [FAILED_SEND_ARRIVES] : []),
+    ...when(world.canCrash, STORES_LAST),
+    ...when(world.script.length > 0 && world.network === "messages", REPEATED_UNTIL_QUIET),
+    ...when(seesSteps, STEPS_AS_TAKEN),
+    ...when(world.queues.length > 0, JOBS_IN_ORDER),
+    ...when(canSendsFail, LATEST_SEND_FAILS),
+    ...when(canSendsFail && world.network === "channels", FAILED_SEND_ARRIVES),
     ...(recovery ? [recoveryAssumption(recovery)] : []),
-    ...(world.requests.length > 0 ? [REQUESTS_IN_ORDER] : []),
-    ...(seesProgress ? [ALL_GOES_ON] : []),
-    ...(seesProgress && world.canCrash ? [SHOWN_BEFORE_CRASH] : []),
-    ...(seesProgress && world.network === "messages" ? [REPEATED_FOR_EVER] : []),
+    ...when(world.requests.length > 0, REQUESTS_IN_ORDER),
+    ...when(seesProgress, ALL_GOES_ON),
+    ...when(seesProgress && world.canCrash, SHOWN_BEFORE_CRASH),
+    ...when(seesProgress && world.network === "messages", REPEATED_FOR_EVER),
     ...settingsAssumptions(Object.keys(Object(settings)), hasUntoldBounds),
     ...misprintedIn([settings, world.requests]).map(
       (digits) => `a number in the settings or requests may be read as ${digits}`,
@@ -123,12 +126,12 @@ function assumptionsOf({ host, count, settings }: Nodes, world: ClusterRules, gi
       (lost) => `it does not matter that JSON leaves ${lost} out of the settings and requests`,
     ),
     ...quorumAssumptions(world, count),
-    ...(world.reaccepts ? [REACCEPTS] : []),
-    ...(read.has(ANY_FIELD) || read.has("nodes") ? [NODES_AS_SHOWN] : []),
-    ...(read.size > 0 ? [STARTS_AT_ONCE, READ_AS_WRITTEN] : []),
-    ...(seesRequests && world.requests.length > 0 ? [FIRST_RESULTS] : []),
-    ...(read.has(ANY_FIELD) && !world.isEveryMessageDue ? [NETWORK_UNREAD] : []),
-    ...(read.has(ANY_FIELD) && !world.isEveryStepCounted ? [COUNTS_UNREAD] : []),
+    ...when(world.reaccepts, REACCEPTS),
+    ...when(read.has(ANY_FIELD) || read.has("nodes"), NODES_AS_SHOWN),
+    ...when(read.size > 0, STARTS_AT_ONCE, READ_AS_WRITTEN),
+    ...when(seesRequests && world.requests.length > 0, FIRST_RESULTS),
+    ...when(read.has(ANY_FIELD) && !world.isEveryMessageDue, NETWORK_UNREAD),
+    ...when(read.has(ANY_FIELD) && !world.isEveryStepCounted, COUNTS_UNREAD),
   ];
 }
 

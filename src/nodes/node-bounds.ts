@@ -44,7 +44,7 @@ const [MAX_NODES, MAX_TIMERS, MAX_BUDGET] = [16, 16, 255];
 
 /** @throws TypeError */
 export function checkOptions(options: NodeOptions): void {
-  const { name, host, timers = {}, faults = {}, network = "bags", without = [], bounds = {} } = options;
+  const { name, host, faults = {}, network = "bags", without = [] } = options;
   const refuse = (what: string): never => {
     throw new TypeError(`${name}: ${what}`);
   };
@@ -72,28 +72,34 @@ export function checkOptions(options: NodeOptions): void {
     refuse(
       "the network `messages` keeps every message for good, so any may come twice or late: leave out duplicate and lose",
     );
+  checkTimers(options, refuse);
+  checkScript(options, refuse);
+  for (const [bound, { default: value, min, max }] of Object.entries(boundsOf(options)))
+    if (!Number.isInteger(value) || value < min || value > max)
+      refuse(`${bound} is ${show(value)}: write a whole number in ${min}..${max}`);
+}
+
+type Refuse = (what: string) => never;
+
+function checkTimers({ timers = {}, bounds = {}, sendFailed }: NodeOptions, refuse: Refuse): void {
   const form = Array.isArray(timers) ? "list" : typeof timers;
   if (form !== "object") refuse(`timers is a ${form}: give each timer its budget, as in { election: 2 }`);
   if (Object.keys(timers).length > MAX_TIMERS) refuse(`it has more than ${MAX_TIMERS} timers`);
   for (const timer of Object.keys(timers)) {
     if (!NAME.test(timer)) refuse(`the timer ${show(timer)} needs a name of letters, digits and _`);
-    if (
-      TAKEN.includes(timer) ||
-      timer in bounds ||
-      (timer === "sendFailed" && options.sendFailed !== undefined)
-    )
+    if (TAKEN.includes(timer) || timer in bounds || (timer === "sendFailed" && sendFailed !== undefined))
       refuse(`the name of the timer ${timer} is taken: rename it`);
   }
+}
+
+function checkScript(options: NodeOptions, refuse: Refuse): void {
   const isLine = (line: Script[number]): boolean =>
     Array.isArray(line) &&
-    [...Object.keys(timers), "request"].includes(line[0]) &&
+    [...Object.keys(options.timers ?? {}), "request"].includes(line[0]) &&
     Number.isInteger(line[1]) &&
     line[1] >= 0;
   if (!Array.isArray(scriptOf(options)) || !scriptOf(options).every(isLine))
     refuse('script must list timers or "request", each with a node, as in [["election", 0]]');
-  for (const [bound, { default: value, min, max }] of Object.entries(boundsOf(options)))
-    if (!Number.isInteger(value) || value < min || value > max)
-      refuse(`${bound} is ${show(value)}: write a whole number in ${min}..${max}`);
 }
 
 /** The bounds that leave out runs, so that a search reaches deeper states. No node sees them. */

@@ -31,15 +31,7 @@ const CLEAR = "\x1b[2J\x1b[3J\x1b[H";
 
 /** Checks until it is interrupted.  @returns the exit code.  @throws UsageError if there is nothing to watch */
 export async function watch(options: CheckOptions, typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
-  const other = ["json", "out", "html", "checkpoint", "resume", "queue"].find(
-    (option) => typed.has(option) || typed.value(option) !== undefined,
-  );
-  if (other !== undefined)
-    throw new UsageError(`--watch prints one answer after another: leave out --${other}`);
-  const files = new Map(options.targets.map((target) => [target, modelFileOf(target)]));
-  const [named] = [...files].find(([, file]) => file === undefined) ?? [];
-  if (named !== undefined || files.size === 0)
-    throw new UsageError(`--watch needs model files${named === undefined ? "" : `, and ${named} is none`}`);
+  const files = watchedFiles(options, typed);
   const { signal } = watchForInterrupts();
   const sources = new SourceWatcher([...files.keys()], (name) => {
     const file = files.get(name)!;
@@ -76,6 +68,20 @@ export async function watch(options: CheckOptions, typed: Typed, loadCatalog: Lo
   }
   sources.close();
   return INTERRUPTED;
+}
+
+/** The file of each target.  @throws UsageError */
+function watchedFiles(options: CheckOptions, typed: Typed): ReadonlyMap<string, string | undefined> {
+  const other = ["json", "out", "html", "checkpoint", "resume", "queue"].find(
+    (option) => typed.has(option) || typed.value(option) !== undefined,
+  );
+  if (other !== undefined)
+    throw new UsageError(`--watch prints one answer after another: leave out --${other}`);
+  const files = new Map(options.targets.map((target) => [target, modelFileOf(target)]));
+  const [named] = [...files].find(([, file]) => file === undefined) ?? [];
+  if (named !== undefined || files.size === 0)
+    throw new UsageError(`--watch needs model files${named === undefined ? "" : `, and ${named} is none`}`);
+  return files;
 }
 
 type Search = (plan: PlannedRun) => Promise<Run>;

@@ -40,38 +40,38 @@ export function collectNames(program: Program): { names: Names; errors: Language
     members: new Map<string, Enumeration>(),
   };
   const spaces = { types: new Map<string, Name>(), values: new Map<string, Name>() };
-  const isNew = (name: Name, space: Map<string, Name>): boolean => {
+  const declare = <T>(name: Name, space: Map<string, Name>, meanings: Map<string, T>, meaning: T): void => {
     const first = space.get(name.text);
     if (first === undefined) {
       space.set(name.text, name);
-      return true;
+      meanings.set(name.text, meaning);
+      return;
     }
     const message = `\`${name.text}\` is declared twice`;
     const file = fileAt(program, first.span);
     const where = file === fileAt(program, name.span) ? "" : ` of ${file}`;
     errors.push(errorAt(program, name.span, message, `the first is in line ${first.span.line}${where}`));
-    return false;
   };
   for (const declaration of program.declarations) {
     const { name } = declaration;
     switch (declaration.kind) {
       case "ado":
-        if (isNew(name, spaces.types)) names.ados.set(name.text, declaration);
+        declare(name, spaces.types, names.ados, declaration);
         break;
       case "dapp":
-        if (isNew(name, spaces.types)) names.dapps.set(name.text, declaration);
+        declare(name, spaces.types, names.dapps, declaration);
         break;
       case "record-type":
-        if (isNew(name, spaces.types)) names.records.set(name.text, declaration);
+        declare(name, spaces.types, names.records, declaration);
         break;
       case "enumeration":
-        if (isNew(name, spaces.types)) names.enumerations.set(name.text, declaration);
+        declare(name, spaces.types, names.enumerations, declaration);
         for (const member of declaration.members) {
-          if (isNew(member, spaces.values)) names.members.set(member.text, declaration);
+          declare(member, spaces.values, names.members, declaration);
         }
         break;
       case "constant":
-        if (isNew(name, spaces.values)) names.constants.set(name.text, declaration);
+        declare(name, spaces.values, names.constants, declaration);
         break;
       case "theorem":
         if (names.theorems.has(name.text)) {

@@ -61,39 +61,48 @@ export async function planSuite(file: ConfigFile, loadCatalog: LoadCatalog): Pro
   const { config, place } = file;
   await locating(place(["budget"]), () => bytesOf(config.budget?.memory));
   await locating(place(["runBudget"]), () => bytesOf(config.runBudget?.memory));
-  const runs: SuiteRun[] = [];
-  for (const [i, configured] of (config.runs ?? []).entries()) {
-    runs.push(...(await locating(place(["runs", i]), () => planConfigured(configured, file, loadCatalog))));
-  }
-  for (const [i, proof] of (config.proofs ?? []).entries())
-    runs.push(...(await locating(place(["proofs", i]), () => planProof(proof, file, loadCatalog))));
-  for (const [i, sweep] of (config.sweeps ?? []).entries())
-    runs.push(...(await locating(place(["sweeps", i]), () => planSweep(sweep, file, loadCatalog))));
-  const logs: PlannedLog[] = [];
-  for (const [i, log] of (config.logs ?? []).entries()) {
-    const surroundings = { folder: file.folder, loadCatalog, runBudget: config.runBudget ?? {} };
-    logs.push(...(await locating(place(["logs", i]), () => planConfiguredLogs(log, surroundings))));
-  }
-  if ((config.runs ?? config.proofs ?? config.sweeps ?? config.logs) === undefined) {
-    for (const target of await pinnedSuite(loadCatalog)) {
-      if (target.pinned?.isOnlyChecked) continue;
-      const demands: GateRequirements = { ...(config.coverage !== undefined && { floor: config.coverage }) };
-      const budget = config.runBudget ?? {};
-      runs.push({ plan: planRun(target, optionsOf({}, budget)), demands, budget, certifiedAs: target.name });
-    }
-  }
-  const mutants: SuiteMutant[] = [];
-  const wanted = config.mutants ?? [];
-  if (wanted === true)
-    mutants.push(...planAll(chosenMutants(await loadCatalog(), []), config.runBudget ?? {}));
-  else {
-    for (const [i, mutant] of wanted.entries()) {
-      const configured = typeof mutant === "string" ? { target: mutant } : mutant;
-      const where = place(["mutants", i]);
-      mutants.push(...(await locating(where, () => planMutant(configured, file, loadCatalog))));
-    }
-  }
+  const planEach = async <Entry, Planned>(
+    key: string,
+    entries: readonly Entry[] | undefined,
+    plan: (entry: Entry) => Promise<readonly Planned[]>,
+  ): Promise<Planned[]> => {
+    const planned: Planned[] = [];
+    for (const [i, entry] of (entries ?? []).entries())
+      planned.push(...(await locating(place([key, i]), () => plan(entry))));
+    return planned;
+  };
+  const runBudget = config.runBudget ?? {};
+  const runs = [
+    ...(await planEach("runs", config.runs, (run) => planConfigured(run, file, loadCatalog))),
+    ...(await planEach("proofs", config.proofs, (proof) => planProof(proof, file, loadCatalog))),
+    ...(await planEach("sweeps", config.sweeps, (sweep) => planSweep(sweep, file, loadCatalog))),
+  ];
+  const logs = await planEach("logs", config.logs, (log) =>
+    planConfiguredLogs(log, { folder: file.folder, loadCatalog, runBudget }),
+  );
+  if ((config.runs ?? config.proofs ?? config.sweeps ?? config.logs) === undefined)
+    runs.push(...(await planPinned(file, loadCatalog)));
+  const mutants =
+    config.mutants === true
+      ? planAll(chosenMutants(await loadCatalog(), []), runBudget)
+      : await planEach("mutants", config.mutants, (mutant) =>
+          planMutant(typeof mutant === "string" ? { target: mutant } : mutant, file, loadCatalog),
+        );
   return { runs, mutants, logs };
+}
+
+/** The runs of a configuration that names none. */
+async function planPinned({ config }: ConfigFile, loadCatalog: LoadCatalog): Promise<SuiteRun[]> {
+  const demands: GateRequirements = config.coverage === undefined ? {} : { floor: config.coverage };
+  const budget = config.runBudget ?? {};
+  return (await pinnedSuite(loadCatalog))
+    .filter(({ pinned }) => !pinned?.isOnlyChecked)
+    .map((target) => ({
+      plan: planRun(target, optionsOf({}, budget)),
+      demands,
+      budget,
+      certifiedAs: target.name,
+    }));
 }
 
 async function planConfigured(
