@@ -77,6 +77,7 @@ describe("time", () => {
 
   test("drops the fraction of a delay, as Node does", () => {
     expect(sent("armFractions", "advance")).toEqual([0.5, 10.5, 10]);
+    expect(sent("armFractions", "fireFraction")).toEqual([10.5]);
   });
 
   test("fires all timers that become due when it is advanced", () => {

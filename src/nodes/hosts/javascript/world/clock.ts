@@ -85,9 +85,10 @@ export class Clock {
   schedule<T extends Timer>(timer: T): T {
     if (timer.delay === 0) this.immediates.push(timer);
     else {
-      timer.remaining = timer.delay;
+      // Node drops the fraction. The test of `env.fire` still sees it.
+      timer.remaining = Math.trunc(timer.delay);
       this.timers.splice(
-        this.timers.findLastIndex(({ remaining }) => remaining <= timer.delay) + 1,
+        this.timers.findLastIndex(({ remaining }) => remaining <= timer.remaining) + 1,
         0,
         timer,
       );

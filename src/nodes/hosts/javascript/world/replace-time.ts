@@ -61,7 +61,7 @@ function start(run: Run, delay: number | undefined, given: unknown[], repeats = 
   const { clock } = current.world;
   const asked = Number(delay) || 0;
   const least = repeats || asked > 0 ? 1 : 0;
-  const milliseconds = asked > MAX_DELAY ? 1 : Math.max(least, Math.trunc(asked));
+  const milliseconds = asked > MAX_DELAY ? 1 : Math.max(least, asked);
   return clock.schedule(new Timer(clock, { run, given, delay: milliseconds, repeats }));
 }
 
