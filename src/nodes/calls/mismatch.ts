@@ -46,7 +46,7 @@ export function explain(nodes: Runner, mismatch: Mismatch): HostError {
 
 export const blameEarlierNode = (node: number, failure: string): HostError =>
   new HostError(
-    `${showOwner(node)} fails only if another node has started in its process: ${failure}. Does it use a variable that outlives the node?`,
+    `${showOwner(node)} fails, but not as the first node of a process: ${failure}. Does it use a variable that outlives the node, a clock or randomness?`,
   );
 
 /** What the real node does with an input after a history that leads to `local`. */

@@ -28,7 +28,7 @@ export interface Host {
   describe?(inputs: readonly Input[], part?: "dump" | "node"): string | undefined;
   /** Has the next call run in a new process, which shows what depends on the process or on its earlier nodes. */
   endProcess?(): void;
-  /** Whether a call that has failed succeeds in a process that has never started another node. */
+  /** Whether the call that has just failed succeeds in a process that has never started another node. */
   succeedsAlone?(inputs: readonly Input[]): boolean;
   /** What the harness omits from its dumps, as far as it has said so. The verdict lists it. */
   readonly omissions?: readonly string[];

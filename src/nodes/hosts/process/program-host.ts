@@ -45,6 +45,8 @@ export class ProgramHost implements Host {
   #answered: string | undefined;
   /** It stays set if a time limit stops this thread within a call. The reply to that must not answer the next one. */
   #isWaiting = false;
+  /** Whether the latest line has had no reply in time. */
+  #wasSilent = false;
 
   /**
    * The program finds `callSeconds` in its environment as `MUCHADO_CALL_SECONDS`, for a watchdog of its own.
@@ -98,10 +100,12 @@ export class ProgramHost implements Host {
   }
 
   succeedsAlone(inputs: readonly Input[]): boolean {
+    // A call that is merely too slow would pass in the time that is meant for the start.
+    if (this.#wasSilent) return false;
     this.endProcess();
     try {
       this.#launch();
-      const heard = this.#ask(lineOf(inputs), this.#callSeconds);
+      const heard = this.#ask(lineOf(inputs), START_SECONDS + this.#callSeconds);
       return typeof heard === "string" && !("failure" in this.#parse(heard));
     } finally {
       this.endProcess();
@@ -178,6 +182,7 @@ export class ProgramHost implements Host {
     this.#running!.write(line);
     const heard = this.#running!.read(seconds);
     this.#isWaiting = false;
+    this.#wasSilent = heard === undefined;
     return heard;
   }
 

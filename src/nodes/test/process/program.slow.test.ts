@@ -47,7 +47,7 @@ describe("a timer that fails", () => {
 
   test("only after the start of another node is an error of the harness", async () => {
     const { failure } = await checkIf("starts > 1");
-    expect(failure?.message).toMatch(/only if another node has started in its process: a name is taken/);
+    expect(failure?.message).toMatch(/not as the first node of a process: a name is taken/);
   });
 });
 
