@@ -4,7 +4,7 @@
  */
 
 import { guarded } from "../model/audit/audit.ts";
-import { warnOfUnknownProperty } from "../model/chosen-properties.ts";
+import { warnOfUnknownProperties } from "../model/chosen-properties.ts";
 import { type Instance, internedTypes } from "../model/instance.ts";
 import { type Snapshot, takeSnapshot } from "./checkpoints/snapshot.ts";
 import { SnapshotSchedule } from "./checkpoints/snapshot-schedule.ts";
@@ -306,7 +306,7 @@ function prepare(instance: Instance, options: ExploreOptions, workers: number): 
     pastViolations = false,
   } = options;
   const properties = options.properties ?? instance.defaultProperties;
-  warnOfUnknownProperty(instance, properties);
+  warnOfUnknownProperties(instance, properties);
   const { groups = [], dead, order, disk } = options;
   const onDisk = disk && { ...disk, hasInterned: internedTypes(instance).length > 0 };
   if (order !== undefined && JSON.stringify(order.groups) !== JSON.stringify(groups))

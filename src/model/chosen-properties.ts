@@ -20,7 +20,10 @@ export function unknownPropertyError({ properties }: Instance, asked: readonly s
 }
 
 /** For `explore` and `simulate`, whose callers may use one list of names for several models. */
-export function warnOfUnknownProperty(instance: Instance, asked: readonly string[]): void {
-  const error = unknownPropertyError(instance, asked);
-  if (error !== undefined) process.emitWarning(`a property is not checked: ${instance.model.name} ${error}`);
+export function warnOfUnknownProperties(instance: Instance, asked: readonly string[]): void {
+  for (const name of asked) {
+    const error = unknownPropertyError(instance, [name]);
+    if (error !== undefined)
+      process.emitWarning(`a property is not checked: ${instance.model.name} ${error}`);
+  }
 }

@@ -5,7 +5,7 @@ import { Activity } from "../explore/steps/activity.ts";
 import { EndlessWatch } from "../explore/threads/endless.ts";
 import { type ModelTask, modelTask } from "../explore/threads/model-task.ts";
 import { workerPool } from "../explore/threads/worker-pool.ts";
-import { warnOfUnknownProperty } from "../model/chosen-properties.ts";
+import { warnOfUnknownProperties } from "../model/chosen-properties.ts";
 import type { Instance } from "../model/instance.ts";
 import type { ModelReference } from "../model/load.ts";
 import { type IdleThreads, WORKER } from "./idle-threads.ts";
@@ -60,7 +60,7 @@ const LOOKS_PER_SECOND = 1000 / PROGRESS_MILLISECONDS;
 
 /** Simulates on this thread without yielding. */
 export async function simulate(instance: Instance, options: SimulationOptions): Promise<SimulationResult> {
-  warnOfUnknownProperty(instance, options.properties);
+  warnOfUnknownProperties(instance, options.properties);
   const { Simulation } = await import("./simulation.ts");
   const shared = { control: startControl(options.from), ...startThread(instance.words) };
   return summarize([new Simulation(instance, options, shared).work()], shared.control, [shared.counts]);
