@@ -97,7 +97,7 @@ export class Frontier {
         this.#probeSeconds += turn.seconds;
         return turn;
       }
-      this.#probes.settle(turn, "complete");
+      this.#probes.settle(turn, { ending: "complete" });
     }
     return undefined;
   }
@@ -133,7 +133,7 @@ export class Frontier {
       this.#largest = [...this.#largest.filter((other) => !covers(this.#axes, choice, other)), choice];
     if (isProbe) {
       this.#probeSeconds += report.seconds - turn.seconds;
-      this.#probes.settle(turn, report.ending);
+      this.#probes.settle(turn, report);
     } else this.#settleCandidate(turn, report);
   }
 

@@ -9,8 +9,10 @@ import { MIN_SHARE_SECONDS, type Report, type Turn } from "./turn.ts";
 interface Probe {
   readonly choice: Choice;
   /** It gets this many times less time than the likeliest probe. */
-  readonly oddness: number;
+  oddness: number;
   seconds: number;
+  /** Set once it has ended with symmetry. That may be false, so the probe goes on without it. */
+  isPlain?: boolean;
 }
 
 /** How much odder a probe is than the one that it adds to, if that has ended and if it was cut. */
@@ -51,19 +53,21 @@ export class Probes {
       if (!best || probe.seconds * probe.oddness < best.seconds * best.oddness) best = probe;
     if (best === undefined) return undefined;
     this.#waiting.delete(best);
-    return { choice: best.choice, seconds: best.seconds, isProbe: true };
+    const { choice, seconds, isPlain } = best;
+    return { choice, seconds, isProbe: true, mayReduce: seconds > MIN_SHARE_SECONDS && !isPlain };
   }
 
-  settle({ choice }: Turn, ending: Report["ending"]): void {
-    if (ending !== "complete" && ending !== "cut") return;
+  settle({ choice }: Turn, { ending, isReduced }: Pick<Report, "ending" | "isReduced">): void {
+    if (ending !== "complete" && ending !== "cut" && !isReduced) return;
     const probe = this.#known.get(choice.join())!;
     const oddness = probe.oddness * (ending === "cut" ? STEP_AFTER_CUT : STEP_AFTER_END);
     for (const [i, axis] of this.#axes.entries())
       if (choice[i] === axis.usual && axis.usual < axis.max && isFeature(axis, axis.usual + 1))
         this.#offer(choice.with(i, axis.usual + 1), oddness);
     this.#offer(this.#moreGenerous(choice), oddness);
-    if (ending !== "cut") return;
-    probe.seconds *= 2;
+    if (ending === "cut") probe.seconds *= 2;
+    else if (isReduced) [probe.isPlain, probe.oddness] = [true, STEP_AFTER_CUT * probe.oddness];
+    else return;
     this.#waiting.add(probe);
   }
 

@@ -8,6 +8,8 @@ export interface Turn {
   readonly choice: Choice;
   readonly seconds: number;
   readonly isProbe?: boolean;
+  /** Whether its scout may rely on symmetry. */
+  readonly mayReduce?: boolean;
 }
 
 /** How the search of a choice has ended without a violation. */
@@ -26,4 +28,4 @@ export const MIN_SHARE_SECONDS = 2;
 
 /** Whether an earlier search of a turn's choice makes the turn needless. */
 export const answers = ({ ending, seconds, isReduced }: Report, turn: Turn): boolean =>
-  (ending !== "cut" || seconds >= turn.seconds) && (!isReduced || turn.isProbe === true);
+  (ending !== "cut" || seconds >= turn.seconds) && (!isReduced || turn.mayReduce === true);

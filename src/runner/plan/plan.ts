@@ -38,7 +38,7 @@ export interface SweepPlan extends Pick<Sweeping, "folder"> {
   planAt(choice: Choice, purpose?: SweepPurpose): PlannedRun;
 }
 
-/** A `check` has the user's reductions, and a `reduced` one has all that pay. */
+/** A `check` has the user's reductions, and a `reduced` one has symmetry. */
 export type SweepPurpose = "check" | "reduced" | "simulate";
 
 /** @throws UsageError for an unknown target, bound, fault or property. */
@@ -137,7 +137,7 @@ function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping
   const usual = planRun(target, { ...options, ...firstValues(target.model, sweeping), reductions: [] });
   const axes = axesOf(usual.instance, sweeping);
   const planAt: SweepPlan["planAt"] = (choice, purpose = "check") => {
-    const reductions = ({ check: options.reductions, reduced: ["all"], simulate: [] } as const)[purpose];
+    const reductions = ({ check: options.reductions, reduced: ["symmetry"], simulate: [] } as const)[purpose];
     const command = purpose === "simulate" ? purpose : "check";
     return planReduced(target, { ...options, ...assignmentsOf(axes, choice), reductions }, command, []);
   };

@@ -62,14 +62,15 @@ export async function sweep(plan: PlannedRun, settings: RunSettings, resources: 
   return new Sweeper(plan, { settings, resources, kept }).run();
 }
 
-/** A probe that was cut before tries symmetry, unless the user has chosen reductions, or foreign code keeps the ids. */
-const triesSymmetry = ({ instance, reductions, isChosen }: PlannedRun, { isProbe, seconds }: Turn): boolean =>
-  isProbe === true &&
-  seconds > MIN_SHARE_SECONDS &&
+/** Scouts try no symmetry if the user has chosen reductions, or foreign code keeps the ids. */
+const allowsSymmetry = ({ instance, reductions, isChosen }: PlannedRun): boolean =>
   reductions.length === 0 &&
   !isChosen &&
   blackBoxOf(instance) === undefined &&
   foreignCodeIn(instance.root).length === 0;
+
+const lacksTrace = ({ properties }: Run): boolean =>
+  properties.some(({ verdict, trace }) => verdict === "violated" && trace === null);
 
 interface Means {
   readonly settings: RunSettings;
@@ -291,7 +292,7 @@ class Sweeper {
 
   async #search(plan: PlannedRun, turn: Turn): Promise<Result> {
     const { choice, seconds } = turn;
-    const mayReduce = triesSymmetry(plan, turn);
+    const mayReduce = turn.mayReduce === true && allowsSymmetry(plan);
     if (blackBoxOf(plan.instance) === undefined && seconds > MAX_SCOUT_SECONDS && !mayReduce)
       return this.#check(plan, seconds, this.#ending);
     const start = this.#seconds;
@@ -303,7 +304,7 @@ class Sweeper {
     const patience = Math.max(MIN_SHARE_SECONDS, 2 * (this.#seconds - start));
     this.#suspects++;
     const checked = report.isReduced
-      ? this.#check(this.#planAt(choice, "reduced") ?? plan, REDUCED_PATIENCE * patience, this.#cancel)
+      ? this.#checkReduced(this.#planAt(choice, "reduced") ?? plan, REDUCED_PATIENCE * patience)
       : this.#checkSuspect(choice, patience, report.usage);
     return checked.finally(() => this.#suspects--);
   }
@@ -327,10 +328,19 @@ class Sweeper {
     return least === suspect || result.ending === "failed" ? result : checkAt(suspect);
   }
 
+  /** Checks what a scout has found with symmetry. The user has not vouched for that, so only a violation with its trace counts. */
+  async #checkReduced(plan: PlannedRun, share: number): Promise<Result> {
+    const run = await this.#searches.check(plan, share, this.#cancel);
+    const result = { states: run.states, seconds: run.seconds, isChecked: false, isReduced: true };
+    if (run.failure !== null || run.verdict !== "violated" || lacksTrace(run))
+      return { ...result, ending: run.limit === null ? "complete" : "cut" };
+    this.#fail(run);
+    return { ...result, ending: "failed" };
+  }
+
   async #check(plan: PlannedRun, share: number, signal: AbortSignal): Promise<Result> {
     const run = await this.#searches.check(plan, share, signal);
-    const lacksTrace = run.properties.some(({ verdict, trace }) => verdict === "violated" && trace === null);
-    if (lacksTrace && run.limit === "time") {
+    if (lacksTrace(run) && run.limit === "time") {
       const whole = await this.#searches.check(plan, Infinity, this.#cancel);
       if (whole.verdict === "violated") this.#fail(whole);
     }

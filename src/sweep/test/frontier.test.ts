@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { type Axis, type Choice, covers } from "../axes.ts";
 import { Frontier } from "../frontier.ts";
 import { answers, type Report } from "../turn.ts";
@@ -115,19 +115,26 @@ test("a probe that raises two sizes lowers the third", () => {
   expect(seconds).toBeLessThan(states([4, 3, 1]) / 1000 / 1000);
 });
 
-test("a probe that has relied on symmetry spares no other search", () => {
-  const frontier = new Frontier([axis("budget", 0, 3, 1)]);
-  const report: Report = { ending: "complete", states: 10, seconds: 1, isReduced: true };
-  const searched: number[] = [];
-  for (let turn = frontier.next(); turn !== undefined; turn = frontier.next()) {
-    if (!turn.isProbe) searched.push(turn.choice[0]!);
-    frontier.settle(turn, turn.isProbe ? report : { ...report, seconds: 100, isReduced: false });
-  }
-  expect(searched).toContain(3);
-  expect([true, false].map((isProbe) => answers(report, { choice: [3], seconds: 2, isProbe }))).toEqual([
-    true,
-    false,
-  ]);
+describe("a probe that has ended with symmetry", () => {
+  const reduced: Report = { ending: "complete", states: 10, seconds: 1, isReduced: true };
+
+  test("is made again without it", () => {
+    const frontier = new Frontier([axis("budget", 0, 3, 2)]);
+    const reports: Report[] = [{ ending: "cut", states: 10, seconds: 2 }, reduced];
+    const asked: unknown[] = [];
+    for (let turn = frontier.next(); turn !== undefined; turn = frontier.next()) {
+      const isLargest = turn.isProbe && turn.choice[0] === 3;
+      if (isLargest) asked.push(turn.mayReduce);
+      const planned = isLargest ? reports.shift() : undefined;
+      frontier.settle(turn, planned ?? { ending: "complete", states: 10, seconds: turn.isProbe ? 1 : 100 });
+    }
+    expect(asked).toEqual([false, true, false]);
+  });
+
+  test("does not answer a later sweep's turn without it", () => {
+    const turns = [true, false].map((mayReduce) => ({ choice: [3], seconds: 2, mayReduce }));
+    expect(turns.map((turn) => answers(reduced, turn))).toEqual([true, false]);
+  });
 });
 
 test.for([
