@@ -24,6 +24,12 @@ const LOWERED_ODDNESS = 0.5;
 /** How far one bound is raised alone. Two more nodes make a larger quorum, with a larger minority. */
 const LEAP = 2;
 
+/**
+ * A library's first input alone, mostly elections, gets one long turn without restrictions: a crash within a vote does harm only
+ * several terms later. Its turn comes before the probes that were cut add features.
+ */
+const LONG = { seconds: 60, oddness: 1 / 12 };
+
 export class Probes {
   readonly #axes: readonly Axis[];
   readonly #known = new Map<string, Probe>();
@@ -39,10 +45,13 @@ export class Probes {
     const larger = axes.map(({ kind, max }, i) =>
       kind === "size" ? Math.min(max, least[i]! + LEAP) : least[i]!,
     );
+    const isLibrary = axes.some(({ isTotal }) => isTotal);
     // One budget alone leaves room for more of it, or for a larger system.
     for (const [i, axis] of axes.entries()) {
       if (!isInUse(axis)) continue;
-      this.#offerRestricted(least.with(i, Math.min(axis.max, axis.usual + LEAP)));
+      const alone = least.with(i, Math.min(axis.max, axis.usual + LEAP));
+      if (isLibrary && axis === axes.find(isInUse)) this.#offer(alone, LONG.oddness, LONG.seconds);
+      this.#offerRestricted(alone);
       this.#offer(larger.with(i, axis.usual), 1);
     }
   }
@@ -60,6 +69,7 @@ export class Probes {
   settle({ choice }: Turn, { ending, isReduced }: Pick<Report, "ending" | "isReduced">): void {
     if (ending !== "complete" && ending !== "cut" && !isReduced) return;
     const probe = this.#known.get(choice.join())!;
+    if (probe.oddness === LONG.oddness) probe.oddness = 1;
     const oddness = probe.oddness * (ending === "cut" ? STEP_AFTER_CUT : STEP_AFTER_END);
     for (const [i, axis] of this.#axes.entries())
       if (choice[i] === axis.usual && axis.usual < axis.max && isFeature(axis, axis.usual + 1))
@@ -110,9 +120,9 @@ export class Probes {
     }
   }
 
-  #offer(choice: Choice, oddness: number): void {
+  #offer(choice: Choice, oddness: number, seconds = MIN_SHARE_SECONDS): void {
     if (this.#known.has(choice.join())) return;
-    const probe = { choice, oddness, seconds: MIN_SHARE_SECONDS };
+    const probe = { choice, oddness, seconds };
     this.#known.set(choice.join(), probe);
     this.#waiting.add(probe);
   }

@@ -29,8 +29,11 @@ const STARTS = [
   { sizeStep: -2, total: 4, oddness: 2 },
   { sizeStep: 1, total: 3, oddness: 8 },
 ];
-/** *Narrow* surveys have only the first kind of input, mostly elections. They are quick enough to end with each option at the usual size. */
-const NARROW = { total: 3, oddness: 1 };
+/**
+ * *Narrow* surveys have only the first kind of input, mostly elections. With twice the time, they end with each option at the usual size.
+ * They have no prepared start, which would leave out the rivals of the first election.
+ */
+const NARROW = { total: 3, oddness: 1 / 2, firstShare: 6 };
 /** Surveys with an election and one more input show what each option changes. */
 const TRIAL = { sizeStep: -1, total: 2, oddness: 1 / 8 };
 /**
@@ -92,7 +95,8 @@ export class Surveys {
       const sized = this.#plain.map((value, i) => (axes[i]!.kind === "size" ? value + sizeStep : value));
       this.#offer({ choice: this.#withTotal(sized, total, false), oddness, isNarrow: false, ...first });
     }
-    const choice = this.#withTotal(this.#plain, NARROW.total, true);
+    const unprepared = axes.map(({ kind, usual }, i) => (kind === "restriction" ? usual : this.#plain[i]!));
+    const choice = this.#withTotal(unprepared, NARROW.total, true);
     this.#offer({ choice, oddness: NARROW.oddness, isNarrow: true, ...first });
   }
 
@@ -202,7 +206,7 @@ export class Surveys {
     const { choice } = offered;
     const isInRange = this.#axes.every(({ min, max }, i) => min <= choice[i]! && choice[i]! <= max);
     if (!isInRange || this.#known.has(choice.join())) return;
-    const survey = { ...offered, share: FIRST_SHARE_SECONDS };
+    const survey = { ...offered, share: offered.isNarrow ? NARROW.firstShare : FIRST_SHARE_SECONDS };
     this.#known.set(choice.join(), survey);
     this.#waiting.add(survey);
   }

@@ -115,6 +115,21 @@ test("a probe that raises two sizes lowers the third", () => {
   expect(seconds).toBeLessThan(states([4, 3, 1]) / 1000 / 1000);
 });
 
+test("a library's first input alone gets a long turn with its faults, however many features wait", () => {
+  const features = Array.from({ length: 12 }, () => axis("feature", 0, 255, 0));
+  const axes = [
+    ...[2, 1].map((usual) => axis("budget", 0, 255, usual)),
+    { ...axis("budget", 0, 255, 1), isFault: true },
+    axis("restriction", 0, 1, 0),
+    { ...axis("restriction", 0, 255, 0), isTotal: true },
+    ...features,
+  ];
+  const states = (choice: Choice): number => choice.reduce((product, value) => product * 30 ** value, 1);
+  const deep = [4, 0, 1, 0, 0, ...features.map(() => 0)].join();
+  const { seconds } = order(axes, states, (choice, report) => choice.join() === deep && report.seconds > 30);
+  expect(seconds).toBeLessThan(200);
+});
+
 describe("a probe that has ended with symmetry", () => {
   const reduced: Report = { ending: "complete", states: 10, seconds: 1, isReduced: true };
 

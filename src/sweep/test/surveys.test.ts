@@ -73,6 +73,7 @@ test("each option also comes with elections alone, and then with no second optio
     expect(usual.find((at) => at[option] === 1 && at.transfer === 0)).toMatchObject({
       election: 3,
       recovers: 1,
+      prepared: 0,
     });
   expect(usual.filter((at) => at.transfer === 0 && at.crash && at.outside)).toEqual([]);
 });
