@@ -1,18 +1,19 @@
 import { expect, test } from "vitest";
 import { Random } from "../../explore/steps/random.ts";
 import { type Instance, instantiate } from "../../model/instance.ts";
+import type { Model } from "../../model/model.ts";
 import { seedsOf, sliceOf } from "../../test/fixtures/length.ts";
 import { BUILT_INS } from "../values/built-in.ts";
 import { Unprovable } from "../values/execution.ts";
 import { callsOf } from "./fixtures/built-in-calls.ts";
 import { checked } from "./fixtures/checked.ts";
-import { modelFrom } from "./fixtures/random-program.ts";
+import { makersFrom } from "./fixtures/random-program.ts";
 
 /** @returns whether some step was compared.  @throws Difference */
-async function isCompared(source: string): Promise<boolean> {
+async function isCompared(make: () => Model): Promise<boolean> {
   let instance: Instance;
   try {
-    instance = instantiate(modelFrom(source));
+    instance = instantiate(make());
   } catch {
     // The real function has refused its arguments, so there is no model.
     return false;
@@ -21,7 +22,7 @@ async function isCompared(source: string): Promise<boolean> {
     return (await checked(instance, { share: 0.05, sizes: 3 })).summary.steps > 0;
   } catch (error) {
     if (error instanceof Unprovable) return false;
-    throw new Error(`${(error as Error).message}\n${source}`, { cause: error });
+    throw new Error(`${(error as Error).message}\n${make}`, { cause: error });
   }
 }
 
@@ -29,14 +30,14 @@ const calls = BUILT_INS.map((one, i) => [`${one.name} of ${one.owner}`, one, i] 
 
 test.for(sliceOf(calls, 8))("%s is read exactly, or refused", async ([, builtIn, i]) => {
   let compared = 0;
-  const tryCall = async (seed: number): Promise<void> => {
-    for (const source of callsOf(builtIn, new Random(seed * calls.length + i)))
-      compared += Number(await isCompared(source));
+  const tryCalls = async (seeds: readonly number[]): Promise<void> => {
+    const sources = seeds.flatMap((seed) => callsOf(builtIn, new Random(seed * calls.length + i)));
+    for (const make of makersFrom(sources)) compared += Number(await isCompared(make));
   };
   // The methods of arrays have the most ways to go wrong.
   const weight = builtIn.parameters.includes("callback") && builtIn.owner !== "system" ? 4 : 1;
-  for (const seed of seedsOf({ few: weight, all: 40 * weight })) await tryCall(seed);
+  await tryCalls(seedsOf({ few: weight, all: 40 * weight }));
   if (builtIn.name === "interned") return expect(compared).toBe(0);
-  for (let seed = 0; seed < 60 && compared === 0; seed++) await tryCall(seed);
+  for (let seed = 0; seed < 60 && compared === 0; seed++) await tryCalls([seed]);
   expect(compared).toBeGreaterThan(0);
 });
