@@ -144,12 +144,14 @@ function chainSystem(bounds: ChainBounds, rules: ChainRules) {
   const handOut = (s: S, next: readonly number[]): boolean => {
     const last = s.chains.get(s.latest);
     const tail = last.at(-1)!;
-    if (s.latest === epochs || next.length === 0 || next.length === last.length) return false;
+    if (next.length === 0 || next.length === last.length) return false;
     if (isNew(s, s.latest, tail) && next.includes(tail) && rules.masterWaits(placeOf(s, tail))) return false;
     s.chains.set(++s.latest, next);
     return true;
   };
   const isUp = (s: S, at: number) => !s.servers[at]!.isDown;
+  /** Whether the master can still add or remove a server. Each change takes an epoch. */
+  const canMove = (s: S, at: number) => isUp(s, at) && s.latest !== epochs;
   const others = (s: S, at: number) => {
     const chain = s.chains.get(s.latest);
     const place = chain.indexOf(at);
@@ -191,8 +193,8 @@ function chainSystem(bounds: ChainBounds, rules: ChainRules) {
       }),
       invoke: action({ at: server, update }, (s, { at, update }) => {
         const { round, index } = positionOf(update);
-        const next = 1 + lastIn(s.invoked, round);
-        if (s.servers[at]!.epoch !== round || !placeOf(s, at).isHead || index !== next) return false;
+        if (s.servers[at]!.epoch !== round || !placeOf(s, at).isHead) return false;
+        if (index !== 1 + lastIn(s.invoked, round)) return false;
         s.invoked.add(update);
         append(s, at, update);
         note(s, at);
@@ -218,7 +220,7 @@ function chainSystem(bounds: ChainBounds, rules: ChainRules) {
         note(s, at, true);
         if (s.committed.some((update) => !s.servers[at]!.log.includes(update))) s.stale = at;
       }),
-      add: action({ at: server }, (s, { at }) => isUp(s, at) && handOut(s, [...others(s, at), at])),
+      add: action({ at: server }, (s, { at }) => canMove(s, at) && handOut(s, [...others(s, at), at])),
       // Whoever waits for a tail that answers, for an answer, for a head, gives up.
       readTimesOut: action({}, (s) => !server.values().some((at) => rules.answersReads(placeOf(s, at)))),
       pushTimesOut: action({ update }, (s, { update }) => s.invoked.has(update) && !s.answered.has(update)),
@@ -227,12 +229,12 @@ function chainSystem(bounds: ChainBounds, rules: ChainRules) {
     faults: {
       /** A server stops and is dropped; until then it is like one that is slow. */
       crash: fault({ at: server }, (s, { at }) => {
-        if (!isUp(s, at) || !handOut(s, others(s, at))) return false;
+        if (!canMove(s, at) || !handOut(s, others(s, at))) return false;
         forget(s.servers[at]!);
         s.servers[at]!.isDown = true;
       }),
       /** A server is dropped that goes on. */
-      suspect: fault({ at: server }, (s, { at }) => isUp(s, at) && handOut(s, others(s, at))),
+      suspect: fault({ at: server }, (s, { at }) => canMove(s, at) && handOut(s, others(s, at))),
     },
     properties: {
       "refines-ado": refines(refinesAdo({ leastPush: 1, outcomes }), view),
