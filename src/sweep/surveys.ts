@@ -30,10 +30,10 @@ const STARTS = [
   { sizeStep: 1, total: 3, oddness: 8 },
 ];
 /**
- * *Narrow* surveys have only the first kind of input, mostly elections. With twice the time, they end with each option at the usual size.
+ * *Narrow* surveys have only the first kind of input, mostly elections. So they get deep with each option at the usual size.
  * They have no prepared start, which would leave out the rivals of the first election.
  */
-const NARROW = { total: 3, oddness: 1 / 2, firstShare: 6 };
+const NARROW = { total: 3, oddness: 1, firstShare: 6 };
 /** Surveys with an election and one more input show what each option changes. */
 const TRIAL = { sizeStep: -1, total: 2, oddness: 1 / 8 };
 /**
@@ -42,7 +42,7 @@ const TRIAL = { sizeStep: -1, total: 2, oddness: 1 / 8 };
  */
 const OPTION_ODDNESS = { needed: 1, lively: 2, changing: 4, dull: 10 };
 /** The same in a narrow survey, which is for options that change what the first input does. */
-const NARROW_ODDNESS = { needed: 4, lively: 4, changing: 1, dull: 10 };
+const NARROW_ODDNESS = { needed: 2, lively: 2, changing: 1 / 2, dull: 5 };
 type Effect = keyof typeof OPTION_ODDNESS;
 /** The same for one more input, and for another restriction. */
 const [DEEPER_ODDNESS, RESTRICTION_ODDNESS] = [3, 3];
@@ -51,6 +51,8 @@ const [INPUT_GROWTH, OPTION_GROWTH] = [10, 3];
 /** Shorter turns count as equally cheap. */
 const CHEAP_SECONDS = 1;
 const FIRST_SHARE_SECONDS = 3;
+/** A survey that has ended may well end with its first option too. That counts as so short, and goes before the second turns of others. */
+const PROMISING_SECONDS = 1.75;
 /** A later turn counts as shorter than it is. It gets further, since the calls of the earlier ones are remembered. */
 const NEW_PART = 2 / 3;
 
@@ -175,7 +177,9 @@ export class Surveys {
   #widen({ choice, oddness, widens, isNarrow }: Survey, { ending, states, seconds }: Report): void {
     if (!widens) return;
     const statesBefore = ending === "cut" ? undefined : states;
-    const wider = { oddness, widens: !isNarrow, isNarrow, statesBefore, seconds: OPTION_GROWTH * seconds };
+    const isPromising = ending !== "cut" && !isNarrow && this.#optionsIn(choice).length === 0;
+    const guess = Math.min(OPTION_GROWTH * seconds, isPromising ? PROMISING_SECONDS : Infinity);
+    const wider = { oddness, widens: !isNarrow, isNarrow, statesBefore, seconds: guess };
     for (const i of this.#options.filter((option) => choice[option] === this.#plain[option]))
       for (const step of this.#axes[i]!.kind === "variant" ? [1, 2] : [1])
         this.#offer({ ...wider, choice: choice.with(i, choice[i]! + step) });
