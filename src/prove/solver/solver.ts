@@ -5,8 +5,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Piscina } from "piscina";
-import { workerPool } from "../../explore/threads/worker-pool.ts";
+import { Z3Threads } from "./z3-threads.ts";
 
 export interface Solver {
   /** With its version. Equal names give equal answers. */
@@ -58,15 +57,14 @@ function findPackage(): FoundSolver | undefined {
 }
 
 function inThreads(name: string, module: string, threads: number): Solver {
-  let pool: Promise<Piscina> | undefined;
+  const z3 = new Z3Threads(module, threads);
   return {
     name,
     async run(script, signal) {
-      pool ??= workerPool({ module: new URL("./z3-worker.js", import.meta.url), threads, keepsIdle: true });
-      const { stdout, stderr } = await (await pool).run({ module, script }, { signal });
+      const { stdout, stderr } = await z3.run(script, signal);
       return stdout + linesOf(PROFILE_LINES, stderr);
     },
-    close: async () => (await pool)?.destroy(),
+    close: () => z3.close(),
   };
 }
 
