@@ -33,6 +33,8 @@ export interface BlackBox {
   /** From now on, the first timer fires at any node, as in a search that has refuted `symmetric`.  @returns whether that is new */
   forgoSymmetry(): boolean;
   stepper(instance: Instance): Stepper;
+  /** The steps of a search that leaves out most states; `undefined` with deviations. */
+  skim(instance: Instance, first: Int32Array): Iterable<SkimmedStep> | undefined;
   /** Names the fields of a node that have the most distinct values, if its host can. */
   variedFields(): string | undefined;
   /** Whether two plain states differ at most in the texts of failures, which may have times or addresses. */
@@ -55,6 +57,15 @@ export interface Stepper {
   take(step: NamedStep, before: Int32Array, after: Int32Array): boolean;
   /** The steps of a random run from the first state. The caller takes each in `state` before it asks for the next. */
   scenario(state: Int32Array, seed: number): Iterable<NamedStep>;
+}
+
+/** A step between packed states. */
+export interface SkimmedStep {
+  readonly action: number;
+  readonly before: Int32Array;
+  readonly after: Int32Array;
+  /** Whether it leads to a state so unlike the earlier ones that it is worth a costly property. */
+  readonly isLandmark: boolean;
 }
 
 /** One input of one node, with what the node did. Inputs and effects are JSON, as a harness reads and writes them. */

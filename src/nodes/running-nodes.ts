@@ -1,7 +1,7 @@
 /** The nodes of one instance on one thread: their remembered calls, their steps, and what a run asks of them. */
 
 import { Disagreement, type Path } from "../explore/paths/find-paths.ts";
-import type { BlackBox, NodeInput, Stepper } from "../model/black-box.ts";
+import type { BlackBox, NodeInput, SkimmedStep, Stepper } from "../model/black-box.ts";
 import type { Instance } from "../model/instance.ts";
 import type { PackedSteps } from "../model/packed-steps.ts";
 import { draftOf, initialStates, type PlainStep, type StepLabel, stepsOf } from "../model/plain.ts";
@@ -14,6 +14,7 @@ import { asInput, type Local } from "./calls/values.ts";
 import { variedFields } from "./calls/varied-fields.ts";
 import { HostError } from "./hosts/host.ts";
 import { ClusterStepper } from "./random/cluster-stepper.ts";
+import { Skim } from "./skim/skim.ts";
 import { Actions } from "./steps/actions.ts";
 import { Cluster, type ClusterRules, isRestricted } from "./steps/cluster.ts";
 import { DeviatingSteps } from "./steps/deviating-steps.ts";
@@ -80,6 +81,10 @@ export class RunningNodes implements BlackBox {
 
   stepper(instance: Instance): Stepper {
     return new ClusterStepper(instance, this.cluster, this.actions);
+  }
+
+  skim(instance: Instance, first: Int32Array): Iterable<SkimmedStep> | undefined {
+    return this.#world.deviations > 0 ? undefined : new Skim(instance, this.cluster).stepsFrom(first);
   }
 
   get isRestricted(): boolean {

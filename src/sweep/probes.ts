@@ -11,6 +11,8 @@ interface Probe {
   /** It gets this many times less time than the likeliest probe. */
   oddness: number;
   seconds: number;
+  /** The probe of the least rank goes first. Mostly that is its seconds times its oddness. */
+  rank: number;
   /** Set once it has ended with symmetry. That may be false, so the probe goes on without it. */
   isPlain?: boolean;
 }
@@ -28,7 +30,7 @@ const LEAP = 2;
  * A library's first input alone, mostly elections, gets one long turn without restrictions: a crash within a vote does harm only
  * several terms later. Its turn comes before the probes that were cut add features.
  */
-const LONG = { seconds: 60, oddness: 1 / 12 };
+const LONG = { seconds: 60, rank: 5 };
 
 export class Probes {
   readonly #axes: readonly Axis[];
@@ -50,7 +52,7 @@ export class Probes {
     for (const [i, axis] of axes.entries()) {
       if (!isInUse(axis)) continue;
       const alone = least.with(i, Math.min(axis.max, axis.usual + LEAP));
-      if (isLibrary && axis === axes.find(isInUse)) this.#offer(alone, LONG.oddness, LONG.seconds);
+      if (isLibrary && axis === axes.find(isInUse)) this.#offer(alone, 1, LONG);
       this.#offerRestricted(alone);
       this.#offer(larger.with(i, axis.usual), 1);
     }
@@ -58,8 +60,7 @@ export class Probes {
 
   next(): Turn | undefined {
     let best: Probe | undefined;
-    for (const probe of this.#waiting)
-      if (!best || probe.seconds * probe.oddness < best.seconds * best.oddness) best = probe;
+    for (const probe of this.#waiting) if (!best || probe.rank < best.rank) best = probe;
     if (best === undefined) return undefined;
     this.#waiting.delete(best);
     const { choice, seconds, isPlain } = best;
@@ -69,7 +70,6 @@ export class Probes {
   settle({ choice }: Turn, { ending, isReduced }: Pick<Report, "ending" | "isReduced">): void {
     if (ending !== "complete" && ending !== "cut" && !isReduced) return;
     const probe = this.#known.get(choice.join())!;
-    if (probe.oddness === LONG.oddness) probe.oddness = 1;
     const oddness = probe.oddness * (ending === "cut" ? STEP_AFTER_CUT : STEP_AFTER_END);
     for (const [i, axis] of this.#axes.entries())
       if (choice[i] === axis.usual && axis.usual < axis.max && isFeature(axis, axis.usual + 1))
@@ -78,6 +78,7 @@ export class Probes {
     if (ending === "cut") probe.seconds *= 2;
     else if (isReduced) [probe.isPlain, probe.oddness] = [true, STEP_AFTER_CUT * probe.oddness];
     else return;
+    probe.rank = probe.seconds * probe.oddness;
     this.#waiting.add(probe);
   }
 
@@ -120,9 +121,13 @@ export class Probes {
     }
   }
 
-  #offer(choice: Choice, oddness: number, seconds = MIN_SHARE_SECONDS): void {
+  #offer(
+    choice: Choice,
+    oddness: number,
+    firstTurn = { seconds: MIN_SHARE_SECONDS, rank: MIN_SHARE_SECONDS * oddness },
+  ): void {
     if (this.#known.has(choice.join())) return;
-    const probe = { choice, oddness, seconds };
+    const probe = { choice, oddness, ...firstTurn };
     this.#known.set(choice.join(), probe);
     this.#waiting.add(probe);
   }

@@ -7,23 +7,29 @@ import { type Axis, clamped, isInUse, type Switches } from "./axes.ts";
 import type { Turn } from "./turn.ts";
 
 interface Stress {
-  /** The budget of each input that a check has by default, and of each fault. */
+  /** The budget of each input that a check has by default, of the other inputs that are no features, and of each fault. */
   readonly inputs: number;
+  readonly idleInputs: number;
   readonly faults: number;
+  /** Either the usual size with a prepared start, or one node less without it. */
+  readonly isPrepared: boolean;
   readonly seconds: number;
 }
 
-const FAULTS: Stress = { inputs: 1, faults: 1, seconds: 1 };
+const FAULTS: Stress = { inputs: 1, idleInputs: 0, faults: 1, isPrepared: false, seconds: 1 };
 /** Two of each allow a second leader, and a read after a write. */
-const RIVALRY: Stress = { inputs: 2, faults: 0, seconds: 3 };
+const RIVALRY: Stress = { inputs: 2, idleInputs: 0, faults: 0, isPrepared: false, seconds: 3 };
+/** A leader goes on with its work, and only at the usual size can a node miss that. */
+const ROUTINE: Stress = { inputs: 1, idleInputs: 1, faults: 0, isPrepared: true, seconds: 4 };
 
-/** Each option with all faults, and then each further timer with rival leaders and all kinds of request. */
+/** Each option with all faults, each further timer with rival leaders and all kinds of request, and each such timer amid routine work. */
 export function spotChecks(axes: readonly Axis[], { inputs, options }: Switches): Turn[] {
   const kindsOfRequest = inputs.filter(({ kind }) => kind === "variant");
   const timers = inputs.filter(({ kind }) => kind === "feature");
   return [
     ...options.map((option) => turnOf(axes, [option], FAULTS)),
     ...timers.map((timer) => turnOf(axes, [timer, ...kindsOfRequest], RIVALRY)),
+    ...timers.map((timer) => turnOf(axes, [timer], ROUTINE)),
   ];
 }
 
@@ -31,7 +37,9 @@ function turnOf(axes: readonly Axis[], on: readonly Axis[], stress: Stress): Tur
   const wantedOf = (axis: Axis): number => {
     if (axis.isFault) return stress.faults;
     if (isInUse(axis)) return stress.inputs;
-    if (axis.kind === "size") return axis.usual - 1;
+    if (axis.kind === "budget") return stress.idleInputs;
+    if (axis.kind === "size") return stress.isPrepared ? axis.usual : axis.usual - 1;
+    if (axis.kind === "restriction" && axis.max === 1 && !axis.isTotal) return Number(stress.isPrepared);
     return axis.usual + Number(on.includes(axis));
   };
   const choice = axes.map((axis) => clamped(axis, wantedOf(axis)));

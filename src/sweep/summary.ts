@@ -19,6 +19,8 @@ export interface Sweep {
   readonly randomRuns: number;
   /** Why the model refused the first choice that was left out for that reason, if any was. */
   readonly refusal?: string;
+  /** The commands of the checks that were to confirm what a scout has found, and that a limit has stopped. */
+  readonly unconfirmed?: readonly string[];
   /** The time of the whole sweep. */
   readonly seconds: number;
 }

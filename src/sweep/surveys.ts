@@ -3,6 +3,7 @@
  * of kinds that nobody would guess. One survey tries all such sequences, and shares the work on their beginnings.
  *
  * Surveys go deeper by one input at a time, and wider by one option or fault at a time. Like probes, they need not end.
+ * Each is first a skim, which leaves out most states. If that ends, a full search of it waits for its turn.
  */
 
 import { type Axis, type Choice, clamped, type Switches } from "./axes.ts";
@@ -15,6 +16,7 @@ interface Survey {
   /** Whether it adds options when it has had its turn. Narrow ones with an option do not, nor those that only differ in a restriction. */
   readonly widens: boolean;
   readonly isNarrow: boolean;
+  readonly isSkim: boolean;
   /** Those of the complete survey that it adds to. With no more of them, it is a dead end. */
   readonly statesBefore?: number | undefined;
   /** A guess of the time that its next turn takes. */
@@ -26,38 +28,38 @@ interface Survey {
 const STARTS = [
   { sizeStep: -1, total: 3, oddness: 1 },
   { sizeStep: 0, total: 3, oddness: 1 },
-  { sizeStep: -2, total: 4, oddness: 2 },
+  { sizeStep: -2, total: 4, oddness: 1 },
   { sizeStep: 1, total: 3, oddness: 8 },
 ];
 /**
  * *Narrow* surveys have only the first kind of input, mostly elections. So they get deep with each option at the usual size.
  * They have no prepared start, which would leave out the rivals of the first election.
  */
-const NARROW = { total: 3, oddness: 1, firstShare: 6 };
+const NARROW = { total: 3, oddness: 1 };
 /** Surveys with an election and one more input show what each option changes. */
 const TRIAL = { sizeStep: -1, total: 2, oddness: 1 / 8 };
 /**
  * How much less likely a defect is to need an option: one without which some input has no effect, one that brings an action of its own,
  * one that only changes states, and one that does not even do that.
  */
-const OPTION_ODDNESS = { needed: 1, lively: 2, changing: 4, dull: 10 };
+const OPTION_ODDNESS = { needed: 1 / 2, lively: 2, changing: 4, dull: 10 };
 /** The same in a narrow survey, which is for options that change what the first input does. */
 const NARROW_ODDNESS = { needed: 2, lively: 2, changing: 1 / 2, dull: 5 };
+/** The same for a second option or a second fault, besides its own oddness. Defects more often need one of each. */
+const PAIR_ODDNESS = 3;
 type Effect = keyof typeof OPTION_ODDNESS;
-/** The same for one more input, and for another restriction. */
-const [DEEPER_ODDNESS, RESTRICTION_ODDNESS] = [3, 3];
-/** By how much one more input, and one more option or a restriction less, are taken to multiply the time. */
-const [INPUT_GROWTH, OPTION_GROWTH] = [10, 3];
+/** The same for one more input, for another restriction, and for the states that a skim leaves out. */
+const [DEEPER_ODDNESS, RESTRICTION_ODDNESS, FULL_ODDNESS] = [3, 3, 4];
+/** By how much these are taken to multiply the time. */
+const GROWTH = { input: 10, option: 1.25, restriction: 3, fullSearch: 3 };
 /** Shorter turns count as equally cheap. */
-const CHEAP_SECONDS = 1;
-const FIRST_SHARE_SECONDS = 3;
-/** A survey that has ended may well end with its first option too. That counts as so short, and goes before the second turns of others. */
-const PROMISING_SECONDS = 1.75;
-/** A later turn counts as shorter than it is. It gets further, since the calls of the earlier ones are remembered. */
-const NEW_PART = 2 / 3;
+const CHEAP_SECONDS = 0.5;
+const [FIRST_GUESS_SECONDS, FIRST_SHARE_SECONDS] = [2, 6];
 
 export const hasSurveys = (axes: readonly Axis[]): boolean =>
   axes.some(({ isTotal, max }) => isTotal && max > 0);
+
+const keyOf = ({ choice, isSkim }: Pick<Turn, "choice" | "isSkim">): string => `${choice} ${isSkim}`;
 
 export class Surveys {
   readonly #axes: readonly Axis[];
@@ -92,14 +94,21 @@ export class Surveys {
         ? axis.min
         : axis.usual + Number(inputs.includes(axis) || properties.includes(axis));
     });
-    const first = { widens: true, seconds: CHEAP_SECONDS };
-    for (const { sizeStep, total, oddness } of [TRIAL, ...STARTS]) {
+    const first = { widens: true, seconds: FIRST_GUESS_SECONDS };
+    for (const start of [TRIAL, ...STARTS]) {
+      const { sizeStep, total, oddness } = start;
       const sized = this.#plain.map((value, i) => (axes[i]!.kind === "size" ? value + sizeStep : value));
-      this.#offer({ choice: this.#withTotal(sized, total, false), oddness, isNarrow: false, ...first });
+      this.#offer({
+        choice: this.#withTotal(sized, total, false),
+        oddness,
+        isNarrow: false,
+        isSkim: start !== TRIAL,
+        ...first,
+      });
     }
     const unprepared = axes.map(({ kind, usual }, i) => (kind === "restriction" ? usual : this.#plain[i]!));
     const choice = this.#withTotal(unprepared, NARROW.total, true);
-    this.#offer({ choice, oddness: NARROW.oddness, isNarrow: true, ...first });
+    this.#offer({ choice, oddness: NARROW.oddness, isNarrow: true, isSkim: true, ...first });
   }
 
   next(): Turn | undefined {
@@ -110,12 +119,12 @@ export class Surveys {
     }
     if (best === undefined) return undefined;
     this.#waiting.delete(best);
-    return { choice: best.choice, seconds: best.share };
+    return { choice: best.choice, seconds: best.share, isSkim: best.isSkim };
   }
 
-  settle({ choice }: Turn, report: Report): void {
+  settle(turn: Turn, report: Report): void {
     if (report.ending === "refused" || report.ending === "failed") return;
-    const survey = this.#known.get(choice.join())!;
+    const survey = this.#known.get(keyOf(turn))!;
     if (survey.oddness === TRIAL.oddness) this.#learnFromTrial(survey, report);
     else if (report.ending === "cut") this.#setAside(survey, report);
     else if (report.states !== survey.statesBefore) this.#goBeyond(survey, report);
@@ -145,52 +154,77 @@ export class Surveys {
     this.#widen(survey, report);
     this.#switchRestrictions(survey, 1);
     survey.share *= 2;
-    survey.seconds = NEW_PART * survey.share;
+    survey.seconds = survey.share;
     this.#waiting.add(survey);
   }
 
-  /** One that has ended is tried with one more input, and without each of its restrictions. */
+  /** One that has ended is tried in full, with one more input, and without each of its restrictions. */
   #goBeyond(survey: Survey, report: Report): void {
     this.#widen(survey, report);
     this.#switchRestrictions(survey, 0);
+    if (report.isReduced)
+      this.#offer({
+        choice: survey.choice,
+        oddness: FULL_ODDNESS * survey.oddness,
+        widens: false,
+        isNarrow: survey.isNarrow,
+        isSkim: false,
+        seconds: GROWTH.fullSearch * report.seconds,
+      });
     this.#offer({
       choice: this.#withTotal(survey.choice, survey.choice[this.#total]! + 1, survey.isNarrow),
       oddness: DEEPER_ODDNESS * survey.oddness,
       widens: survey.widens,
       isNarrow: survey.isNarrow,
+      isSkim: survey.isSkim,
       statesBefore: report.states,
-      seconds: INPUT_GROWTH * report.seconds,
+      seconds: GROWTH.input * report.seconds,
     });
   }
 
-  #switchRestrictions({ choice, oddness, isNarrow, seconds }: Survey, to: 0 | 1): void {
+  #switchRestrictions({ choice, oddness, isNarrow, isSkim, seconds }: Survey, to: 0 | 1): void {
     const other = {
       oddness: RESTRICTION_ODDNESS * oddness,
       widens: false,
       isNarrow,
-      seconds: OPTION_GROWTH * seconds,
+      isSkim,
+      seconds: GROWTH.restriction * seconds,
     };
     for (const i of this.#restrictions) this.#offer({ ...other, choice: choice.with(i, to) });
   }
 
   /** Adds each option in turn. The second value of a variant may matter too, such as two nodes outside the cluster. */
-  #widen({ choice, oddness, widens, isNarrow }: Survey, { ending, states, seconds }: Report): void {
+  #widen({ choice, oddness, widens, isNarrow, isSkim }: Survey, { ending, states, seconds }: Report): void {
     if (!widens) return;
     const statesBefore = ending === "cut" ? undefined : states;
-    const isPromising = ending !== "cut" && !isNarrow && this.#optionsIn(choice).length === 0;
-    const guess = Math.min(OPTION_GROWTH * seconds, isPromising ? PROMISING_SECONDS : Infinity);
-    const wider = { oddness, widens: !isNarrow, isNarrow, statesBefore, seconds: guess };
+    const wider = {
+      oddness,
+      widens: !isNarrow,
+      isNarrow,
+      isSkim,
+      statesBefore,
+      seconds: GROWTH.option * seconds,
+    };
     for (const i of this.#options.filter((option) => choice[option] === this.#plain[option]))
       for (const step of this.#axes[i]!.kind === "variant" ? [1, 2] : [1])
         this.#offer({ ...wider, choice: choice.with(i, choice[i]! + step) });
   }
 
-  #rankOf({ choice, oddness, isNarrow, seconds, share }: Survey): number {
+  #rankOf(survey: Survey): number {
+    const { oddness, seconds, share } = survey;
+    return oddness * this.#oddnessOfOptions(survey) * Math.max(CHEAP_SECONDS, Math.min(seconds, share));
+  }
+
+  #oddnessOfOptions({ choice, isNarrow }: Survey): number {
     const byEffect = isNarrow ? NARROW_ODDNESS : OPTION_ODDNESS;
-    const ofOptions = this.#optionsIn(choice).map((i) => byEffect[this.#effects.get(i) ?? "lively"]);
-    return ofOptions.reduce(
-      (rank, one) => rank * one,
-      oddness * Math.max(CHEAP_SECONDS, Math.min(seconds, share)),
+    const options = this.#optionsIn(choice);
+    const each = options.map((i) => byEffect[this.#effects.get(i) ?? "lively"]);
+    if (options.length === 1) return each[0]!;
+    const sorts = new Set(options.map((i) => this.#axes[i]!.isFault)).size;
+    // No option makes a combination likelier.
+    return each.reduce(
+      (all, one) => all * Math.max(one, byEffect.lively),
+      PAIR_ODDNESS ** (options.length - sorts),
     );
   }
 
@@ -209,9 +243,9 @@ export class Surveys {
   #offer(offered: Omit<Survey, "share">): void {
     const { choice } = offered;
     const isInRange = this.#axes.every(({ min, max }, i) => min <= choice[i]! && choice[i]! <= max);
-    if (!isInRange || this.#known.has(choice.join())) return;
-    const survey = { ...offered, share: offered.isNarrow ? NARROW.firstShare : FIRST_SHARE_SECONDS };
-    this.#known.set(choice.join(), survey);
+    if (!isInRange || this.#known.has(keyOf(offered))) return;
+    const survey = { ...offered, share: FIRST_SHARE_SECONDS };
+    this.#known.set(keyOf(offered), survey);
     this.#waiting.add(survey);
   }
 }

@@ -10,6 +10,8 @@ export interface Turn {
   readonly isProbe?: boolean;
   /** Whether its scout may rely on symmetry. */
   readonly mayReduce?: boolean;
+  /** Whether its scout may leave out the states that show nothing new. */
+  readonly isSkim?: boolean;
 }
 
 /** How the search of a choice has ended without a violation. */
@@ -20,7 +22,7 @@ export interface Report extends Cost {
   readonly happened?: readonly string[];
   /** Whether it is vacuous only for the lack of others. */
   readonly lacksOnlyActions?: boolean;
-  /** Whether a scout has relied on a symmetry that only samples have shown. Such a search covers nothing. */
+  /** Whether a scout has skimmed, or relied on a symmetry that only samples have shown. Such a search covers nothing. */
   readonly isReduced?: boolean;
 }
 
@@ -28,4 +30,5 @@ export const MIN_SHARE_SECONDS = 2;
 
 /** Whether an earlier search of a turn's choice makes the turn needless. */
 export const answers = ({ ending, seconds, isReduced }: Report, turn: Turn): boolean =>
-  (ending !== "cut" || seconds >= turn.seconds) && (!isReduced || turn.mayReduce === true);
+  (ending !== "cut" || seconds >= turn.seconds) &&
+  (!isReduced || turn.mayReduce === true || turn.isSkim === true);

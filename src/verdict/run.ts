@@ -237,9 +237,9 @@ export function exitCodeOf(
   ]);
 }
 
-/** A sweep never ends with "holds", so its table is its answer. */
+/** A sweep never ends with "holds", so its table is its answer, unless a suspicion is left. */
 export const lacksAnswer = ({ verdict, sweep }: Run): boolean =>
-  verdict === "inconclusive" && !sweep?.held.length;
+  verdict === "inconclusive" && (!sweep?.held.length || sweep.unconfirmed !== undefined);
 
 /** The combined verdict of several runs. An expected violation counts as a pass. */
 export function verdictOf(runs: readonly Run[]): Verdict {

@@ -4,9 +4,8 @@
  */
 
 import { grown } from "../../explore/steps/words.ts";
-import { type Cluster, kindsOf, LOCALS, RESTART } from "./cluster.ts";
+import { type Cluster, type ConsumedInput, kindsOf, LOCALS, RESTART } from "./cluster.ts";
 import { MemoTable } from "./memo-table.ts";
-import type { NodeMove } from "./moves.ts";
 
 /** When the lists have this many numbers, they are dropped. */
 const MAX_NUMBERS = 2 ** 25;
@@ -48,28 +47,45 @@ export class SiteSteps {
   }
 }
 
-/** Each input of a node, a crash within each call, and a crash between calls. */
 function listOf(cluster: Cluster, at: number, canCrash: boolean): number[] {
-  const [local, inbox] = [cluster.state[LOCALS + at]!, cluster.state[cluster.inboxes + at]!];
-  const numbers = [0];
-  const add = (kind: number, isCrash: boolean, input: number, move: NodeMove): void => {
-    numbers[0]!++;
-    const sends = numbers.push(kind, move.local, cluster.inboxAfter(at, inbox, { kind, input, move }), 0) - 1;
+  const inbox = cluster.state[cluster.inboxes + at]!;
+  const kinds = kindsOf(cluster.world).map(([, kind]) => kind);
+  const steps = stepsAt(cluster, at, kinds, canCrash);
+  const numbers = [steps.length];
+  for (const step of steps) {
+    const { kind, input, move, isCrash } = step;
+    const sends = numbers.push(kind, move.local, cluster.inboxAfter(at, inbox, step), 0) - 1;
     for (const { to, message } of move.sends) if (to !== at) numbers.push(to, message);
     numbers[sends] = (numbers.length - 1 - sends) / 2;
     numbers.push(move.sight, input, move.answers, Number(isCrash));
-  };
-  for (const [, kind] of kindsOf(cluster.world)) {
+  }
+  return numbers;
+}
+
+interface SiteStep extends ConsumedInput {
+  readonly isCrash: boolean;
+}
+
+/** Each input of some kinds that a node can get, a crash within each call, and a crash between calls. */
+export function stepsAt(
+  cluster: Cluster,
+  at: number,
+  kinds: readonly number[],
+  canCrash: boolean,
+): SiteStep[] {
+  const local = cluster.state[LOCALS + at]!;
+  const steps: SiteStep[] = [];
+  for (const kind of kinds) {
     for (const input of cluster.offers(at, kind)) {
       const move = cluster.moveFor(at, kind, input);
-      if (move !== undefined) add(kind, false, input, move);
+      if (move !== undefined) steps.push({ kind, input, move, isCrash: false });
       const options = cluster.moves.of(local, input);
       if (canCrash)
         for (const cut of options.cuts.keys())
-          add(kind, true, input, cluster.moves.crashWithin(options, cut));
+          steps.push({ kind, input, move: cluster.moves.crashWithin(options, cut), isCrash: true });
     }
   }
   const between = canCrash ? cluster.crashFor(at) : undefined;
-  if (between !== undefined) add(RESTART, true, 0, between);
-  return numbers;
+  if (between !== undefined) steps.push({ kind: RESTART, input: 0, move: between, isCrash: true });
+  return steps;
 }

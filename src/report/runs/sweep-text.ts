@@ -14,13 +14,17 @@ export const sweepFigures = ({ searched, randomRuns, seconds }: Sweep): string =
 
 /** The lines below the head of a sweep's report. */
 export function sweepLines({ verdict, failure, limit, expected }: Run, sweep: Sweep): string[] {
-  const { held, refusal } = sweep;
+  const { held, refusal, unconfirmed = [] } = sweep;
   if (verdict === "violated") return [`found by a sweep: ${sweepFigures(sweep)}`];
   const end =
     limit === "interrupted" ? "interrupted" : limit === null ? "no choice is left" : "the time is up";
-  const lead =
-    failure === null ? `${end}, and nothing is violated so far` : "at other bounds, nothing is violated";
+  const finding = unconfirmed.length > 0 ? "no violation is confirmed" : "nothing is violated so far";
+  const lead = failure === null ? `${end}, and ${finding}` : "at other bounds, nothing is violated";
   const notes = [
+    ...unconfirmed.map(
+      (command) =>
+        `a quick search has met a violation, but its check was stopped; run: ${printable(command)}`,
+    ),
     ...(expected === "violated" && failure === null
       ? ["the model expects a counterexample, and none was found"]
       : []),

@@ -19,6 +19,7 @@ import { judge } from "../../verdict/judge.ts";
 import { missing } from "../../verdict/vacuity.ts";
 import { allowedReducers } from "../plan/reductions.ts";
 import { releaseMemory } from "../process/release-memory.ts";
+import { skim } from "./skim-scout.ts";
 
 export interface ScoutTask {
   readonly reference: ModelReference;
@@ -29,6 +30,8 @@ export interface ScoutTask {
   readonly maxBytes: number;
   /** Lets a search use symmetry, if the model seems to have enough of it. */
   readonly mayReduce?: boolean;
+  /** Asks for a skim, if the model allows one. */
+  readonly isSkim?: boolean;
   /** Asks for random runs in place of a search. */
   readonly random?: RandomRuns;
 }
@@ -60,8 +63,10 @@ const MIN_PERMUTATIONS = 6;
 
 let leftBytes = 0;
 
-export default function scout(task: ScoutTask): Promise<Report | Suspect | RandomReport> {
-  return task.random === undefined ? search(task) : runAtRandom(task, task.random);
+export default async function scout(task: ScoutTask): Promise<Report | Suspect | RandomReport> {
+  const instance = await instanceFor(task);
+  if (task.random !== undefined) return runAtRandom(instance, task, task.random);
+  return (task.isSkim ? trySkim(instance, task) : undefined) ?? search(instance, task);
 }
 
 async function instanceFor({ reference, bounds, faults, seconds }: ScoutTask): Promise<Instance> {
@@ -76,17 +81,24 @@ async function instanceFor({ reference, bounds, faults, seconds }: ScoutTask): P
   return instance;
 }
 
-async function runAtRandom(task: ScoutTask, random: RandomRuns): Promise<RandomReport> {
-  const instance = await instanceFor(task);
-  // One test of recovery takes more calls than a whole run. Some clusters stay stuck, and others are so in one state only.
-  const isSparing = blackBoxOf(instance) !== undefined && random.seed % 2 === 0;
-  const askedLast = propertiesNamed(instance, task.properties)
-    .filter(([name, { kind }]) => isSparing && name === "recovers" && kind === "always")
+/** One test of recovery takes more calls than a whole run. */
+function byCost(instance: Instance, properties: readonly string[]): { cheap: string[]; costly: string[] } {
+  const costly = propertiesNamed(instance, properties)
+    .filter(
+      ([name, { kind }]) => blackBoxOf(instance) !== undefined && name === "recovers" && kind === "always",
+    )
     .map(([name]) => name);
+  return { cheap: properties.filter((name) => !costly.includes(name)), costly };
+}
+
+async function runAtRandom(instance: Instance, task: ScoutTask, random: RandomRuns): Promise<RandomReport> {
+  // Some clusters stay stuck, and others are so in one state only.
+  const isSparing = random.seed % 2 === 0;
+  const { cheap, costly } = byCost(instance, task.properties);
   const { runs, violation } = await simulate(instance, {
     ...random,
-    properties: task.properties.filter((name) => !askedLast.includes(name)),
-    askedLast,
+    properties: isSparing ? cheap : task.properties,
+    askedLast: isSparing ? costly : [],
     strategy: defaultStrategy(instance),
     from: 0,
     to: MAX_RUNS,
@@ -96,9 +108,22 @@ async function runAtRandom(task: ScoutTask, random: RandomRuns): Promise<RandomR
   return { runs, violating: violation?.run };
 }
 
-async function search(task: ScoutTask): Promise<Report | Suspect> {
+function trySkim(instance: Instance, { properties, seconds }: ScoutTask): Report | Suspect | undefined {
+  const start = performance.now();
+  const result = skim(instance, { ...byCost(instance, properties), until: start + 1000 * seconds });
+  if (result === undefined) return undefined;
+  if (result.ending === "violation") return { ending: "suspect", usage: usageIn(instance, result.state) };
+  // Steps stand in for states, as a measure of size.
+  return {
+    ending: result.ending,
+    states: result.steps,
+    seconds: (performance.now() - start) / 1000,
+    isReduced: true,
+  };
+}
+
+function search(instance: Instance, task: ScoutTask): Report | Suspect {
   const { properties, maxBytes } = task;
-  const instance = await instanceFor(task);
   blackBoxOf(instance)?.dropIgnored();
   const start = performance.now();
   const until = start + 1000 * task.seconds;
@@ -130,6 +155,10 @@ function payingSymmetry(instance: Instance, properties: readonly string[]): read
 
 function suspectIn(instance: Instance, { violations: [first] }: Exploration): Suspect {
   if (first === undefined || blackBoxOf(instance) === undefined) return { ending: "suspect" };
-  const { used, spent } = instance.root.load(first.step?.after ?? first.state, instance.address) as Usage;
-  return { ending: "suspect", usage: { used, spent } };
+  return { ending: "suspect", usage: usageIn(instance, first.step?.after ?? first.state) };
+}
+
+function usageIn({ root, address }: Instance, state: Int32Array): Usage {
+  const { used, spent } = root.load(state, address) as Usage;
+  return { used, spent };
 }

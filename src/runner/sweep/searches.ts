@@ -51,7 +51,7 @@ export class Searches {
   /** A choice needs a check if it is suspect, or if the scout has broken or hung. */
   async scout(
     plan: PlannedRun,
-    asked: Pick<ScoutTask, "seconds" | "mayReduce">,
+    asked: Pick<ScoutTask, "seconds" | "mayReduce" | "isSkim">,
     signal: AbortSignal,
   ): Promise<Report | Suspect | { readonly ending: "broken" }> {
     const report = await this.#ask<Report | Suspect>(plan, asked, signal);
@@ -82,7 +82,7 @@ export class Searches {
   /** `undefined` if the scout has broken, hung or been stopped. */
   async #ask<Answer>(
     plan: PlannedRun,
-    asked: Pick<ScoutTask, "seconds" | "mayReduce" | "random">,
+    asked: Pick<ScoutTask, "seconds" | "mayReduce" | "isSkim" | "random">,
     signal: AbortSignal,
   ): Promise<Answer | undefined> {
     const { seconds } = asked;

@@ -1,11 +1,11 @@
 /** Shares out a sweep's time among surveys, random runs and checks for the table. The frontier's searches get the rest. */
 
 /** Surveys get this part before the rest is shared out, and less if a library has few features. */
-const [SURVEY_PART, MANY_SWITCHES] = [0.4, 8];
+const [SURVEY_PART, MANY_SWITCHES] = [0.5, 8];
 /** The part for random runs, which find more in a library. */
 const RANDOM_PARTS = { library: 0.5, model: 0.25 };
-/** The part for checks of what scouts have finished. */
-const CHECKED_PART = 0.2;
+/** The part for checks of what scouts have finished. Most of it waits for the end, since a violation makes the table needless. */
+const [CHECKED_PART, EARLY_CHECKED_PART] = [0.2, 0.05];
 /** Random runs and surveys begin when the least choices have had their time. */
 const DELAY_SECONDS = 3;
 
@@ -41,6 +41,16 @@ export class Shares {
   /** The time that is saved up for checks, now or after some more seconds. */
   savedForChecks(later = 0): number {
     return CHECKED_PART * (this.#rest + this.#workers * later) - this.#used.checks;
+  }
+
+  /** Whether a check of so many seconds should begin. Its time must be saved up, unless it would then be too late. */
+  isCheckDue(
+    seconds: number,
+    { left, isFirst }: { readonly left: number; readonly isFirst: boolean },
+  ): boolean {
+    const isNearEnd = this.#workers * left <= 2 * this.savedForChecks(left);
+    const part = isFirst || isNearEnd ? CHECKED_PART : EARLY_CHECKED_PART;
+    return seconds <= part * this.#rest - this.#used.checks || 2 * seconds >= left;
   }
 
   charge(use: Use, seconds: number): void {

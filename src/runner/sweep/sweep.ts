@@ -6,17 +6,8 @@ import { blackBoxOf } from "../../model/black-box.ts";
 import { foreignCodeIn } from "../../model/foreign-code.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { isOfProgress } from "../../model/property.ts";
-import { isSame } from "../../schema/plain/same.ts";
 import { MAX_SEED } from "../../simulate/shared.ts";
-import {
-  assignmentsOf,
-  type Choice,
-  fittedTo,
-  isFeature,
-  isRestricted,
-  type Switches,
-  type Usage,
-} from "../../sweep/axes.ts";
+import { assignmentsOf, type Choice, isRestricted, type Switches, type Usage } from "../../sweep/axes.ts";
 import { Frontier } from "../../sweep/frontier.ts";
 import { randomTurns } from "../../sweep/random-choices.ts";
 import { spotChecks } from "../../sweep/spot-checks.ts";
@@ -33,6 +24,7 @@ import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { startClock } from "../run/clock.ts";
 import type { Resources, RunSettings } from "../run/run-context.ts";
 import { type Entry, KeptResults, type Result } from "./kept-results.ts";
+import { Narrowing } from "./narrowing.ts";
 import { Searches } from "./searches.ts";
 import { Shares } from "./shares.ts";
 import { switchesOf } from "./switches.ts";
@@ -40,12 +32,12 @@ import { type CheckCost, type Scouted, SweepTable } from "./table.ts";
 
 /** While other searches wait, a check must be worth this part of the table's largest row. */
 const MIN_WORTH = 1 / 20;
-/** The time for a search of a violation that a random run has found. */
-const FITTED_SECONDS = 4;
 /** With a longer share, a model gets a check at once. That is then as quick as a scout, and quicker with reductions. */
 const MAX_SCOUT_SECONDS = 8;
 /** A false symmetry can feign a violation, so the check of such a find has a limit: this many times the time of a further scout. */
 const REDUCED_PATIENCE = 10;
+/** A skim gets further than any check, so the check of its find ends this long after the time is up. */
+const SKIM_OVERTIME_SECONDS = 120;
 /** A model that fails at so many choices, and holds at none, is taken to be wrong at all. */
 const MAX_FAILURES = 5;
 /** A library's harness is tested with thousands of further calls. */
@@ -85,6 +77,7 @@ class Sweeper {
   readonly #frontier: Frontier;
   readonly #table: SweepTable;
   readonly #searches: Searches;
+  readonly #narrowing: Narrowing;
   readonly #start = performance.now();
   readonly #clock;
   /** Aborted once the answer is known. */
@@ -96,6 +89,8 @@ class Sweeper {
   #violation: Run | undefined;
   /** How many findings of scouts are being checked. No other search begins meanwhile. */
   #suspects = 0;
+  /** The commands of such checks that a limit has stopped. */
+  readonly #unconfirmed = new Set<string>();
   #refusal: string | undefined;
   /** The choices that have been searched to their end. */
   readonly #searched = new Set<string>();
@@ -122,10 +117,21 @@ class Sweeper {
     this.#clock = startClock(means.settings.limits);
     this.#cancel = AbortSignal.any([means.resources.signal, this.#answered.signal]);
     this.#ending = AbortSignal.any([this.#cancel, this.#clock.signal]);
+    this.#narrowing = new Narrowing({
+      axes: this.#sweep.axes,
+      searches: this.#searches,
+      signal: this.#ending,
+      planAt: (choice) => this.#planAt(choice),
+    });
   }
 
   get #seconds(): number {
     return (performance.now() - this.#start) / 1000;
+  }
+
+  /** The seconds until the sweep ends. */
+  get #left(): number {
+    return (this.#means.settings.limits.maxSeconds ?? Infinity) - this.#seconds;
   }
 
   async run(): Promise<Run> {
@@ -159,15 +165,14 @@ class Sweeper {
   /** Starts a search, if there is one to start. */
   #nextTask(isIdle: boolean): Promise<void> | undefined {
     const [shares, { hasCandidates }] = [this.#shares, this.#frontier];
-    const left = (this.#means.settings.limits.maxSeconds ?? Infinity) - this.#seconds;
+    const left = this.#left;
     const allowed = this.#table.isEmpty ? left : shares.savedForChecks(left);
     const best = this.#table.bestScouted(Math.min(left, allowed), MIN_WORTH);
-    // A check waits until its time is saved up, unless it would then be too late.
-    if (best !== undefined && (best.seconds <= shares.savedForChecks() || 2 * best.seconds >= left))
+    if (best !== undefined && shares.isCheckDue(best.seconds, { left, isFirst: this.#table.isEmpty }))
       return this.#confirm(best);
     const survey = hasCandidates ? this.#dueSurvey() : undefined;
     if (survey !== undefined) return this.#survey(survey);
-    if (hasCandidates && shares.isRandomDue) return this.#runAtRandom(this.#randomTurns.next().value, left);
+    if (hasCandidates && shares.isRandomDue) return this.#runAtRandom(this.#randomTurns.next().value);
     const spotCheck = hasCandidates ? this.#spotChecks?.shift() : undefined;
     if (spotCheck !== undefined) return this.#take(spotCheck).then(() => {});
     const turn = this.#frontier.next();
@@ -217,36 +222,22 @@ class Sweeper {
     return yield* randomTurns(this.#sweep.axes, this.#switches, new Random(randomInt(MAX_SEED)));
   }
 
-  /** @param left the seconds until the sweep ends */
-  async #runAtRandom({ choice, seconds }: Turn, left: number): Promise<void> {
+  async #runAtRandom({ choice, seconds }: Turn): Promise<void> {
     const plan = this.#planAt(choice, "simulate");
     // A refusal takes no time, and must not be drawn without end.
     if (plan === undefined) return this.#shares.charge("random", seconds / 10);
     const { runs, repeat } = await this.#shares.during("random", seconds, () =>
-      this.#searches.runAtRandom(plan, Math.min(seconds, 0.9 * left), this.#ending),
+      this.#searches.runAtRandom(plan, Math.min(seconds, 0.9 * this.#left), this.#ending),
     );
     this.#randomRuns += runs;
     if (repeat === undefined) return;
     this.#suspects++;
     const run = await repeat(this.#cancel);
-    if (run.verdict === "violated") await this.#searchFor(run, choice);
+    // A search would give a shortest trace.
+    const fitted = await this.#narrowing.ofRun(run, choice);
+    if (fitted !== undefined) await this.#checkSuspect(fitted);
     if (run.verdict === "violated" || run.failure !== null) this.#fail(run);
     this.#suspects--;
-  }
-
-  /** Tries a search with just the budgets that a violating run has used. It would give a shortest trace. */
-  async #searchFor({ properties }: Run, generous: Choice): Promise<void> {
-    const steps = properties.find(({ verdict }) => verdict === "violated")?.trace?.steps;
-    if (steps === undefined) return;
-    const choice = fittedTo(this.#sweep.axes, generous, steps.at(-1)?.state ?? {});
-    if (await this.#isSuspect(choice, FITTED_SECONDS)) await this.#checkSuspect(choice, FITTED_SECONDS);
-  }
-
-  async #isSuspect(choice: Choice, seconds: number): Promise<boolean> {
-    const plan = this.#ending.aborted ? undefined : this.#planAt(choice);
-    return (
-      plan !== undefined && (await this.#searches.scout(plan, { seconds }, this.#ending)).ending === "suspect"
-    );
   }
 
   /** Checks a choice that a scout has finished. */
@@ -267,7 +258,8 @@ class Sweeper {
   }
 
   #keep(entry: Entry | undefined, result: Result): void {
-    const isBrokenOff = result.ending === "cut" && this.#ending.aborted;
+    // A later sweep must meet an unconfirmed violation again.
+    const isBrokenOff = result.ending === "cut" && (this.#ending.aborted || this.#unconfirmed.size > 0);
     if (result.ending !== "failed" && !isBrokenOff) entry?.keep(result);
   }
 
@@ -291,12 +283,12 @@ class Sweeper {
   }
 
   async #search(plan: PlannedRun, turn: Turn): Promise<Result> {
-    const { choice, seconds } = turn;
+    const { choice, seconds, isSkim = false } = turn;
     const mayReduce = turn.mayReduce === true && allowsSymmetry(plan);
     if (blackBoxOf(plan.instance) === undefined && seconds > MAX_SCOUT_SECONDS && !mayReduce)
       return this.#check(plan, seconds, this.#ending);
     const start = this.#seconds;
-    const report = await this.#searches.scout(plan, { seconds, mayReduce }, this.#ending);
+    const report = await this.#searches.scout(plan, { seconds, mayReduce, isSkim }, this.#ending);
     // The check has the time to find an endless step.
     if (report.ending === "broken")
       return this.#check(plan, seconds + 2 * this.#means.settings.stepSeconds, this.#cancel);
@@ -305,27 +297,23 @@ class Sweeper {
     this.#suspects++;
     const checked = report.isReduced
       ? this.#checkReduced(this.#planAt(choice, "reduced") ?? plan, REDUCED_PATIENCE * patience)
-      : this.#checkSuspect(choice, patience, report.usage);
+      : this.#checkSuspect({ choice, seconds: patience, isSkim }, report.usage);
     return checked.finally(() => this.#suspects--);
   }
 
-  /**
-   * Checks what a scout has found, even if the time runs out meanwhile. Budgets and features that it does not need are left out first.
-   * @param seconds the time for each further scout
-   */
-  async #checkSuspect(suspect: Choice, seconds: number, usage?: Usage): Promise<Result> {
-    const { axes } = this.#sweep;
-    let least = suspect;
-    const tryWith = async (smaller: Choice): Promise<void> => {
-      if (!isSame(smaller, least) && (await this.#isSuspect(smaller, seconds))) least = smaller;
+  /** Checks what a scout has found, even if the time runs out meanwhile. */
+  async #checkSuspect(suspect: Turn, usage?: Usage): Promise<Result> {
+    const least = await this.#narrowing.leastChoice(suspect, usage);
+    const checkAt = async (choice: Choice): Promise<Result> => {
+      const plan = this.#planAt(choice)!;
+      const share = suspect.isSkim ? Math.max(0, this.#left) + SKIM_OVERTIME_SECONDS : Infinity;
+      const result = await this.#check(plan, share, this.#cancel);
+      if (result.ending === "cut" && !this.#answered.signal.aborted) this.#unconfirmed.add(plan.repeat);
+      return result;
     };
-    if (usage !== undefined) await tryWith(fittedTo(axes, suspect, usage));
-    for (const [i, axis] of axes.entries())
-      if (isFeature(axis, least[i]!)) await tryWith(least.with(i, axis.usual));
-    const checkAt = (choice: Choice): Promise<Result> =>
-      this.#check(this.#planAt(choice)!, Infinity, this.#cancel);
     const result = await checkAt(least);
-    return least === suspect || result.ending === "failed" ? result : checkAt(suspect);
+    const isLast = least === suspect.choice || result.ending === "failed" || result.ending === "cut";
+    return isLast ? result : checkAt(suspect.choice);
   }
 
   /** Checks what a scout has found with symmetry. The user has not vouched for that, so only a violation with its trace counts. */
@@ -376,6 +364,7 @@ class Sweeper {
       randomRuns: this.#randomRuns,
       seconds,
       ...(refusal && { refusal }),
+      ...(this.#unconfirmed.size > 0 && { unconfirmed: [...this.#unconfirmed] }),
     };
     const found = this.#violation ?? this.#failures[0];
     if (found !== undefined) return { ...found, sweep };

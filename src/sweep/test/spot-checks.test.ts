@@ -27,10 +27,12 @@ const [nodes, election, crash] = [
   axis("crash", "budget", { isFault: true }),
 ];
 
-test("an option meets the faults, and a timer meets a second election and reads", () => {
-  expect(textsFor(nodes, election, crash)).toEqual([
+test("an option meets the faults, and a timer meets a second election with reads, and routine work", () => {
+  const idle = [axis("heartbeat", "budget"), axis("prepared", "restriction", { max: 1 })];
+  expect(textsFor(nodes, election, crash, ...idle)).toEqual([
     "nodes=2 election=1 crash=1 slowDisk=1",
     "nodes=2 election=2 transfer=1 reads=1",
+    "nodes=3 election=1 heartbeat=1 prepared=1 transfer=1",
   ]);
 });
 
@@ -38,5 +40,6 @@ test("they keep to the user's ranges", () => {
   expect(textsFor({ ...nodes, min: 3 }, { ...election, usual: 1, max: 1 }, { ...crash, max: 0 })).toEqual([
     "nodes=3 election=1 slowDisk=1",
     "nodes=3 election=1 transfer=1 reads=1",
+    "nodes=3 election=1 transfer=1",
   ]);
 });

@@ -43,11 +43,11 @@ function firstSurveys(count: number, axes: readonly Axis[] = AXES): (Values & { 
     const states = (5 * at.nodes!) ** at.inputs! * 4 ** at.crash! + at.outside!;
     const happened = ["election", ...(at.outside ? ["transfer"] : []), ...(at.crash ? ["crash"] : [])];
     const report: Report =
-      states / 1000 > turn.seconds
-        ? { ending: "cut", states: 1000 * turn.seconds, seconds: turn.seconds }
-        : { ending: "complete", states, seconds: states / 1000, happened };
-    surveys.settle(turn, report);
-    return { ...at, seconds: turn.seconds };
+      states / 500 > turn.seconds
+        ? { ending: "cut", states: 500 * turn.seconds, seconds: turn.seconds }
+        : { ending: "complete", states, seconds: states / 500, happened };
+    surveys.settle(turn, { ...report, isReduced: turn.isSkim === true && at.deviations === 0 });
+    return { ...at, seconds: turn.seconds, skim: Number(turn.isSkim) };
   });
 }
 
@@ -78,11 +78,16 @@ test("each option also comes with elections alone, and then with no second optio
   expect(usual.filter((at) => at.transfer === 0 && at.crash && at.outside)).toEqual([]);
 });
 
-test("a survey that is cut comes again with twice the time, and with deviations", () => {
-  const plain = wideSurveys(100).filter(
+test("a survey that is cut comes again with twice the time, with deviations, and at last in full", () => {
+  const plain = wideSurveys(300).filter(
     (at) => at.nodes === 3 && at.inputs === 3 && at.prepared === 1 && !at.outside && !at.window && !at.crash,
   );
-  expect(plain.filter(({ deviations }) => deviations === 0).map(({ seconds }) => seconds)).toEqual([3, 6]);
+  expect(plain.filter(({ deviations }) => deviations === 0)).toMatchObject([
+    { skim: 1, seconds: 6 },
+    { skim: 1, seconds: 12 },
+    { skim: 0, seconds: 6 },
+    { skim: 0, seconds: 12 },
+  ]);
   expect(plain.some(({ deviations }) => deviations === 1)).toBe(true);
 });
 

@@ -20,11 +20,22 @@ async function partsWith(switches: number): Promise<number[]> {
 
 test.for([
   [0, [0, 17, 20, 63]],
-  [4, [20, 13, 16, 51]],
-  [20, [40, 10, 12, 38]],
+  [4, [25, 12, 15, 48]],
+  [20, [50, 8, 10, 32]],
 ] as const)(
   "with %i features, and random runs that end early, the percentages are %j",
   async ([switches, parts]) => {
     expect(await partsWith(switches)).toEqual(parts.map((part) => expect.closeTo(part, -0.3)));
   },
 );
+
+test("a long check waits for the end of a sweep, unless it is the first", () => {
+  let now = 0;
+  const shares = new Shares(1, "library", () => now);
+  const isDueAt = (time: number, isFirst: boolean): boolean => {
+    now = time;
+    return shares.isCheckDue(15, { left: 300 - time, isFirst });
+  };
+  expect([isDueAt(50, true), isDueAt(100, true)]).toEqual([false, true]);
+  expect([isDueAt(100, false), isDueAt(200, false)]).toEqual([false, true]);
+});
