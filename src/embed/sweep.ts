@@ -9,7 +9,8 @@ export type { SweepOptions };
 
 /**
  * Checks one choice of bounds after another, as `muchado sweep` does. It takes the URL of a model file, or a target. The result is
- * the check that is violated, or else an inconclusive one; `sweep.held` lists the largest bounds that hold.
+ * the check that is violated, or else an inconclusive one; `sweep.held` lists the largest bounds that hold, and
+ * `sweep.unconfirmed` the checks of suspected violations that a limit has stopped.
  * @throws as `check` does
  */
 export async function sweep(model: URL | string, options: SweepOptions = {}): Promise<CheckResult> {

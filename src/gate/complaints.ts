@@ -2,7 +2,7 @@
 
 import { NO_REASON } from "../model/violation.ts";
 import { shortfallOf } from "../verdict/proof.ts";
-import { endAt, lacksAnswer, type Run } from "../verdict/run.ts";
+import { endAt, lacksAnswer, type Run, suspicionsOf } from "../verdict/run.ts";
 import type { Gate } from "./gates.ts";
 import { mutantResultOf } from "./mutants.ts";
 import type { SuiteOutcome } from "./outcome.ts";
@@ -64,7 +64,7 @@ function aboutEnding(run: Run, index: number): Complaint[] {
     const rule = proof.verdict === "refused" ? "failure" : "inconclusive";
     return [complaint(rule, index, shortfallOf(proof), proof.counterexample?.name)];
   }
-  return lacksAnswer(run) ? [complaint("inconclusive", index, endAt(limit))] : [];
+  return lacksAnswer(run) ? [complaint("inconclusive", index, suspicionsOf(run)[0] ?? endAt(limit))] : [];
 }
 
 function aboutProperties({ expected, properties }: Run, index: number): Complaint[] {

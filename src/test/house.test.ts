@@ -63,7 +63,7 @@ const ROOMS = [
 const FOLDERS: { readonly [room: string]: readonly string[] } = {
   schema: ["plain", "drafts", "types"],
   history: ["operations", "formats", "objects", "isolation", "monitors", "linearizability"],
-  nodes: ["hosts", "calls", "steps", "random", "verify", "recovery"],
+  nodes: ["hosts", "calls", "steps", "skim", "random", "verify", "recovery"],
   report: ["text", "traces", "runs", "exports", "histories", "pipeline"],
   explore: [
     "calls",

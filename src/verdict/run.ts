@@ -241,6 +241,12 @@ export function exitCodeOf(
 export const lacksAnswer = ({ verdict, sweep }: Run): boolean =>
   verdict === "inconclusive" && (!sweep?.held.length || sweep.unconfirmed !== undefined);
 
+/** What a report says of each violation that a sweep could not confirm. */
+export const suspicionsOf = ({ sweep }: Run): string[] =>
+  (sweep?.unconfirmed ?? []).map(
+    (command) => `a quick search has met a violation or a fault, but its check was stopped; run: ${command}`,
+  );
+
 /** The combined verdict of several runs. An expected violation counts as a pass. */
 export function verdictOf(runs: readonly Run[]): Verdict {
   if (runs.some(isViolation)) return "violated";

@@ -7,7 +7,7 @@ import type { GateFailure } from "../../gate/gates.ts";
 import { mutantResultOf, type TriedMutant, unexpectedResults } from "../../gate/mutants.ts";
 import { NO_REASON } from "../../model/violation.ts";
 import { shortfallOf } from "../../verdict/proof.ts";
-import { endAt, lacksAnswer, type PropertyResult, type Run } from "../../verdict/run.ts";
+import { endAt, lacksAnswer, type PropertyResult, type Run, suspicionsOf } from "../../verdict/run.ts";
 import { configuration, runText } from "../runs/run-text.ts";
 import { painter } from "../text/paint.ts";
 import { type Element, element, xmlDocument } from "../text/xml.ts";
@@ -141,7 +141,11 @@ function endOfSearch(run: Run): End | undefined {
   if (!lacksAnswer(run)) return undefined;
   if (proof !== undefined && limit === null)
     return { kind: "failure", type: proof.verdict, text: shortfallOf(proof) };
-  return { kind: "skipped", type: "inconclusive", text: `inconclusive: ${endAt(limit)}` };
+  return {
+    kind: "skipped",
+    type: "inconclusive",
+    text: `inconclusive: ${suspicionsOf(run)[0] ?? endAt(limit)}`,
+  };
 }
 
 function endOf({ verdict, why, trace }: PropertyResult, { expected }: Run): End | undefined {

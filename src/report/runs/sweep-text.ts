@@ -3,7 +3,7 @@
 import type { Assignments } from "../../model/assignments.ts";
 import { assignmentsText } from "../../model/assignments.ts";
 import type { HeldChoice, Sweep } from "../../sweep/summary.ts";
-import type { Run } from "../../verdict/run.ts";
+import { type Run, suspicionsOf } from "../../verdict/run.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 
@@ -13,18 +13,17 @@ export const sweepFigures = ({ searched, randomRuns, seconds }: Sweep): string =
   `${plural(searched, "choice")} of bounds searched, ${randomRuns > 0 ? `${plural(randomRuns, "random run")}, ` : ""}${duration(seconds)}`;
 
 /** The lines below the head of a sweep's report. */
-export function sweepLines({ verdict, failure, limit, expected }: Run, sweep: Sweep): string[] {
-  const { held, refusal, unconfirmed = [] } = sweep;
+export function sweepLines(run: Run, sweep: Sweep): string[] {
+  const { verdict, failure, limit, expected } = run;
+  const { held, refusal } = sweep;
+  const suspicions = suspicionsOf(run);
   if (verdict === "violated") return [`found by a sweep: ${sweepFigures(sweep)}`];
   const end =
     limit === "interrupted" ? "interrupted" : limit === null ? "no choice is left" : "the time is up";
-  const finding = unconfirmed.length > 0 ? "no violation is confirmed" : "nothing is violated so far";
+  const finding = suspicions.length > 0 ? "no violation is confirmed" : "nothing is violated so far";
   const lead = failure === null ? `${end}, and ${finding}` : "at other bounds, nothing is violated";
   const notes = [
-    ...unconfirmed.map(
-      (command) =>
-        `a quick search has met a violation, but its check was stopped; run: ${printable(command)}`,
-    ),
+    ...suspicions.map(printable),
     ...(expected === "violated" && failure === null
       ? ["the model expects a counterexample, and none was found"]
       : []),

@@ -64,10 +64,11 @@ export class KeptResults {
     writeFileSync(file, [head, ...Array.from(this.#results, (one) => JSON.stringify(one)), ""].join("\n"));
   }
 
-  /** `undefined` if nothing can be kept for these bounds. */
-  async entryFor(plan: PlannedRun): Promise<Entry | undefined> {
-    const key = await keyOf(plan);
-    if (key === undefined) return undefined;
+  /** `undefined` if nothing can be kept for these bounds. A skim has an entry apart from that of the full search. */
+  async entryFor(plan: PlannedRun, isSkim = false): Promise<Entry | undefined> {
+    const ofChoice = await keyOf(plan);
+    if (ofChoice === undefined) return undefined;
+    const key = isSkim ? `${ofChoice} skim` : ofChoice;
     const keep = (result: Result): void => {
       this.#results.set(key, result);
       appendFileSync(this.#file, `${JSON.stringify([key, result])}\n`);

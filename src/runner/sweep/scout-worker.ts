@@ -108,11 +108,15 @@ async function runAtRandom(instance: Instance, task: ScoutTask, random: RandomRu
   return { runs, violating: violation?.run };
 }
 
-function trySkim(instance: Instance, { properties, seconds }: ScoutTask): Report | Suspect | undefined {
+function trySkim(
+  instance: Instance,
+  { properties, seconds, maxBytes }: ScoutTask,
+): Report | Suspect | undefined {
   const start = performance.now();
-  const result = skim(instance, { ...byCost(instance, properties), until: start + 1000 * seconds });
+  const result = skim(instance, { ...byCost(instance, properties), until: start + 1000 * seconds, maxBytes });
   if (result === undefined) return undefined;
-  if (result.ending === "violation") return { ending: "suspect", usage: usageIn(instance, result.state) };
+  if (result.ending === "suspect")
+    return { ending: "suspect", ...(result.state && { usage: usageIn(instance, result.state) }) };
   // Steps stand in for states, as a measure of size.
   return {
     ending: result.ending,

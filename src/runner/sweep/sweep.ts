@@ -117,12 +117,7 @@ class Sweeper {
     this.#clock = startClock(means.settings.limits);
     this.#cancel = AbortSignal.any([means.resources.signal, this.#answered.signal]);
     this.#ending = AbortSignal.any([this.#cancel, this.#clock.signal]);
-    this.#narrowing = new Narrowing({
-      axes: this.#sweep.axes,
-      searches: this.#searches,
-      signal: this.#ending,
-      planAt: (choice) => this.#planAt(choice),
-    });
+    this.#narrowing = new Narrowing(this.#sweep.axes, (turn) => this.#isSuspect(turn));
   }
 
   get #seconds(): number {
@@ -206,11 +201,12 @@ class Sweeper {
   async #take(turn: Turn): Promise<Report> {
     const plan = this.#planAt(turn.choice);
     if (plan === undefined) return { ending: "refused", states: 0, seconds: 0 };
-    const entry = await this.#means.kept?.entryFor(plan);
+    const entry = await this.#means.kept?.entryFor(plan, turn.isSkim);
     const earlier = entry?.result;
     const isKnown = earlier !== undefined && answers(earlier, turn);
     const result = isKnown ? earlier : await this.#search(plan, turn);
-    if (result.ending === "complete" || result.ending === "vacuous") this.#searched.add(turn.choice.join());
+    const hasEnded = result.ending === "complete" || result.ending === "vacuous";
+    if (hasEnded && !result.isReduced) this.#searched.add(turn.choice.join());
     if (result.row !== undefined) this.#table.add(turn.choice, result.row);
     else if (result.ending === "complete" && !result.isChecked && !result.isReduced)
       this.#table.addScouted(turn.choice, result);
@@ -238,6 +234,14 @@ class Sweeper {
     if (fitted !== undefined) await this.#checkSuspect(fitted);
     if (run.verdict === "violated" || run.failure !== null) this.#fail(run);
     this.#suspects--;
+  }
+
+  async #isSuspect({ choice, seconds, isSkim = false }: Turn): Promise<boolean> {
+    // A skim's find must be narrowed even if the time runs out, since no check gets through its survey.
+    const signal = isSkim && this.#left > -SKIM_OVERTIME_SECONDS / 2 ? this.#cancel : this.#ending;
+    const plan = signal.aborted ? undefined : this.#planAt(choice);
+    const report = plan && (await this.#searches.scout(plan, { seconds, isSkim }, signal));
+    return report?.ending === "suspect";
   }
 
   /** Checks a choice that a scout has finished. */
@@ -306,7 +310,9 @@ class Sweeper {
     const least = await this.#narrowing.leastChoice(suspect, usage);
     const checkAt = async (choice: Choice): Promise<Result> => {
       const plan = this.#planAt(choice)!;
-      const share = suspect.isSkim ? Math.max(0, this.#left) + SKIM_OVERTIME_SECONDS : Infinity;
+      const share = suspect.isSkim
+        ? Math.max(MIN_SHARE_SECONDS, this.#left + SKIM_OVERTIME_SECONDS)
+        : Infinity;
       const result = await this.#check(plan, share, this.#cancel);
       if (result.ending === "cut" && !this.#answered.signal.aborted) this.#unconfirmed.add(plan.repeat);
       return result;

@@ -1,0 +1,17 @@
+import { expect, test } from "vitest";
+import { findSolver } from "../solver/solver.ts";
+
+const { signal } = new AbortController();
+
+test("the next solver gets the threads of the last one, unless that has left a script unanswered", async () => {
+  // An option lasts as long as its thread.
+  const ASK = "(get-option :smt.random_seed)";
+  const [first, second, third] = [findSolver()(1), findSolver()(1), findSolver()(1)];
+  await first.run("(set-option :smt.random_seed 7)", signal);
+  await first.close();
+  expect(await second.run(ASK, signal)).toBe("7\n");
+  await expect(second.run(ASK, AbortSignal.abort())).rejects.toThrow();
+  await second.close();
+  expect(await third.run(ASK, signal)).toBe("0\n");
+  await third.close();
+});

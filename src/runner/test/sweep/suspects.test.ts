@@ -1,0 +1,57 @@
+import { expect, test } from "vitest";
+import { instantiate } from "../../../model/instance.ts";
+import { smallRaft } from "../../../nodes/test/fixtures/small-raft.ts";
+import { sweepLines } from "../../../report/runs/sweep-text.ts";
+import type { Axis, Choice } from "../../../sweep/axes.ts";
+import { blankRun } from "../../../verdict/blank-run.ts";
+import { lacksAnswer } from "../../../verdict/run.ts";
+import { Narrowing } from "../../sweep/narrowing.ts";
+import { skim } from "../../sweep/skim-scout.ts";
+
+const UNLIMITED = { cheap: [], costly: [], until: Infinity, maxBytes: Infinity };
+
+test.for(["cheap", "costly"])("a skim suspects the state in which a %s property throws", (cost) => {
+  const model = smallRaft(undefined, {
+    properties: ({ always }) => ({
+      throws: always((s) => {
+        if (s.nodes.get(0).leads) throw new Error("a mistake");
+        return true;
+      }),
+    }),
+  });
+  const result = skim(instantiate(model), { ...UNLIMITED, [cost]: ["throws"] });
+  expect(result).toEqual({ ending: "suspect", state: expect.any(Int32Array) });
+});
+
+test("a skim keeps to its memory", () => {
+  expect(skim(instantiate(smallRaft()), { ...UNLIMITED, maxBytes: 10_000 })!.ending).toBe("cut");
+});
+
+test("budgets fall to what a run has used, even if it needs a feature whose timer never fires", async () => {
+  const axes: Axis[] = [
+    { name: "election", kind: "budget", isFault: false, min: 0, max: 9, usual: 2 },
+    { name: "lease", kind: "feature", isFault: false, min: 0, max: 9, usual: 0 },
+    { name: "transfer", kind: "feature", isFault: false, min: 0, max: 9, usual: 0 },
+  ];
+  const isViolated = ([election, lease]: Choice): boolean => election! > 0 && lease! > 0;
+  const narrowing = new Narrowing(axes, async ({ choice }) => isViolated(choice));
+  const used = { election: 1, lease: 0, transfer: 0 };
+  expect(await narrowing.leastChoice({ choice: [3, 3, 3], seconds: 1 }, { used })).toEqual([1, 1, 0]);
+});
+
+test("a sweep with an unconfirmed violation has no answer, and names the check", () => {
+  const run = blankRun(instantiate(smallRaft()), {
+    target: "",
+    repeat: "",
+    properties: [],
+    seconds: 0,
+    workers: 1,
+  });
+  const held = [{ bounds: { nodes: 2 }, faults: {}, states: 1, seconds: 0, repeat: "" }];
+  const clean = { held, searched: 1, randomRuns: 0, seconds: 0 };
+  const sweep = { ...clean, unconfirmed: ["muchado check m.js"] };
+  expect([lacksAnswer({ ...run, sweep: clean }), lacksAnswer({ ...run, sweep })]).toEqual([false, true]);
+  expect(sweepLines({ ...run, sweep }, sweep).join("\n")).toMatch(
+    /no violation is confirmed.*run: muchado check m.js$/s,
+  );
+});
