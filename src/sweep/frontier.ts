@@ -97,7 +97,7 @@ export class Frontier {
         this.#probeSeconds += turn.seconds;
         return turn;
       }
-      this.#probes.settle(turn, { ending: "complete" });
+      this.#probes.settle(turn, { ending: "complete", states: 0 });
     }
     return undefined;
   }

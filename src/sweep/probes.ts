@@ -32,10 +32,15 @@ const LEAP = 2;
  */
 const LONG = { seconds: 60, rank: 5 };
 
+/** A probe that meets this many times the usual number of states in its first turn needs few real calls. Its second turn comes at once. */
+const FAST = 4;
+
 export class Probes {
   readonly #axes: readonly Axis[];
   readonly #known = new Map<string, Probe>();
   readonly #waiting = new Set<Probe>();
+  /** The states of the first turns that were cut. */
+  readonly #firstStates: number[] = [];
 
   /** @param usual the choice of a check with no bound given */
   constructor(axes: readonly Axis[], usual: Choice) {
@@ -67,7 +72,7 @@ export class Probes {
     return { choice, seconds, isProbe: true, mayReduce: seconds > MIN_SHARE_SECONDS && !isPlain };
   }
 
-  settle({ choice }: Turn, { ending, isReduced }: Pick<Report, "ending" | "isReduced">): void {
+  settle({ choice }: Turn, { ending, isReduced, states }: Omit<Report, "seconds">): void {
     if (ending !== "complete" && ending !== "cut" && !isReduced) return;
     const probe = this.#known.get(choice.join())!;
     const oddness = probe.oddness * (ending === "cut" ? STEP_AFTER_CUT : STEP_AFTER_END);
@@ -75,11 +80,19 @@ export class Probes {
       if (choice[i] === axis.usual && axis.usual < axis.max && isFeature(axis, axis.usual + 1))
         this.#offer(choice.with(i, axis.usual + 1), oddness);
     this.#offer(this.#moreGenerous(choice), oddness);
+    const isFast = ending === "cut" && probe.seconds === MIN_SHARE_SECONDS && this.#noteFirstTurn(states);
     if (ending === "cut") probe.seconds *= 2;
     else if (isReduced) [probe.isPlain, probe.oddness] = [true, STEP_AFTER_CUT * probe.oddness];
     else return;
-    probe.rank = probe.seconds * probe.oddness;
+    probe.rank = isFast ? 0 : probe.seconds * probe.oddness;
     this.#waiting.add(probe);
+  }
+
+  /** @returns whether it was fast, compared with the median of the earlier ones */
+  #noteFirstTurn(states: number): boolean {
+    const median = this.#firstStates.toSorted((a, b) => a - b)[this.#firstStates.length >> 1] ?? Infinity;
+    this.#firstStates.push(states);
+    return states > FAST * median;
   }
 
   /**

@@ -1,5 +1,5 @@
 /**
- * Tells whether a state of a cluster shows anything new. Its *outline* is the terms, roles, logs and members of its nodes, in any
+ * Tells whether a state of a cluster shows anything new. Its *outline* is the terms, roles, terms of log entries and members of its nodes, in any
  * order. That and its requests are its *context*. It is novel if one of its messages or local states is new in that context
  * (after Lipovetzky and Geffner, "Width and serialization of classical planning problems", 2012).
  */
