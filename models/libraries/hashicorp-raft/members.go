@@ -24,7 +24,7 @@ func (s *server) changeMembers(change string) {
 			s.ask(func() { s.raft.AddNonvoter(id, raft.ServerAddress(id), 0, 0) })
 		case change == "addVoter" && !votes:
 			s.ask(func() { s.raft.AddVoter(id, raft.ServerAddress(id), 0, 0) })
-		case change == "removeVoter" && votes:
+		case change == "removeVoter" && votes && (len(members.Voters) == 2 || s.mayLeave(members)):
 			s.ask(func() { s.raft.RemoveServer(id, 0, 0) })
 		case change == "removeLeader" && votes && s.mayLeave(members):
 			s.ask(func() { s.raft.RemoveServer(idOf(s.host.ID), 0, 0) })
@@ -35,8 +35,8 @@ func (s *server) changeMembers(change string) {
 	}
 }
 
-// mayLeave tells whether the leader may remove itself. Of an odd number of voters, each majority of the
-// others can elect without it.
+// mayLeave tells whether a voter may be removed. Of an odd number of voters, each majority of the others
+// can elect without it. A leader of two needs no vote from a follower that it removes.
 func (s *server) mayLeave(members *node.Members) bool {
 	return !s.precautions.LeavesOddVoters || len(members.Voters)%2 == 1
 }
