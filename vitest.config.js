@@ -1,4 +1,4 @@
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer } from "vitest/node";
 
@@ -51,13 +51,24 @@ const freeing = {
 // The files of a project share their processes, which load and compile the engine once.
 const fast = { ...shared, testTimeout: 300_000, maxWorkers: 2, isolate: false };
 
-/** The longest files. Without earlier timings, vitest takes short files for quick ones, and would end on one core. */
-const LONGEST =
-  /\/(?:agreement|applications|compositions|coordinator|entry-points|explore-parallel|guides|lead-search|mutants|prove|raft-rs|resume|traces)\.slow/;
+/** The longest files, in groups that take turns in CI: proofs, searches, runs and pages, and the bundled models. */
+const turns = JSON.parse(readFileSync(".ci/turns.json", "utf8")).map((group) =>
+  group.map((name) => `dist/${name}.slow.test.js`),
+);
+const longest = turns.flat();
+const missing = longest.find((file) => !tests.includes(file));
+if (missing) throw new Error(`.ci/turns.json names a test that does not exist: ${missing}`);
 
+const turn = process.env.MUCHADO_TEST_TURN;
+const due = turn ? turns[turn] : longest;
+if (!due) throw new Error(`MUCHADO_TEST_TURN is a number from 0 to ${turns.length - 1}, not ${turn}`);
+const waitsForTurn = (file) => longest.includes(file) && !due.includes(file);
+
+/** Without earlier timings, vitest takes short files for quick ones, and would end on one core. */
 class LongestFirst extends BaseSequencer {
   async sort(files) {
-    return (await super.sort(files)).sort((a, b) => LONGEST.test(b.moduleId) - LONGEST.test(a.moduleId));
+    const isLong = ({ moduleId }) => longest.some((file) => moduleId.endsWith(file));
+    return (await super.sort(files)).sort((a, b) => isLong(b) - isLong(a));
   }
 }
 
@@ -85,7 +96,7 @@ export default defineConfig({
           ...shared,
           ...freeing,
           name: "slow",
-          include: tests.filter(isSlow),
+          include: tests.filter((file) => isSlow(file) && !waitsForTurn(file)),
           testTimeout: 1_800_000,
           // Many of these wait for a time limit or a silent process. A third file keeps two cores busy meanwhile.
           maxWorkers: 3,
