@@ -35,7 +35,7 @@ export class Novelty {
   }
 
   isUnseen(): boolean {
-    return this.#note(STATE, 0, this.#cluster.state.reduce(mixed));
+    return this.#note(STATE, 0, this.#cluster.state.reduce(mixed, 0));
   }
 
   /** 0 for a new context, 1 for a message that is new in it, 2 for such a local state, and else `undefined`. */

@@ -38,8 +38,10 @@ export function skim(
   const activity = new Activity(startThread(instance.words).activity, 0, instance.words);
   const ofSteps = new PropertyMonitor(instance, cheap, activity);
   const ofLandmarks = new PropertyMonitor(instance, costly, activity);
+  let source: Int32Array | undefined;
   const violates = ({ action, before, after, isLandmark }: SkimmedStep): boolean => {
-    ofSteps.source(before);
+    if (before !== source) ofSteps.source(before);
+    source = before;
     return (
       isViolation(ofSteps.step(action, before, after)) ||
       (isLandmark && isViolation(ofLandmarks.first(after)))
