@@ -162,19 +162,25 @@ func (s *server) takeSnapshot() {
 	}
 }
 
-// campaign lets the server time out, and win its pre-vote with the help of another.
-func (s *server) campaign(helper *server) {
+// campaign lets the server time out, and win its pre-vote with the help of others.
+func (s *server) campaign(helpers ...*server) {
 	s.t.Helper()
-	s.await("pre-vote", helper)
-	s.exchange("pre-vote", helper)
+	s.await("pre-vote", helpers[0])
+	for _, helper := range helpers {
+		s.exchange("pre-vote", helper)
+	}
 }
 
-// lead has the server elected, and its first entry committed, with the help of another.
-func (s *server) lead(helper *server) {
+// lead has the server elected, and its first entry committed, with the help of others.
+func (s *server) lead(helpers ...*server) {
 	s.t.Helper()
-	s.campaign(helper)
-	s.exchange("vote", helper)
-	s.replicate(helper)
+	s.campaign(helpers...)
+	for _, helper := range helpers {
+		s.exchange("vote", helper)
+	}
+	for _, helper := range helpers {
+		s.replicate(helper)
+	}
 }
 
 // replicate exchanges appends with a follower until none is open.

@@ -189,3 +189,29 @@ func TestRemovedLeaderHasTheLongestLog(t *testing.T) {
 		t.Error("an election has got further")
 	}
 }
+
+func TestRemovedFollowerHasTheLongestLog(t *testing.T) {
+	for _, hearsOfRemoval := range []bool{true, false} {
+		servers := cluster{voters: 4}.start(t)
+		a, b, c, d := servers[0], servers[1], servers[2], servers[3]
+		a.lead(b, c, d)
+		a.begin(func() raft.Future { return a.raft.RemoveServer(d.id, 0, 0) })
+		if hearsOfRemoval {
+			a.replicate(d)
+		}
+
+		// The leader is cut off. Three of four are up, and lose no further message.
+		winsPreVote := func(s *server, helpers ...*server) bool {
+			s.campaign(helpers...)
+			return s.transport.latest("vote", d.id) != nil
+		}
+		isStuck := true
+		for i := 0; i < 20 && isStuck; i++ {
+			d.do(func() { time.Sleep(time.Minute) })
+			isStuck = !winsPreVote(b, c, d) && !winsPreVote(c, b, d)
+		}
+		if isStuck != hearsOfRemoval || isStuck && d.raft.State() != raft.Follower {
+			t.Errorf("d hears of its removal: %v; the others are stuck: %v; d is a %v", hearsOfRemoval, isStuck, d.raft.State())
+		}
+	}
+}
