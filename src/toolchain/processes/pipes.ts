@@ -81,8 +81,9 @@ export class LineCutter {
     parts[0] = this.#rest + parts[0];
     this.#rest = parts.at(-1)!.length > MAX_LINE_BYTES ? "" : parts.pop()!;
     // Trimming also removes a carriage return and a byte order mark.
-    return parts
-      .map((part) => Buffer.from(part.replaceAll(MARKER, ""), "latin1").toString().trim())
-      .filter((line) => line !== "");
+    return parts.map((part) => asUtf8(part.replaceAll(MARKER, "")).trim()).filter((line) => line !== "");
   }
 }
+
+const asUtf8 = (bytes: string): string =>
+  /[\x80-\xff]/.test(bytes) ? Buffer.from(bytes, "latin1").toString() : bytes;

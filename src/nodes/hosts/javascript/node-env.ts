@@ -41,6 +41,8 @@ export const startsIn = (stored: Stored): number => Number(stored[STARTS] ?? 0);
 
 const WITH_EFFECTS = ["send", "trySend", "call", "store", "storeLater", "later", "answer"] as const;
 
+type Member = readonly [name: string, value: object];
+
 type Deferring = Pick<Env, "trySend" | "storeLater" | "later">;
 
 export class NodeEnv {
@@ -52,6 +54,8 @@ export class NodeEnv {
   readonly #writing: (() => void)[] = [];
   readonly #earlierStarts: number;
   readonly #first: Pick<Env, "peers" | "settings">;
+  /** The objects and functions of `env`, which is frozen. */
+  readonly #members: readonly Member[];
   #calls = 0;
 
   constructor({ node, nodes, stored, settings }: Start, around: NodeContext) {
@@ -70,7 +74,8 @@ export class NodeEnv {
     const listed: Omit<Env, keyof Deferring> = {
       id: node,
       nodes,
-      ...structuredClone(this.#first),
+      peers: [...peers],
+      settings: JSON.parse(JSON.stringify(settings)),
       get stored() {
         return decoded();
       },
@@ -96,6 +101,10 @@ export class NodeEnv {
       Object.defineProperty(listed, name, { value, writable: true });
     for (const name of WITH_EFFECTS) Reflect.set(listed, name, this.#watched(name, (listed as Env)[name]));
     this.env = Object.freeze(listed as Env);
+    this.#members = Object.getOwnPropertyNames(listed)
+      .filter((name) => name !== "stored")
+      .map((name): Member => [name, Reflect.get(listed, name)])
+      .filter(([, value]) => Object(value) === value);
   }
 
   /** A library that takes `env` for its transport or storage may pass a payload or a callback as a further argument. */
@@ -166,11 +175,9 @@ export class NodeEnv {
   }
 
   /** The objects of `env` by name, split by whether the node has changed them. */
-  members(): { readonly [kind in "unchanged" | "changed"]: [name: string, member: unknown][] } {
+  members(): { readonly [kind in "unchanged" | "changed"]: Member[] } {
     const found: ReturnType<NodeEnv["members"]> = { unchanged: [], changed: [] };
-    for (const name of Object.getOwnPropertyNames(this.env)) {
-      const { value } = Object.getOwnPropertyDescriptor(this.env, name)!;
-      if (Object(value) !== value) continue;
+    for (const [name, value] of this.#members) {
       const isUnchanged =
         typeof value === "function"
           ? Object.keys(value).length === 0

@@ -280,7 +280,11 @@ function lostProperties(value: object, keys: readonly PropertyKey[], isForDispla
 
 /** Most objects are, and this is quick to tell. */
 function isPlainData(value: object, keys: readonly PropertyKey[]): boolean {
-  if (Object.getPrototypeOf(value) !== Object.prototype || stampsOn(value).length > 0) return false;
+  if (stampsOn(value).length > 0) return false;
+  const prototype = Object.getPrototypeOf(value);
+  if (prototype === Array.prototype && Array.isArray(value))
+    return keys.length === value.length + 1 && keys.at(-1) === "length" && !value.includes(undefined);
+  if (prototype !== Object.prototype) return false;
   const items = Object.values(value);
   return items.length === keys.length && !items.includes(undefined);
 }

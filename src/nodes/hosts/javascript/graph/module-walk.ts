@@ -88,8 +88,9 @@ export const COMPUTED = Symbol("computed");
 /** The keys and values of an object's properties, its entries, and its private fields. */
 export function contentsOf(object: object): unknown[] {
   const contents: unknown[] = [];
+  const propertyAt = propertiesOf(object);
   for (const key of Reflect.ownKeys(object)) {
-    const property = propertyOf(object, key);
+    const property = propertyAt(key);
     contents.push(key, "value" in property ? property.value : COMPUTED);
   }
   if (types.isMap(object)) Map.prototype.forEach.call(object, (value, key) => contents.push(key, value));
@@ -100,14 +101,16 @@ export function contentsOf(object: object): unknown[] {
 }
 
 /** In a cycle, a module can export what has not been initialized. */
-function propertyOf(object: object, key: PropertyKey): PropertyDescriptor {
-  if (types.isModuleNamespaceObject(object)) return { value: readSafely(() => Reflect.get(object, key)) };
-  return Reflect.getOwnPropertyDescriptor(object, key)!;
+function propertiesOf(object: object): (key: PropertyKey) => PropertyDescriptor {
+  return types.isModuleNamespaceObject(object)
+    ? (key) => ({ value: readSafely(() => Reflect.get(object, key)) })
+    : (key) => Reflect.getOwnPropertyDescriptor(object, key)!;
 }
 
 function partsOf(object: object): unknown[] {
+  const propertyAt = propertiesOf(object);
   const accessors = Reflect.ownKeys(object).flatMap((key) => {
-    const { get, set } = propertyOf(object, key);
+    const { get, set } = propertyAt(key);
     return [get, set];
   });
   return [
