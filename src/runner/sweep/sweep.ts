@@ -30,7 +30,7 @@ import { Shares } from "./shares.ts";
 import { switchesOf } from "./switches.ts";
 import { type CheckCost, type Scouted, SweepTable } from "./table.ts";
 
-/** While other searches wait, a check must be worth this part of the table's largest row. */
+/** While other searches wait, a check must be worth this part of the largest row of its size. */
 const MIN_WORTH = 1 / 20;
 /** With a longer share, a model gets a check at once. That is then as quick as a scout, and quicker with reductions. */
 const MAX_SCOUT_SECONDS = 8;

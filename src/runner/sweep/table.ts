@@ -23,6 +23,8 @@ export interface Scouted {
 }
 
 const NEW_VALUE_WORTH = 10;
+/** A system that is smaller than usual has room for more features, but says less: of two nodes, every majority has both. */
+const SMALL_WORTH = 1 / 100;
 
 export class SweepTable {
   readonly #axes: readonly Axis[];
@@ -58,21 +60,27 @@ export class SweepTable {
       this.#scouted.push({ choice, states, seconds: cost.seconds + cost.timesScout * seconds });
   }
 
-  /**
-   * The scouted choice that would add most to the table, among those whose check fits into the time: that with the most states,
-   * but each value above all rows counts too.
-   * @param minWorth leaves out those that are worth less than this part of the largest row
-   */
+  /** The scouted choice that would add most to the table, among those whose check fits into the time. */
   bestScouted(seconds: number, minWorth = 0): Scouted | undefined {
-    const highest = this.#axes.map((_, i) =>
-      this.#rows.reduce((most, { choice }) => Math.max(most, choice[i]!), 0),
-    );
-    const worthOf = ({ choice, states }: Scouted): number =>
-      states * Math.max(1, NEW_VALUE_WORTH * choice.filter((value, i) => value > highest[i]!).length);
-    let best: Scouted | undefined;
-    for (const one of this.#scouted)
-      if (one.seconds <= seconds && (!best || worthOf(one) > worthOf(best))) best = one;
-    return best && worthOf(best) >= minWorth * (this.rows[0]?.states ?? 0) ? best : undefined;
+    let [best, most]: [Scouted | undefined, number] = [undefined, 0];
+    for (const one of this.#scouted) {
+      const worth = one.seconds <= seconds ? this.#worthOf(one, minWorth) : undefined;
+      if (worth !== undefined && (best === undefined || worth > most)) [best, most] = [one, worth];
+    }
+    return best;
+  }
+
+  /**
+   * Its states, and more for each value that is above those of all its rivals: the rows whose system is at least as large.
+   * @returns `undefined` if that is less than the part `minWorth` of a rival's states
+   */
+  #worthOf({ choice, states }: Scouted, minWorth: number): number | undefined {
+    const sizes = [...this.#axes.keys()].filter((i) => this.#axes[i]!.kind === "size");
+    const rivals = this.#rows.filter((other) => sizes.every((i) => other.choice[i]! >= choice[i]!));
+    const newValues = choice.filter((value, i) => value > 0 && rivals.every((one) => value > one.choice[i]!));
+    const worth = states * Math.max(1, NEW_VALUE_WORTH * newValues.length);
+    if (rivals.some(({ row }) => worth < minWorth * row.states)) return undefined;
+    return sizes.some((i) => choice[i]! < this.#axes[i]!.usual) ? SMALL_WORTH * worth : worth;
   }
 
   /** Its check has begun. */
