@@ -156,11 +156,13 @@ export class KernelSource {
       choiceLoops(this.#unit, this.#instance, transition, s, (choice) => {
         const call = watchedCall(this.#reruns, proof!, { action, choice, before: s });
         return `let given; ${steps}.calls++;
-        if (${call} !== false) { ${steps}.add(); ${this.#copy(s, "w")} }
+        const answer = ${call};
+        ${answerSource("answer", (what) => `${listener}.breach(${action}, "${what}");`)}
+        if (answer !== false) { ${steps}.add(); ${this.#copy(s, "w")} }
         else if (${this.#unit.differsFrom(s)}) ${listener}.breach(${action}, "${BROKEN.wrote}", ${s});`;
       }),
     );
-    return `${steps}.trials = [${trials.map((loops) => `() => { ${loops} }`).join(",\n")}];`;
+    return `${steps}.trials = [${trials.map((loops) => `() => { checks.names = true; ${loops} }`).join(",\n")}];`;
   }
 
   /** Generates nested loops over a transition's parameters around a call of its body; index −1 is `init`. */

@@ -47,8 +47,8 @@ export interface ImageProof extends Steps {
 
 /** The work of exchanging the ids in a state, of evaluating a property, and of computing an abstract view. */
 const [EXCHANGE_WORK, PROPERTY_WORK, VIEW_WORK] = [4, 40, 400];
-/** What the proof of dead values adds to the work of a call. */
-const PROOF_WORK = 2.5;
+/** What the proof of dead values adds to the work of a call in a permuted image. */
+const PROOF_WORK = 3;
 
 /** One subject for each transition. */
 export function actionSubjects(instance: Instance, proof?: ImageProof): Subject[] {
@@ -135,7 +135,7 @@ class ActionSubject implements Subject {
     const { calls } = steps;
     images.copy(image, 0, steps.before);
     steps.list(this.#action);
-    if (proof !== undefined) this.work += PROOF_WORK * (1 + steps.calls - calls);
+    if (proof !== undefined && image > 0) this.work += PROOF_WORK * (1 + steps.calls - calls);
   }
 }
 
@@ -143,7 +143,8 @@ class ActionSubject implements Subject {
 function digestOf(successors: Int32Array, { before, count }: Steps): number {
   let sum = 0;
   for (let from = 0; from < count * before.length; from += before.length) {
-    let hash = 1;
+    // A seed that equals an index would cancel it.
+    let hash = -1;
     for (let i = 0; i < before.length; i++)
       if (successors[from + i] !== before[i]) hash = mixed(mixed(hash, i), successors[from + i]!);
     sum = (sum + mixed(hash, 0)) | 0;

@@ -36,6 +36,37 @@ test("a search assumes that the order of interned elements does not matter, even
   ]);
 });
 
+/** A note is dead while its node is idle. When the clock has run out, one node makes a slip. */
+function notes(slip: "reads" | "keeps" | "misnames", last: number): Model {
+  const state = {
+    clock: range(0, last),
+    nodes: array(id, record({ isBusy: flag(), note: range(0, 20) })),
+    sum: range(0, 20),
+    lamp: record({ isOn: flag() }),
+  };
+  const made = system(state, ({ action, always }) => ({
+    actions: {
+      tick: action({}, (s) => s.clock < last && void s.clock++),
+      begin: action({ at: id }, (s, { at }) => {
+        const self = s.nodes[at]!;
+        if (s.nodes.some(({ isBusy }) => isBusy)) return false;
+        self.isBusy = true;
+        if (slip !== "keeps" || at !== 1 || s.clock < last) self.note = 0;
+      }),
+      end: action({ at: id }, (s, { at }) => {
+        const self = s.nodes[at]!;
+        if (!self.isBusy) return false;
+        const slips = at === 1 && s.clock === last;
+        s.sum = s.nodes[slips && slip === "reads" ? 0 : at]!.note;
+        if (slips && slip === "misnames") s.lamp = { isOn: false, colour: "red" } as typeof s.lamp;
+        [self.isBusy, self.note] = [false, 7];
+      }),
+    },
+    properties: { fresh: always((s) => s.sum === 0) },
+  }));
+  return model({ name: "notes", about: "notes that get old", bounds: {}, system: () => made });
+}
+
 describe("a reduced search", () => {
   test("names what it has assumed of ids and of stable invariants, and a full one assumes nothing", () => {
     const instance = instantiate(paxos, { ballots: 1 });
@@ -86,33 +117,38 @@ describe("a reduced search", () => {
     expect(() => findSymmetry(instantiate(owned))).toThrow("property begins tells them apart");
   });
 
-  test.each(["reads", "keeps"])("sees that one node %s a value that is dead in the others", async (slip) => {
-    const state = {
-      clock: range(0, 300),
-      nodes: array(id, record({ isBusy: flag(), note: range(0, 20) })),
-      sum: range(0, 20),
-    };
-    const made = system(state, ({ action, always }) => ({
+  test.each(["reads", "keeps"] as const)(
+    "sees that one node %s a value that is dead in the others",
+    async (slip) => {
+      expect(await checkInHand(notes(slip, 300), { reduce: "symmetry,dead" })).toMatchObject({
+        verdict: "violated",
+      });
+    },
+  );
+
+  test("sees a misnamed field that only a late image of a state writes", async () => {
+    const run = await checkInHand(notes("misnames", 3000), { reduce: "symmetry,dead" });
+    expect(run.failure?.message).toContain("colour");
+  });
+
+  test("tells steps apart that change neighbouring words", () => {
+    const word = range(0, 2 ** 30 - 1);
+    const made = system({ owner: option(id), a: word, b: word, c: word, d: word }, ({ action }) => ({
       actions: {
-        tick: action({}, (s) => s.clock < 300 && void s.clock++),
-        begin: action({ at: id }, (s, { at }) => {
-          const self = s.nodes[at]!;
-          if (s.nodes.some(({ isBusy }) => isBusy)) return false;
-          self.isBusy = true;
-          if (slip === "reads" || at !== 1 || s.clock < 300) self.note = 0;
+        claim: action({ at: id }, (s, { at }) => {
+          if (s.owner !== null) return false;
+          [s.owner, s.b] = [at, 1];
         }),
-        end: action({ at: id }, (s, { at }) => {
-          const self = s.nodes[at]!;
-          if (!self.isBusy) return false;
-          const looksAside = slip === "reads" && at === 1 && s.clock === 300;
-          s.sum = s.nodes[looksAside ? 0 : at]!.note;
-          [self.isBusy, self.note] = [false, 7];
+        finish: action({}, (s) => {
+          if (s.b === 0) return false;
+          if (s.owner === 1) [s.b, s.c] = [0, 5];
+          else s.d = 5;
         }),
       },
-      properties: { fresh: always((s) => s.sum === 0) },
+      properties: {},
     }));
-    const stale = model({ name: "stale", about: "notes that get old", bounds: {}, system: () => made });
-    expect(await checkInHand(stale, { reduce: "symmetry,dead" })).toMatchObject({ verdict: "violated" });
+    const words = model({ name: "words", about: "wide fields", bounds: {}, system: () => made });
+    expect(() => findSymmetry(instantiate(words))).toThrow("finish treats them differently");
   });
 
   test("is repeated without symmetry if its trace is no run of the model", async () => {
