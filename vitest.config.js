@@ -51,7 +51,7 @@ const freeing = {
 // The files of a project share their processes, which load and compile the engine once.
 const fast = { ...shared, testTimeout: 300_000, maxWorkers: 2, isolate: false };
 
-/** The longest files, in groups that take turns in CI: proofs, searches, runs and pages, and the bundled models. */
+/** The longest files, in groups that take turns in CI: two of proofs, then searches, runs and pages, bundled models, and libraries. */
 const turns = JSON.parse(readFileSync(".ci/turns.json", "utf8")).map((group) =>
   group.map((name) => `dist/${name}.slow.test.js`),
 );
