@@ -43,6 +43,7 @@ func Serve[Message, Request any](start func(*Host) Node[Message, Request], omit 
 	}
 	s.goroutines = runtime.NumGoroutine()
 	for {
+		awaitInput()
 		line, err := in.ReadBytes('\n')
 		if err != nil {
 			return

@@ -49,12 +49,18 @@ export class RunningProgram {
   write(line: string): void {
     const text = `${line}\n`;
     if (this.#pipes !== undefined) {
-      this.#unsent = Buffer.concat([this.#unsent, Buffer.from(text)]);
+      const bytes = Buffer.from(text);
+      this.#unsent = this.#unsent.length === 0 ? bytes : Buffer.concat([this.#unsent, bytes]);
       return;
     }
     this.#port.postMessage(text);
     // The pipes may still be on their way, and then the relay ignores the text.
     this.#unsent = Buffer.from(text);
+  }
+
+  /** What has come besides the lines that were read. Asking a pipe takes as long as a call, so only what came with them counts there. */
+  unasked(): string | ProcessExit | undefined {
+    return this.#pipes === undefined || this.#hasNews ? this.read(0) : this.#lines.shift();
   }
 
   /** Its next line that is not blank, or how it has ended; `undefined` if neither comes in time. */

@@ -175,7 +175,7 @@ export class ProgramHost implements Host {
   }
 
   #ask(line: string, seconds: number): string | ProcessExit | undefined {
-    const unasked = this.#running!.read(0);
+    const unasked = this.#running!.unasked();
     if (typeof unasked === "string") this.#refuseLine(unasked, "follows its reply");
     if (unasked !== undefined) return unasked;
     this.#isWaiting = true;
