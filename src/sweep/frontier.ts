@@ -137,6 +137,11 @@ export class Frontier {
     } else this.#settleCandidate(turn, report);
   }
 
+  /** Learns how a spot check has ended. One that was cut becomes a probe. */
+  settleSpotCheck(turn: Turn, { ending }: Report): void {
+    if (ending === "cut") this.#probes.adopt(turn);
+  }
+
   #settleCandidate({ choice, seconds: share }: Turn, { ending, states, seconds }: Report): void {
     const candidate = this.#known.get(choice.join())!;
     const { lane } = candidate;

@@ -63,6 +63,11 @@ export class Probes {
     }
   }
 
+  /** Goes on with another search that was cut. Its next turn follows the long probe. */
+  adopt({ choice, seconds }: Turn): void {
+    this.#offer(choice, STEP_AFTER_CUT, { seconds: 2 * seconds, rank: LONG.rank });
+  }
+
   next(): Turn | undefined {
     let best: Probe | undefined;
     for (const probe of this.#waiting) if (!best || probe.rank < best.rank) best = probe;

@@ -169,7 +169,8 @@ class Sweeper {
     if (survey !== undefined) return this.#survey(survey);
     if (hasCandidates && shares.isRandomDue) return this.#runAtRandom(this.#randomTurns.next().value);
     const spotCheck = hasCandidates ? this.#spotChecks?.shift() : undefined;
-    if (spotCheck !== undefined) return this.#take(spotCheck).then(() => {});
+    if (spotCheck !== undefined)
+      return this.#take(spotCheck).then((result) => this.#frontier.settleSpotCheck(spotCheck, result));
     const turn = this.#frontier.next();
     if (turn !== undefined) return this.#take(turn).then((result) => this.#frontier.settle(turn, result));
     const last = isIdle ? this.#table.bestScouted(Infinity) : undefined;
