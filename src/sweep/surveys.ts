@@ -9,13 +9,16 @@
 import { type Axis, type Choice, clamped, type Switches } from "./axes.ts";
 import type { Report, Turn } from "./turn.ts";
 
+type Kinds = readonly number[] | undefined;
+
 interface Survey {
   readonly choice: Choice;
   /** It gets this many times less time than the likeliest survey, apart from its options. */
   readonly oddness: number;
   /** Whether it adds options when it has had its turn. Narrow ones with an option do not, nor those that only differ in a restriction. */
   readonly widens: boolean;
-  readonly isNarrow: boolean;
+  /** The indices of its kinds of input, unless it has all. */
+  readonly kinds: Kinds;
   readonly isSkim: boolean;
   /** Those of the complete survey that it adds to. With no more of them, it is a dead end. */
   readonly statesBefore?: number | undefined;
@@ -36,6 +39,8 @@ const STARTS = [
  * They have no prepared start, which would leave out the rivals of the first election.
  */
 const NARROW = { total: 3, oddness: 1 };
+/** *Pairs* have the first kind of input and one other, half of the total each. So a second leader repeats what the first has begun. */
+const PAIR = { total: 4, oddness: 3 };
 /** Surveys with an election and one more input show what each option changes. */
 const TRIAL = { sizeStep: -1, total: 2, oddness: 1 / 8 };
 /**
@@ -46,7 +51,7 @@ const OPTION_ODDNESS = { needed: 1 / 2, lively: 2, changing: 4, dull: 10 };
 /** The same in a narrow survey, which is for options that change what the first input does. */
 const NARROW_ODDNESS = { needed: 2, lively: 2, changing: 1 / 2, dull: 5 };
 /** The same for a second option or a second fault, besides its own oddness. Defects more often need one of each. */
-const PAIR_ODDNESS = 3;
+const SECOND_ODDNESS = 3;
 type Effect = keyof typeof OPTION_ODDNESS;
 /** The same for one more input, for another restriction, and for the states that a skim leaves out. */
 const [DEEPER_ODDNESS, RESTRICTION_ODDNESS, FULL_ODDNESS] = [3, 3, 4];
@@ -99,16 +104,33 @@ export class Surveys {
       const { sizeStep, total, oddness } = start;
       const sized = this.#plain.map((value, i) => (axes[i]!.kind === "size" ? value + sizeStep : value));
       this.#offer({
-        choice: this.#withTotal(sized, total, false),
+        choice: this.#withTotal(sized, total, undefined),
         oddness,
-        isNarrow: false,
+        kinds: undefined,
         isSkim: start !== TRIAL,
         ...first,
       });
     }
     const unprepared = axes.map(({ kind, usual }, i) => (kind === "restriction" ? usual : this.#plain[i]!));
-    const choice = this.#withTotal(unprepared, NARROW.total, true);
-    this.#offer({ choice, oddness: NARROW.oddness, isNarrow: true, isSkim: true, ...first });
+    const kinds = this.#budgets.slice(0, 1);
+    const choice = this.#withTotal(unprepared, NARROW.total, kinds);
+    this.#offer({ choice, oddness: NARROW.oddness, kinds, isSkim: true, ...first });
+    this.#offerPairs(axes.map((axis, i) => (properties.includes(axis) ? axis.usual : this.#plain[i]!)));
+  }
+
+  #offerPairs(base: Choice): void {
+    for (const other of this.#budgets.slice(1)) {
+      const kinds = [this.#budgets[0]!, other];
+      const choice = this.#withTotal(base, PAIR.total, kinds);
+      this.#offer({
+        choice,
+        oddness: PAIR.oddness,
+        widens: false,
+        kinds,
+        isSkim: true,
+        seconds: FIRST_GUESS_SECONDS,
+      });
+    }
   }
 
   next(): Turn | undefined {
@@ -167,26 +189,26 @@ export class Surveys {
         choice: survey.choice,
         oddness: FULL_ODDNESS * survey.oddness,
         widens: false,
-        isNarrow: survey.isNarrow,
+        kinds: survey.kinds,
         isSkim: false,
         seconds: GROWTH.fullSearch * report.seconds,
       });
     this.#offer({
-      choice: this.#withTotal(survey.choice, survey.choice[this.#total]! + 1, survey.isNarrow),
+      choice: this.#withTotal(survey.choice, survey.choice[this.#total]! + 1, survey.kinds),
       oddness: DEEPER_ODDNESS * survey.oddness,
       widens: survey.widens,
-      isNarrow: survey.isNarrow,
+      kinds: survey.kinds,
       isSkim: survey.isSkim,
       statesBefore: report.states,
       seconds: GROWTH.input * report.seconds,
     });
   }
 
-  #switchRestrictions({ choice, oddness, isNarrow, isSkim, seconds }: Survey, to: 0 | 1): void {
+  #switchRestrictions({ choice, oddness, kinds, isSkim, seconds }: Survey, to: 0 | 1): void {
     const other = {
       oddness: RESTRICTION_ODDNESS * oddness,
       widens: false,
-      isNarrow,
+      kinds,
       isSkim,
       seconds: GROWTH.restriction * seconds,
     };
@@ -194,13 +216,13 @@ export class Surveys {
   }
 
   /** Adds each option in turn. The second value of a variant may matter too, such as two nodes outside the cluster. */
-  #widen({ choice, oddness, widens, isNarrow, isSkim }: Survey, { ending, states, seconds }: Report): void {
+  #widen({ choice, oddness, widens, kinds, isSkim }: Survey, { ending, states, seconds }: Report): void {
     if (!widens) return;
     const statesBefore = ending === "cut" ? undefined : states;
     const wider = {
       oddness,
-      widens: !isNarrow,
-      isNarrow,
+      widens: kinds === undefined,
+      kinds,
       isSkim,
       statesBefore,
       seconds: GROWTH.option * seconds,
@@ -215,8 +237,8 @@ export class Surveys {
     return oddness * this.#oddnessOfOptions(survey) * Math.max(CHEAP_SECONDS, Math.min(seconds, share));
   }
 
-  #oddnessOfOptions({ choice, isNarrow }: Survey): number {
-    const byEffect = isNarrow ? NARROW_ODDNESS : OPTION_ODDNESS;
+  #oddnessOfOptions({ choice, kinds }: Survey): number {
+    const byEffect = kinds === undefined ? OPTION_ODDNESS : NARROW_ODDNESS;
     const options = this.#optionsIn(choice);
     const each = options.map((i) => byEffect[this.#effects.get(i) ?? "lively"]);
     if (options.length === 1) return each[0]!;
@@ -224,7 +246,7 @@ export class Surveys {
     // No option makes a combination likelier.
     return each.reduce(
       (all, one) => all * Math.max(one, byEffect.lively),
-      PAIR_ODDNESS ** (options.length - sorts),
+      SECOND_ODDNESS ** (options.length - sorts),
     );
   }
 
@@ -232,10 +254,11 @@ export class Surveys {
     return this.#options.filter((i) => choice[i] !== this.#plain[i]);
   }
 
-  #withTotal(choice: Choice, total: number, isNarrow: boolean): Choice {
-    const raised = [this.#total, ...(isNarrow ? this.#budgets.slice(0, 1) : this.#budgets)];
+  #withTotal(choice: Choice, total: number, kinds: Kinds): Choice {
+    const each = Math.ceil(total / (kinds?.length ?? 1));
     return this.#axes.map((axis, i) => {
-      if (raised.includes(i)) return clamped(axis, total);
+      if (i === this.#total) return clamped(axis, total);
+      if ((kinds ?? this.#budgets).includes(i)) return clamped(axis, each);
       return this.#budgets.includes(i) ? axis.min : choice[i]!;
     });
   }

@@ -51,11 +51,21 @@ function firstSurveys(count: number, axes: readonly Axis[] = AXES): (Values & { 
   });
 }
 
-const wideSurveys = (count: number) => firstSurveys(count).filter(({ transfer }) => transfer! > 0);
+const isPair = ({ transfer, recovers }: Values): boolean => transfer! > 0 && recovers === 0;
+const wideSurveys = (count: number) => firstSurveys(count).filter((at) => at.transfer! > 0 && !isPair(at));
 
-test("only the total limits the inputs of a survey, and every property is asked", () => {
+test("only the total limits the inputs of a wide survey, and every property is asked", () => {
   for (const { election, transfer, reads, recovers, inputs } of wideSurveys(100))
     expect([election, transfer, reads, recovers]).toEqual([inputs, inputs, 1, 1]);
+});
+
+test("a pair has each of its two inputs twice at the usual size, long before a wide survey has four", () => {
+  const deep = firstSurveys(100).filter(
+    ({ nodes, inputs, transfer }) => nodes === 3 && inputs! > 3 && transfer! > 0,
+  );
+  expect(deep[0]).toMatchObject({ election: 2, transfer: 2, inputs: 4, prepared: 1, recovers: 0, skim: 1 });
+  for (const { election, transfer, inputs, crash } of deep.filter(isPair))
+    expect([election, transfer, crash]).toEqual([Math.ceil(inputs! / 2), Math.ceil(inputs! / 2), 0]);
 });
 
 test("both values of an option that lets a new action happen come before one that changes nothing", () => {
