@@ -58,7 +58,7 @@ export class RunningProgram {
     this.#unsent = Buffer.from(text);
   }
 
-  /** What has come besides the lines that were read. Asking a pipe takes as long as a call, so only what came with them counts there. */
+  /** What has come besides the lines that were read. A pipe is not asked again, which would double the system calls of each line. */
   unasked(): string | ProcessExit | undefined {
     return this.#pipes === undefined || this.#hasNews ? this.read(0) : this.#lines.shift();
   }
