@@ -24,12 +24,6 @@ export interface Guess {
   tried: number;
 }
 
-/** Masks that collect accesses. */
-interface Noted {
-  readonly read: Int32Array;
-  readonly wrote: Int32Array;
-}
-
 export class DeadAccesses implements Watcher {
   readonly reads: Int32Array;
   readonly writes: Int32Array;
@@ -54,11 +48,8 @@ export class DeadAccesses implements Watcher {
   readonly #activity: Pick<Activity, "suspect">;
   readonly #before: Int32Array;
   readonly #after: Int32Array;
-  /** The bits of all dead parts, and those of the fields among them. */
-  readonly #deadBits: Int32Array;
+  /** The bits of the dead fields. */
   readonly #unknown: Int32Array;
-  /** While it is set, {@link reads} and {@link writes} have all bits. */
-  #noted: Noted | undefined;
   readonly #codes: readonly (Codes | undefined)[];
   readonly #sets = new Map<string, SetWatcher>();
   readonly #messages = new Map<AppliedRule, readonly FieldValues[]>();
@@ -80,7 +71,7 @@ export class DeadAccesses implements Watcher {
     this.#activity = activity;
     const masks = (): Int32Array => offHeap(before.length);
     [this.reads, this.writes, this.overwritten] = [masks(), masks(), masks()];
-    [this.guessed, this.touched, this.#deadBits, this.#unknown] = [masks(), masks(), masks(), masks()];
+    [this.guessed, this.touched, this.#unknown] = [masks(), masks(), masks()];
     this.#map = map;
     this.#rules = rules;
     this.#before = before;
@@ -97,33 +88,16 @@ export class DeadAccesses implements Watcher {
     const { writes, dead } = this;
     while (dead.length > 0) dead.pop();
     this.#summary = 0;
-    for (const word of this.#places) this.#unknown[word] = this.#deadBits[word] = 0;
+    for (const word of this.#places) this.#unknown[word] = writes[word] = 0;
     for (let i = 0; i < isDead.length; i++) {
       if (isDead[i] === 0) continue;
       const rule = this.#rules[i]!;
       dead.push(rule);
       this.#summary |= bitOf(i);
-      addBits(this.#deadBits, rule.bits);
+      addBits(writes, rule.bits);
       if (rule.part.kind !== "messages") addBits(this.#unknown, rule.bits);
     }
-    for (const word of this.#places) writes[word] = this.#deadBits[word]!;
     this.endCall();
-  }
-
-  /** Runs some calls, and adds all their accesses to `noted`, whether they concern dead parts or not. */
-  noting(noted: Noted, calls: () => void): void {
-    const { reads, writes } = this;
-    for (let i = 0; i < reads.length; i++) reads[i] = writes[i] = -1;
-    this.#noted = noted;
-    try {
-      calls();
-    } finally {
-      this.#noted = undefined;
-      for (let i = 0; i < reads.length; i++) {
-        reads[i] = this.#countsLooks ? -1 : this.#unknown[i]! | this.counts[i]!;
-        writes[i] = this.#deadBits[i]!;
-      }
-    }
   }
 
   /** Prepares a call that runs on guessed values or a ghost. */
@@ -139,11 +113,10 @@ export class DeadAccesses implements Watcher {
   }
 
   endCall(): void {
-    const isNoting = this.#noted !== undefined;
-    if (this.#countsLooks && !isNoting) for (let i = 0; i < this.reads.length; i++) this.reads[i] = 0;
+    if (this.#countsLooks) for (let i = 0; i < this.reads.length; i++) this.reads[i] = 0;
     for (const word of this.#places) {
       this.overwritten[word] = this.guessed[word] = 0;
-      if (!isNoting) this.reads[word] = this.#unknown[word]! | this.counts[word]!;
+      this.reads[word] = this.#unknown[word]! | this.counts[word]!;
     }
     while (this.guesses.length > 0) this.guesses.pop();
     this.#looks = 0;
@@ -166,7 +139,6 @@ export class DeadAccesses implements Watcher {
 
   look(word: number, mask: number): void {
     this.touched[word]! |= mask;
-    if (this.#noted !== undefined) this.#noted.read[word]! |= mask;
     if ((mask & this.counts[word]!) !== 0) this.countReads++;
     if (this.#countsLooks && ++this.#looks > MAX_LOOKS) {
       // The body may catch the error.
@@ -197,19 +169,16 @@ export class DeadAccesses implements Watcher {
   }
 
   overwrite(word: number, mask: number): void {
-    this.insert(word, mask);
-    if ((mask & this.#deadBits[word]!) === 0) return;
+    this.touched[word]! |= mask;
     this.overwritten[word]! |= mask;
     this.isTouched = true;
   }
 
   insert(word: number, mask: number): void {
     this.touched[word]! |= mask;
-    if (this.#noted !== undefined) this.#noted.wrote[word]! |= mask;
   }
 
   lookAtAll(): void {
-    this.#noted?.read.fill(-1);
     if (this.counts.some((bits) => bits !== 0)) this.countReads = Infinity;
     this.broken ??= this.dead[0];
     this.suspect(this.broken);

@@ -8,7 +8,6 @@ import type { Instance } from "../../model/instance.ts";
 import { type PackedSteps, packedStepsOf } from "../../model/packed-steps.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
 import type { DeadProof } from "../dead/proof.ts";
-import type { ProvedImages } from "../dead/proved-images.ts";
 import { watchedCall } from "../dead/watched-call.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
 import { bodyCall, PlainReruns } from "../steps/body-call.ts";
@@ -148,21 +147,17 @@ export class KernelSource {
     return this.#names.proof?.ghosts.source(this.#reruns, this.s) ?? "";
   }
 
-  /** Generates a statement that hands over a function for each action, which runs it under the proof of dead values. */
-  trials(images: ProvedImages): string {
-    const { s, proof, listener } = this.#names;
-    const steps = this.#unit.bind(images, "images");
+  /** Generates an array with a function for each action, which runs it under the proof of dead values and drops its steps. */
+  trials(): string {
+    const { s, proof } = this.#names;
+    if (proof === undefined) return "[]";
     const trials = this.#instance.transitions.map((transition, action) =>
       choiceLoops(this.#unit, this.#instance, transition, s, (choice) => {
-        const call = watchedCall(this.#reruns, proof!, { action, choice, before: s });
-        return `let given; ${steps}.calls++;
-        const answer = ${call};
-        ${answerSource("answer", (what) => `${listener}.breach(${action}, "${what}");`)}
-        if (answer !== false) { ${steps}.add(); ${this.#copy(s, "w")} }
-        else if (${this.#unit.differsFrom(s)}) ${listener}.breach(${action}, "${BROKEN.wrote}", ${s});`;
+        const call = watchedCall(this.#reruns, proof, { action, choice, before: s });
+        return `let given; if (${call} !== false) { ${this.#copy(s, "w")} }`;
       }),
     );
-    return `${steps}.trials = [${trials.map((loops) => `() => { checks.names = true; ${loops} }`).join(",\n")}];`;
+    return `[${trials.map((loops) => `() => { ${loops} }`).join(",\n")}]`;
   }
 
   /** Generates nested loops over a transition's parameters around a call of its body; index −1 is `init`. */

@@ -19,8 +19,8 @@
 
 import { type Instance, pack } from "../../model/instance.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
+import { imageProofOf } from "../dead/image-proof.ts";
 import type { DeadProof } from "../dead/proof.ts";
-import { ProvedImages } from "../dead/proved-images.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
 import type { ImageProof } from "../reduce/subjects.ts";
 import { draftSource, each } from "../steps/word-source.ts";
@@ -154,7 +154,6 @@ export function compileKernel(
   const actions = stubborn ? source.chosen(stubborn) : source.actions(false);
   const audited =
     stubborn || instance.isPure ? { functions: "", calls: actions.calls } : source.actions(true);
-  const imageProof = proof && new ProvedImages(proof);
   const initial = pack(instance, instance.root.initial);
 
   const checkGuarded = `${unit.bind(stubborn?.moves.audit ?? unit.checkGuarded, "checkGuarded")}();`;
@@ -201,10 +200,13 @@ export function compileKernel(
     }
     function endLevel(isWide) { blocks.fill(-1); used.fill(${BLOCK}); keepsApart = isWide; }
     function audit() { ${checkGuarded} }
-    ${imageProof ? source.trials(imageProof) : ""}
-    return { load, expand, expandAudited, start, accept, clear, endLevel, audit };
+    return { load, expand, expandAudited, start, accept, clear, endLevel, audit, trials: ${source.trials()} };
   })()`;
-  return { before, after, edgeMask, stateMask, fired, imageProof, ...unit.evaluate<Generated>(text) };
+  const { trials, ...functions } = unit.evaluate<Generated>(text);
+  const imageProof = proof && imageProofOf(proof, trials);
+  return { before, after, edgeMask, stateMask, fired, imageProof, ...functions };
 }
 
-type Generated = Omit<Kernel, "before" | "after" | "edgeMask" | "stateMask" | "fired" | "imageProof">;
+type Generated = Omit<Kernel, "before" | "after" | "edgeMask" | "stateMask" | "fired" | "imageProof"> & {
+  readonly trials: readonly (() => void)[];
+};

@@ -59,6 +59,18 @@ export class Images {
     for (let i = image * length; i < (image + 1) * length; i++) if (all[i] !== all[i - length]) return false;
     return true;
   }
+
+  /** A hash of the first `count` of some `states` that does not depend on their order. */
+  digestOf(states: Int32Array, count: number): number {
+    const words = this.#words.length;
+    let sum = 0;
+    for (let from = 0; from < count * words; from += words) {
+      let hash = 1;
+      for (let i = 0; i < words; i++) hash = mixed(hash, states[from + i]!);
+      sum = (sum + mixed(hash, 0)) | 0;
+    }
+    return sum;
+  }
 }
 
 /** Adds a word to a hash. */

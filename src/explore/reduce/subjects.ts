@@ -4,14 +4,13 @@ import { type Instance, locate } from "../../model/instance.ts";
 import { isFine, isWitness, type Property, type Refines, viewIn } from "../../model/property.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { checkFirstView, checkViewStep } from "../../model/violation.ts";
-import { Unforeseen } from "../../schema/drafts/replaced.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { DictionaryFull } from "../../schema/types/interned.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { StateMemo } from "../steps/memo.ts";
 import { View, viewsOf } from "../steps/view.ts";
 import { offHeap } from "../steps/words.ts";
-import { type Images, mixed } from "./images.ts";
+import type { Images } from "./images.ts";
 
 export interface Subject {
   /** An action is tested on a state, and a property on a state or on the two states of a step. */
@@ -29,39 +28,31 @@ export interface Subject {
   difference(images: Images): string | undefined;
 }
 
-/** Lists the steps of one action. */
-type Steps = Pick<EnabledSteps, "before" | "after" | "count" | "calls"> & { list(action: number): void };
-
 /** Proves the rules of dead values in images. A failure refutes the rule, and the next search tests the real values. */
-export interface ImageProof extends Steps {
-  /** What the listed actions have read and written. */
-  readonly read: Int32Array;
-  readonly wrote: Int32Array;
+export interface ImageProof {
   /** The bits on which it depends what is dead. */
   readonly guards: Int32Array;
-  /** If so, steps may be missing from the list. */
-  readonly isRefuted: boolean;
+  ofAction(action: number, state: Int32Array): void;
   /** Checks what a property has read. */
   ofProperty(view: View): void;
 }
 
 /** The work of exchanging the ids in a state, of evaluating a property, and of computing an abstract view. */
 const [EXCHANGE_WORK, PROPERTY_WORK, VIEW_WORK] = [4, 40, 400];
-/** What the proof of dead values adds to the work of a call in a permuted image. */
+/** The work of a call under the proof of dead values. */
 const PROOF_WORK = 3;
 
 /** One subject for each transition. */
 export function actionSubjects(instance: Instance, proof?: ImageProof): Subject[] {
-  const masks = (): Int32Array => offHeap(instance.words);
-  const [read, wrote, added] = [proof?.read ?? masks(), proof?.wrote ?? masks(), masks()];
-  const steps = proof ?? new EnabledSteps(instance, { read, written: { wrote, added } });
+  const [read, wrote, added] = [offHeap(instance.words), offHeap(instance.words), offHeap(instance.words)];
+  const steps = new EnabledSteps(instance, { read, written: { wrote, added } });
   const noted = { steps, read, wrote, added, proof };
   return instance.transitions.map((_, action) => new ActionSubject(instance, action, noted));
 }
 
 /** Lists steps, and notes their accesses in masks. */
 interface NotedSteps {
-  readonly steps: Steps;
+  readonly steps: EnabledSteps;
   readonly read: Int32Array;
   readonly wrote: Int32Array;
   readonly added: Int32Array;
@@ -93,7 +84,7 @@ class ActionSubject implements Subject {
   }
 
   difference(images: Images): string | undefined {
-    const { steps, read, wrote, added, proof } = this.#noted;
+    const { steps, read, wrote, added } = this.#noted;
     const { reads, accesses } = this;
     const calls = steps.calls;
     for (let i = 0; i < read.length; i++) read[i] = wrote[i] = added[i] = 0;
@@ -103,12 +94,12 @@ class ActionSubject implements Subject {
       accesses[i] = reads[i]! | wrote[i]! | added[i]!;
     }
     this.work += steps.calls - calls;
-    return proof?.isRefuted ? undefined : difference;
+    return difference;
   }
 
   #compare(images: Images): string | undefined {
     const { steps } = this.#noted;
-    this.#list(images, 0);
+    let digest = this.#list(images, 0);
     const { count } = steps;
     const length = count * steps.before.length;
     if (this.#expected.length < length) this.#expected = new Int32Array(2 * length);
@@ -119,37 +110,29 @@ class ActionSubject implements Subject {
       images.advance(image, expected, count);
       try {
         // Where ids are tied, an image is the state itself. Its steps must then be their own images.
-        if (!images.isRepeated(image)) this.#list(images, image);
+        if (!images.isRepeated(image)) digest = this.#list(images, image);
       } catch (error) {
-        if (error instanceof DictionaryFull || error instanceof Unforeseen) throw error;
+        if (error instanceof DictionaryFull) throw error;
         return `once they are exchanged, ${this.#name} throws ${thrownText(error)}`;
       }
-      if (steps.count !== count || digestOf(steps.after, steps) !== digestOf(expected, steps))
+      if (steps.count !== count || digest !== images.digestOf(expected, count))
         return `${this.#name} treats them differently`;
     }
     return undefined;
   }
 
-  #list(images: Images, image: number): void {
+  /** @returns the digest of the successors */
+  #list(images: Images, image: number): number {
     const { steps, proof } = this.#noted;
     const { calls } = steps;
     images.copy(image, 0, steps.before);
     steps.list(this.#action);
-    if (proof !== undefined && image > 0) this.work += PROOF_WORK * (1 + steps.calls - calls);
+    if (proof !== undefined && image > 0) {
+      proof.ofAction(this.#action, steps.before);
+      this.work += PROOF_WORK * (1 + steps.calls - calls);
+    }
+    return images.digestOf(steps.after, steps.count);
   }
-}
-
-/** A hash of `count` successors of a state that does not depend on their order. A step changes few words, and only those are mixed. */
-function digestOf(successors: Int32Array, { before, count }: Steps): number {
-  let sum = 0;
-  for (let from = 0; from < count * before.length; from += before.length) {
-    // A seed that equals an index would cancel it.
-    let hash = -1;
-    for (let i = 0; i < before.length; i++)
-      if (successors[from + i] !== before[i]) hash = mixed(mixed(hash, i), successors[from + i]!);
-    sum = (sum + mixed(hash, 0)) | 0;
-  }
-  return sum;
 }
 
 /** The result of a test. It omits the reason for a violation, which may name ids. */
