@@ -1,7 +1,7 @@
 /** Validates the bounds and fault budgets of a run, and adds the defaults of those that are not given. */
 
 import { show } from "../schema/drafts/errors.ts";
-import { type Bound, BoundsError, type Fault, type Model } from "./model.ts";
+import { type Bound, BoundsError, type Model, type System } from "./model.ts";
 
 /** The largest fault budget. */
 export const MAX_BUDGET = 255;
@@ -44,17 +44,21 @@ export function statedBounds(
   return Object.fromEntries(Object.entries(chosen).filter(([name, value]) => !isOff(bounds[name]!, value)));
 }
 
+/** All faults that a run can name, of a system that has some only if they are named. */
+export const faultNames = new WeakMap<System<unknown>, readonly string[]>();
+
 export function chooseBudgets(
   model: Model,
-  known: { readonly [name: string]: Fault<never> },
+  system: System<unknown>,
   faults: { readonly [name: string]: number },
   most = MAX_BUDGET,
 ): { [name: string]: number } {
+  const known = system.faults ?? {};
   const unknown = Object.keys(faults).find((name) => !Object.hasOwn(known, name));
   if (unknown !== undefined) {
-    throw new BoundsError(
-      `${model.name} has no fault "${unknown}"; its faults: ${Object.keys(known).join(", ") || "none"}`,
-    );
+    const names = (faultNames.get(system) ?? Object.keys(known)).join(", ") || "none";
+    const asBound = Object.hasOwn(model.bounds, unknown) ? ", but a bound of that name" : "";
+    throw new BoundsError(`${model.name} has no fault "${unknown}"${asBound}; its faults: ${names}`);
   }
   const budgets = Object.entries(known).map(([name, { budget }]) => [name, faults[name] ?? budget] as const);
   for (const [name, budget] of budgets) {

@@ -112,7 +112,7 @@ export function instantiate(
   // A copy, since a model may change what it gets, and is built from these bounds again.
   const system = model.system({ ...chosen }, faults);
   checkDeclarations(model, system);
-  const budgets = chooseBudgets(model, system.faults ?? {}, faults);
+  const budgets = chooseBudgets(model, system, faults);
   const instance = build(model, { chosen, system, budgets }, layOut);
   if (instance.words > MAX_WORDS) {
     throw new BoundsError(
@@ -140,7 +140,7 @@ export function instantiatePlainly(
     const system = model.system({ ...chosen });
     checkDeclarations(model, system);
     const any = Object.fromEntries(Object.keys(system.faults ?? {}).map((name) => [name, ANY_NUMBER]));
-    const budgets = chooseBudgets(model, system.faults ?? {}, { ...any, ...faults }, ANY_NUMBER);
+    const budgets = chooseBudgets(model, system, { ...any, ...faults }, ANY_NUMBER);
     return build(model, { chosen, system, budgets }, noLayout);
   });
 }
@@ -155,7 +155,7 @@ export function instantiateUnpacked(model: Model, bounds: Assignments, faults: A
     const system = model.system({ ...chosen }, faults);
     checkDeclarations(model, system);
     const known = Object.entries(faults).filter(([name]) => Object.hasOwn(system.faults ?? {}, name));
-    const budgets = chooseBudgets(model, system.faults ?? {}, Object.fromEntries(known), ANY_NUMBER);
+    const budgets = chooseBudgets(model, system, Object.fromEntries(known), ANY_NUMBER);
     return build(model, { chosen, system, budgets }, noLayout);
   });
 }

@@ -1,7 +1,7 @@
 /** Builds a model whose nodes are black boxes: foreign code that a host runs. */
 
 import { blackBoxes, blackBoxesOfFields } from "../model/black-box.ts";
-import { isOff } from "../model/chosen-bounds.ts";
+import { faultNames, isOff } from "../model/chosen-bounds.ts";
 import {
   foreignFiles,
   noteForeignAccount,
@@ -197,6 +197,7 @@ function register(made: System<Draft>, nodes: RunningNodes, world: ClusterRules,
   noteForeignAccount(field, (wrapper) => original.accountWithin(wrapper, accountWith));
   blackBoxesOfFields.set(field, nodes);
   blackBoxes.set(made, nodes);
+  faultNames.set(made, Object.keys(nodes.actions.faults));
   packedSteps.set(made, (instance) => {
     original.requireSameSteps();
     return nodes.packedSteps(instance);

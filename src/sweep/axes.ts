@@ -38,6 +38,9 @@ export type Choice = readonly number[];
 /** The nearest value that an axis allows. */
 export const clamped = ({ min, max }: Axis, value: number): number => Math.max(min, Math.min(max, value));
 
+export const isInRange = (axes: readonly Axis[], choice: Choice): boolean =>
+  axes.every(({ min, max }, i) => min <= choice[i]! && choice[i]! <= max);
+
 /** Whether a search of one choice takes all steps that a search of the other takes. */
 export const covers = (axes: readonly Axis[], one: Choice, other: Choice): boolean =>
   isAtLeast(axes, one, other) && axes.every(({ kind }, i) => kind !== "size" || one[i] === other[i]);
@@ -54,6 +57,16 @@ export function isAtLeast(axes: readonly Axis[], one: Choice, other: Choice): bo
 /** Whether a value selects an unusual variant, or raises a budget that usually is at its least. */
 export const isFeature = ({ kind, min, usual }: Axis, value: number): boolean =>
   kind !== "size" && kind !== "restriction" && value !== usual && (kind === "variant" || usual === min);
+
+/** Whether one more than its usual value switches a feature on. */
+export const hasFeature = (axis: Axis): boolean => axis.usual < axis.max && isFeature(axis, axis.usual + 1);
+
+/** Whether it is a restriction that any search may switch on. */
+export const canRestrict = ({ kind, isTotal, max }: Axis): boolean =>
+  kind === "restriction" && !isTotal && max > 0;
+
+/** Whether it is a restriction without degrees, such as a prepared start. Those lose few defects. */
+export const isMildRestriction = (axis: Axis): boolean => canRestrict(axis) && axis.max === 1;
 
 /** Whether it is a budget of ordinary steps that a check uses by default. */
 export const isInUse = ({ kind, isFault, min, usual }: Axis): boolean =>
@@ -72,6 +85,17 @@ export function assignmentsOf(
       axes.flatMap(({ name, isFault }, i) => (isFault === areFaults ? [[name, choice[i]!]] : [])),
     );
   return { bounds: valuesOf(false), faults: valuesOf(true) };
+}
+
+/** The inverse of {@link assignmentsOf}; `undefined` if a value is out of range. Reports leave out what is off. */
+export function choiceOf(
+  axes: readonly Axis[],
+  { bounds, faults }: ReturnType<typeof assignmentsOf>,
+): Choice | undefined {
+  const choice = axes.map(({ name, isFault }) => (isFault ? faults : bounds)[name] ?? 0);
+  const varied = assignmentsOf(axes, choice).faults;
+  const hasAllFaults = Object.entries(faults).every(([name, budget]) => budget === (varied[name] ?? 0));
+  return hasAllFaults && isInRange(axes, choice) ? choice : undefined;
 }
 
 /** How many inputs and faults of each kind a run has had, as far as its last state tells that. */

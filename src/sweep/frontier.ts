@@ -9,7 +9,7 @@
  */
 
 import { Random } from "../explore/steps/random.ts";
-import { type Axis, type Choice, covers, isAtLeast, isFeature } from "./axes.ts";
+import { type Axis, type Choice, canRestrict, covers, hasFeature, isAtLeast, isFeature } from "./axes.ts";
 import { type Cost, Growth } from "./growth.ts";
 import { Probes } from "./probes.ts";
 import { MIN_SHARE_SECONDS, type Report, type Turn } from "./turn.ts";
@@ -188,9 +188,7 @@ export class Frontier {
     // The smaller of two bases has room for more features.
     const [one, other] = [this.#random.pick(bases), this.#random.pick(bases)];
     let { choice, guess } = one.guess.states < other.guess.states ? one : other;
-    const features = [...this.#axes.entries()].filter(
-      ([, axis]) => axis.usual < axis.max && isFeature(axis, axis.usual + 1),
-    );
+    const features = [...this.#axes.entries()].filter(([, axis]) => hasFeature(axis));
     for (const [i, { usual }] of this.#random.order(features).slice(0, Math.ceil(features.length / 2))) {
       const larger = choice.with(i, usual + 1);
       const cost = this.#growth.guess(larger, i, guess);
@@ -213,7 +211,7 @@ export class Frontier {
     if (guess.seconds <= COSTLY_SECONDS) return;
     const less = { states: guess.states / RESTRICTION_SAVING, seconds: guess.seconds / RESTRICTION_SAVING };
     for (const [i, axis] of this.#axes.entries()) {
-      if (axis.kind !== "restriction" || axis.isTotal || choice[i] !== 0) continue;
+      if (!canRestrict(axis) || choice[i] !== 0) continue;
       const restricted = choice.with(i, 1);
       if (!this.#known.has(restricted.join())) this.#offer(restricted, less, dullness);
     }

@@ -3,7 +3,7 @@
  * has seen all states. Each probe gets a little time, and twice as much whenever its turn comes again.
  */
 
-import { type Axis, type Choice, isFeature, isInUse } from "./axes.ts";
+import { type Axis, type Choice, canRestrict, hasFeature, isInUse, isMildRestriction } from "./axes.ts";
 import { MIN_SHARE_SECONDS, type Report, type Turn } from "./turn.ts";
 
 interface Probe {
@@ -82,8 +82,7 @@ export class Probes {
     const probe = this.#known.get(choice.join())!;
     const oddness = probe.oddness * (ending === "cut" ? STEP_AFTER_CUT : STEP_AFTER_END);
     for (const [i, axis] of this.#axes.entries())
-      if (choice[i] === axis.usual && axis.usual < axis.max && isFeature(axis, axis.usual + 1))
-        this.#offer(choice.with(i, axis.usual + 1), oddness);
+      if (choice[i] === axis.usual && hasFeature(axis)) this.#offer(choice.with(i, axis.usual + 1), oddness);
     this.#offer(this.#moreGenerous(choice), oddness);
     const isFast = ending === "cut" && probe.seconds === MIN_SHARE_SECONDS && this.#noteFirstTurn(states);
     if (ending === "cut") probe.seconds *= 2;
@@ -126,14 +125,10 @@ export class Probes {
 
   /** Offers a choice with each set of restrictions, the empty one too. */
   #offerRestricted(choice: Choice, oddness = 1, from = 0): void {
-    const i = this.#axes.findIndex(
-      ({ kind, isTotal, max }, j) =>
-        j >= from && kind === "restriction" && !isTotal && choice[j] === 0 && max > 0,
-    );
+    const i = this.#axes.findIndex((axis, j) => j >= from && canRestrict(axis) && choice[j] === 0);
     if (i < 0) this.#offer(choice, oddness);
     else {
-      // A restriction that is merely on or off loses few defects. One with degrees loses more.
-      const [off, on] = this.#axes[i]!.max === 1 ? [4, 1] : [1, 2];
+      const [off, on] = isMildRestriction(this.#axes[i]!) ? [4, 1] : [1, 2];
       this.#offerRestricted(choice, off * oddness, i + 1);
       this.#offerRestricted(choice.with(i, 1), on * oddness, i + 1);
     }

@@ -3,7 +3,7 @@
  * choices, since they add one option, fault or input at a time, and ask costly properties.
  */
 
-import { type Axis, clamped, isInUse, type Switches } from "./axes.ts";
+import { type Axis, clamped, isInUse, isMildRestriction, type Switches } from "./axes.ts";
 import type { Turn } from "./turn.ts";
 
 interface Stress {
@@ -39,7 +39,7 @@ function turnOf(axes: readonly Axis[], on: readonly Axis[], stress: Stress): Tur
     if (isInUse(axis)) return stress.inputs;
     if (axis.kind === "budget") return stress.idleInputs;
     if (axis.kind === "size") return stress.isPrepared ? axis.usual : axis.usual - 1;
-    if (axis.kind === "restriction" && axis.max === 1 && !axis.isTotal) return Number(stress.isPrepared);
+    if (isMildRestriction(axis)) return Number(stress.isPrepared);
     return axis.usual + Number(on.includes(axis));
   };
   const choice = axes.map((axis) => clamped(axis, wantedOf(axis)));

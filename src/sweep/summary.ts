@@ -15,6 +15,9 @@ export interface Sweep {
   readonly held: readonly HeldChoice[];
   /** How many choices were searched to their end without a violation, with the vacuous ones and those that were only scouted. */
   readonly searched: number;
+  /** How many of those have their results from earlier sweeps, and how many are vacuous. */
+  readonly recalled: number;
+  readonly vacuous: number;
   /** How many random runs it has made, at larger bounds. */
   readonly randomRuns: number;
   /** Why the model refused the first choice that was left out for that reason, if any was. */

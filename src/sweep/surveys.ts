@@ -6,7 +6,15 @@
  * Each is first a skim, which leaves out most states. If that ends, a full search of it waits for its turn.
  */
 
-import { type Axis, type Choice, clamped, type Switches } from "./axes.ts";
+import {
+  type Axis,
+  type Choice,
+  canRestrict,
+  clamped,
+  isInRange,
+  isMildRestriction,
+  type Switches,
+} from "./axes.ts";
 import type { Report, Turn } from "./turn.ts";
 
 type Kinds = readonly number[] | undefined;
@@ -90,11 +98,10 @@ export class Surveys {
       (axis) =>
         !axis.isFault && (axis.kind === "budget" || (axis.kind === "feature" && inputs.includes(axis))),
     );
-    this.#restrictions = indices(({ kind, isTotal }) => kind === "restriction" && !isTotal);
+    this.#restrictions = indices(canRestrict);
     this.#options = indices((axis) => axis.isFault || options.includes(axis));
     this.#plain = axes.map((axis) => {
-      // A restriction that is merely on or off loses few defects.
-      if (axis.kind === "restriction" && axis.max === 1) return 1;
+      if (isMildRestriction(axis)) return 1;
       return axis.isFault
         ? axis.min
         : axis.usual + Number(inputs.includes(axis) || properties.includes(axis));
@@ -264,9 +271,7 @@ export class Surveys {
   }
 
   #offer(offered: Omit<Survey, "share">): void {
-    const { choice } = offered;
-    const isInRange = this.#axes.every(({ min, max }, i) => min <= choice[i]! && choice[i]! <= max);
-    if (!isInRange || this.#known.has(keyOf(offered))) return;
+    if (!isInRange(this.#axes, offered.choice) || this.#known.has(keyOf(offered))) return;
     const survey = { ...offered, share: FIRST_SHARE_SECONDS };
     this.#known.set(keyOf(offered), survey);
     this.#waiting.add(survey);

@@ -73,7 +73,7 @@ export const commands = {
   },
   sweep: {
     about: "check one choice of bounds and faults after another, cheapest first, until one is violated",
-    operand: targets("as for `check`"),
+    operand: targets("at least one, as for `check`"),
     options: {
       "max-seconds": text("N", "how long to sweep each target", String(SWEEP_SECONDS)),
       bound: text("NAME=N", "fix a bound, or limit it as in nodes=3..5 or request=..2 (repeatable)"),

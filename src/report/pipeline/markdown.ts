@@ -5,6 +5,7 @@ import type { TraceDocument } from "../../trace/trace-document.ts";
 import { type Run, tracesOf } from "../../verdict/run.ts";
 import { mermaidText } from "../exports/export-mermaid.ts";
 import { statusOf, undecidedLines } from "../runs/run-text.ts";
+import { sweepFigures, sweepLines } from "../runs/sweep-text.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import { painter } from "../text/paint.ts";
 import { printable, printableLines } from "../text/printable.ts";
@@ -26,6 +27,7 @@ export function markdownSummary(
   const head = `## Muchado: ${headline(outcome.exitCode, complaints)}\n\n`;
   const sections = [
     table(outcome.runs),
+    ...outcome.runs.map(swept),
     assumed(outcome.runs),
     ...complaints.map((complaint) => section(complaint, report)),
   ];
@@ -50,9 +52,9 @@ function table(runs: readonly Run[]): string {
   const rows = runs.map((run) => [
     `**${statusOf(run)}**`,
     code(runTitle(run)),
-    count(run.states),
-    count(run.transitions),
-    String(run.depth),
+    ...(run.sweep && run.verdict === "inconclusive"
+      ? ["", "", ""]
+      : [count(run.states), count(run.transitions), String(run.depth)]),
     duration(run.seconds),
   ]);
   const lines = [
@@ -61,6 +63,13 @@ function table(runs: readonly Run[]): string {
     ...rows,
   ];
   return `${lines.map((cells) => `| ${cells.join(" | ")} |`).join("\n")}\n\n`;
+}
+
+/** The table of a sweep that has found no violation. */
+function swept(run: Run): string {
+  if (run.sweep === undefined || run.verdict !== "inconclusive") return "";
+  const lines = [sweepFigures(run.sweep), ...sweepLines(run, run.sweep)];
+  return `### Sweep of ${code(runTitle(run))}\n\n${fenced(lines.join("\n"), "text")}\n\n`;
 }
 
 function assumed(runs: readonly Run[]): string {

@@ -9,8 +9,12 @@ import { printable } from "../text/printable.ts";
 
 const MAX_ROWS = 12;
 
-export const sweepFigures = ({ searched, randomRuns, seconds }: Sweep): string =>
-  `${plural(searched, "choice")} of bounds searched, ${randomRuns > 0 ? `${plural(randomRuns, "random run")}, ` : ""}${duration(seconds)}`;
+export const sweepFigures = ({ searched, recalled, randomRuns, seconds }: Sweep): string =>
+  [
+    `${plural(searched, "choice")} of bounds searched${recalled > 0 ? ` (${count(recalled)} by earlier sweeps)` : ""}`,
+    ...(randomRuns > 0 ? [plural(randomRuns, "random run")] : []),
+    duration(seconds),
+  ].join(", ");
 
 /** The lines below the head of a sweep's report. */
 export function sweepLines(run: Run, sweep: Sweep): string[] {
@@ -29,8 +33,7 @@ export function sweepLines(run: Run, sweep: Sweep): string[] {
       : []),
     ...(refusal === undefined ? [] : [`the model refuses some choices, as in: ${printable(refusal)}`]),
   ];
-  if (held.length === 0)
-    return failure === null ? [`${end}, and no check was complete without being vacuous`, ...notes] : [];
+  if (held.length === 0) return failure === null ? [`${end}, and ${whyNoRow(run, sweep)}`, ...notes] : [];
   const more = held.length - MAX_ROWS;
   return [
     `${lead}; the largest bounds that hold:`,
@@ -39,6 +42,13 @@ export function sweepLines(run: Run, sweep: Sweep): string[] {
     "this says nothing of other bounds",
     ...notes,
   ];
+}
+
+function whyNoRow({ limit }: Run, { searched, vacuous }: Sweep): string {
+  if (searched > 0 && vacuous === searched) return "each choice that was searched is vacuous";
+  return limit === null
+    ? "no check was complete without being vacuous"
+    : "no check for the table has ended yet: give the sweep more time";
 }
 
 /** Names that are 0 in all rows stand once, below the table. */
@@ -58,5 +68,7 @@ function tableLines(held: readonly HeldChoice[]): string[] {
     const values = [textOf(row, "bounds"), textOf(row, "faults")].filter((text) => text !== "");
     return `  ${count(row.states).padStart(width)} states  ${printable(values.join("; "))}`;
   });
-  return unused.length === 0 ? rows : [...rows, `  0 in these rows: ${printable(unused.join(", "))}`];
+  return unused.length === 0
+    ? rows
+    : [...rows, `  0 in all rows, so not covered: ${printable(unused.join(", "))}`];
 }

@@ -13,6 +13,8 @@ import type { PlannedRun } from "../plan/plan.ts";
 import { remark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { sha256 } from "../targets/model-digest.ts";
+import { reachOf } from "../targets/model-reach.ts";
+import { KeptViolations } from "./kept-violations.ts";
 import type { Row } from "./table.ts";
 
 /** What is known of one choice. */
@@ -30,28 +32,37 @@ export interface Entry {
 }
 
 const FORMAT = 1;
+const HEAD_START = '{"format":';
 const MAX_NAME_BYTES = 160;
 
 export class KeptResults {
+  readonly violations: KeptViolations;
   readonly #file: string;
+  readonly #mayHaveChanged: boolean;
   readonly #results = new Map<string, Result>();
 
   /** Results of another model, other properties or another version of Muchado are dropped.  @throws UsageError */
   static async open(folder: string, plan: PlannedRun): Promise<KeptResults> {
     const { version, code, inputs, properties } = await identityOf(plan);
     const model = sha256(JSON.stringify([version, code, inputs, properties]));
-    const file = join(folder, `${safeName(plan.target, MAX_NAME_BYTES)}.sweep.jsonl`);
+    const stem = join(folder, safeName(plan.target, MAX_NAME_BYTES));
+    const isUnsure = await mayHaveChanged(plan);
     try {
       makeFolder(folder);
-      return new KeptResults(file, JSON.stringify({ format: FORMAT, model }));
+      return new KeptResults(stem, JSON.stringify({ format: FORMAT, model }), isUnsure);
     } catch (error) {
-      throw new UsageError(`--results: ${file} cannot be used: ${(error as Error).message}`);
+      throw new UsageError(`--results: ${folder} cannot be used: ${(error as Error).message}`);
     }
   }
 
-  private constructor(file: string, head: string) {
+  private constructor(stem: string, head: string, mayHaveChanged: boolean) {
+    const file = `${stem}.sweep.jsonl`;
     this.#file = file;
-    const [first, ...lines] = existsSync(file) ? readFileSync(file, "utf8").split(/\r?\n/) : [head];
+    this.violations = new KeptViolations(`${stem}.violations.json`);
+    this.#mayHaveChanged = mayHaveChanged;
+    const [first = "", ...lines] = existsSync(file) ? readFileSync(file, "utf8").split(/\r?\n/) : [head];
+    if (!HEAD_START.startsWith(first.slice(0, HEAD_START.length)))
+      throw new Error(`${file} was not written by a sweep: move it away`);
     if (first !== head) remark(`${file} is of another model or version: the sweep begins anew`);
     for (const line of first === head ? lines : []) {
       try {
@@ -74,11 +85,14 @@ export class KeptResults {
       appendFileSync(this.#file, `${JSON.stringify([key, result])}\n`);
     };
     const result = this.#results.get(key);
-    return { result: result && hasBlackBoxes(plan.instance) ? asScouted(result) : result, keep };
+    return { result: result && this.#mayHaveChanged ? asScouted(result) : result, keep };
   }
 }
 
-/** A library can load or read what no digest covers, such as a patched package. So its rows need a check in each sweep. */
+/** A library, or a model that reads files, can depend on what no digest covers. So its rows need a check in each sweep. */
+const mayHaveChanged = async ({ instance, file, origin }: PlannedRun): Promise<boolean> =>
+  hasBlackBoxes(instance) || (file !== undefined && (await reachOf(origin)).isOpen);
+
 const asScouted = ({ row: _row, ...result }: Result): Result => ({ ...result, isChecked: false });
 
 /** At other bounds, a model may read other files, and a library may run other code. */

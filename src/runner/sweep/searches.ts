@@ -23,6 +23,18 @@ const BYTES_PER_SECOND = 2 ** 27;
 const MAX_LEFT_BYTES = 2 ** 28;
 const [RANDOM_STEPS, SHRINKING_SECONDS] = [200, 30];
 
+/** The limits of a check; by default it has none. */
+export interface Share {
+  readonly seconds?: number;
+  readonly states?: number;
+}
+
+/** One of the runs that a seed stands for. */
+export interface RandomRun {
+  readonly seed: number;
+  readonly number: number;
+}
+
 const silently = (signal: AbortSignal): Resources => wholeMachine(signal, NO_PROGRESS.begin(""));
 
 /** Each search has one thread, and its part of the memory. */
@@ -37,13 +49,13 @@ export class Searches {
     this.#maxBytes = Math.floor(Math.min(maxBytes, settings.limits.maxBytes) / settings.workers);
   }
 
-  async check(plan: PlannedRun, seconds: number, signal: AbortSignal): Promise<Run> {
+  async check(plan: PlannedRun, share: Share, signal: AbortSignal): Promise<Run> {
     if (this.#leftBytes > MAX_LEFT_BYTES) {
       this.#leftBytes = 0;
       await releaseMemory();
     }
     await releaseReservations();
-    const run = await carryOut(plan, this.#settingsFor(seconds), silently(signal));
+    const run = await carryOut(plan, this.#settingsFor(share), silently(signal));
     this.#leftBytes += run.bytes;
     return run;
   }
@@ -58,25 +70,27 @@ export class Searches {
     return report ?? (signal.aborted ? { ending: "cut", states: 0, seconds: 0 } : { ending: "broken" });
   }
 
-  /** Has a scout make random runs. If one violates a property, `repeat` judges and shrinks it as `simulate` does. */
+  /** Has a scout make random runs, until one violates a property. */
   async runAtRandom(
     plan: PlannedRun,
     seconds: number,
     signal: AbortSignal,
-  ): Promise<{ readonly runs: number; readonly repeat?: (signal: AbortSignal) => Promise<Run> }> {
+  ): Promise<{ readonly runs: number; readonly violating?: RandomRun }> {
     const random = { seed: randomInt(MAX_SEED), steps: RANDOM_STEPS };
     const { runs = 0, violating } = (await this.#ask<RandomReport>(plan, { seconds, random }, signal)) ?? {};
-    if (violating === undefined) return { runs };
-    const seeded = { ...plan, repeat: `${plan.repeat} --seed ${random.seed} --steps ${random.steps}` };
-    const one = { from: violating, to: violating + 1, budget: `--path ${violating}`, hasDefaultRuns: false };
-    const repeat = async (signal: AbortSignal, isRaw = false): Promise<Run> => {
-      const limited = this.#settingsFor(isRaw ? Infinity : SHRINKING_SECONDS);
-      const settings = { ...limited, ...random, ...one, strategy: undefined, awaitsTrace: true, isRaw };
-      const run = await simulateOne(seeded, settings, silently(signal));
-      // The run itself may take longer than its shrinking may.
-      return run.limit === "time" && run.verdict !== "violated" && !isRaw ? repeat(signal, true) : run;
-    };
-    return { runs, repeat };
+    return violating === undefined ? { runs } : { runs, violating: { seed: random.seed, number: violating } };
+  }
+
+  /** Judges and shrinks a random run, as `simulate` does. */
+  async repeat(plan: PlannedRun, { seed, number }: RandomRun, signal: AbortSignal): Promise<Run> {
+    const seeded = { ...plan, repeat: `${plan.repeat} --seed ${seed} --steps ${RANDOM_STEPS}` };
+    const one = { from: number, to: number + 1, budget: `--path ${number}`, hasDefaultRuns: false };
+    const asked = { seed, steps: RANDOM_STEPS, ...one, strategy: undefined, awaitsTrace: true };
+    const simulate = (share: Share, isRaw: boolean): Promise<Run> =>
+      simulateOne(seeded, { ...this.#settingsFor(share), ...asked, isRaw }, silently(signal));
+    const run = await simulate({ seconds: SHRINKING_SECONDS }, false);
+    // The run itself may take longer than its shrinking may.
+    return run.limit === "time" && run.verdict !== "violated" ? simulate({}, true) : run;
   }
 
   /** `undefined` if the scout has broken, hung or been stopped. */
@@ -114,10 +128,10 @@ export class Searches {
     await (await this.#scouts)?.destroy();
   }
 
-  #settingsFor(seconds: number): RunSettings {
+  #settingsFor({ seconds = Infinity, states }: Share): RunSettings {
     const maxBytes = this.#bytesFor(seconds);
     const maxSeconds = seconds === Infinity ? undefined : seconds;
-    const limits = { maxStates: undefined, maxDepth: undefined, maxSeconds, maxBytes, typed: [] };
+    const limits = { maxStates: states, maxDepth: undefined, maxSeconds, maxBytes, typed: [] };
     return { workers: 1, limits, stepSeconds: this.#settings.stepSeconds };
   }
 

@@ -6,8 +6,9 @@ import { blackBoxOf } from "../../model/black-box.ts";
 import { foreignCodeIn } from "../../model/foreign-code.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { isOfProgress } from "../../model/property.ts";
+import { entry } from "../../schema/plain/entry.ts";
 import { MAX_SEED } from "../../simulate/shared.ts";
-import { assignmentsOf, type Choice, isRestricted, type Switches, type Usage } from "../../sweep/axes.ts";
+import { assignmentsOf, type Choice, isRestricted, type Switches } from "../../sweep/axes.ts";
 import { Frontier } from "../../sweep/frontier.ts";
 import { randomTurns } from "../../sweep/random-choices.ts";
 import { spotChecks } from "../../sweep/spot-checks.ts";
@@ -16,7 +17,7 @@ import { answers, MIN_SHARE_SECONDS, type Report, type Turn } from "../../sweep/
 import { brokerAddress } from "../../toolchain/processes/broker.ts";
 import { blankRun, type Circumstances } from "../../verdict/blank-run.ts";
 import { brokenRun } from "../../verdict/broken-run.ts";
-import { holdsFully, type Run } from "../../verdict/run.ts";
+import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun, SweepPlan, SweepPurpose } from "../plan/plan.ts";
 import { fixedValues } from "../plan/sweep-plan.ts";
 import { nextTurn } from "../process/next-turn.ts";
@@ -24,22 +25,16 @@ import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { startClock } from "../run/clock.ts";
 import type { Resources, RunSettings } from "../run/run-context.ts";
 import { type Entry, KeptResults, type Result } from "./kept-results.ts";
-import { Narrowing } from "./narrowing.ts";
 import { Searches } from "./searches.ts";
 import { Shares } from "./shares.ts";
 import { switchesOf } from "./switches.ts";
 import { type CheckCost, type Scouted, SweepTable } from "./table.ts";
+import { Verdicts } from "./verdicts.ts";
 
 /** While other searches wait, a check must be worth this part of the largest row of its size. */
 const MIN_WORTH = 1 / 20;
 /** With a longer share, a model gets a check at once. That is then as quick as a scout, and quicker with reductions. */
 const MAX_SCOUT_SECONDS = 8;
-/** A false symmetry can feign a violation, so the check of such a find has a limit: this many times the time of a further scout. */
-const REDUCED_PATIENCE = 10;
-/** A skim gets further than any check, so the check of its find ends this long after the time is up. */
-const SKIM_OVERTIME_SECONDS = 120;
-/** A model that fails at so many choices, and holds at none, is taken to be wrong at all. */
-const MAX_FAILURES = 5;
 /** A library's harness is tested with thousands of further calls. */
 const LIBRARY_CHECK: CheckCost = { seconds: 5, timesScout: 5 };
 const MODEL_CHECK: CheckCost = { seconds: 0.5, timesScout: 1.5 };
@@ -61,9 +56,6 @@ const allowsSymmetry = ({ instance, reductions, isChosen }: PlannedRun): boolean
   blackBoxOf(instance) === undefined &&
   foreignCodeIn(instance.root).length === 0;
 
-const lacksTrace = ({ properties }: Run): boolean =>
-  properties.some(({ verdict, trace }) => verdict === "violated" && trace === null);
-
 interface Means {
   readonly settings: RunSettings;
   readonly resources: Resources;
@@ -77,23 +69,12 @@ class Sweeper {
   readonly #frontier: Frontier;
   readonly #table: SweepTable;
   readonly #searches: Searches;
-  readonly #narrowing: Narrowing;
+  readonly #verdicts: Verdicts;
   readonly #start = performance.now();
   readonly #clock;
-  /** Aborted once the answer is known. */
-  readonly #answered = new AbortController();
-  /** Aborted by an answer or an interrupt, and the second also by the time limit. */
-  readonly #cancel: AbortSignal;
-  readonly #ending: AbortSignal;
-  readonly #failures: Run[] = [];
-  #violation: Run | undefined;
-  /** How many findings of scouts are being checked. No other search begins meanwhile. */
-  #suspects = 0;
-  /** The commands of such checks that a limit has stopped. */
-  readonly #unconfirmed = new Set<string>();
   #refusal: string | undefined;
   /** The choices that have been searched to their end. */
-  readonly #searched = new Set<string>();
+  readonly #searched = new Map<string, { readonly isRecalled: boolean; readonly isVacuous: boolean }>();
   readonly #shares: Shares;
   readonly #randomTurns = this.#drawRandomTurns();
   #randomRuns = 0;
@@ -115,9 +96,16 @@ class Sweeper {
     this.#shares = new Shares(means.settings.workers, isLibrary ? "library" : "model", () => this.#seconds);
     this.#searches = new Searches(means.settings, means.resources);
     this.#clock = startClock(means.settings.limits);
-    this.#cancel = AbortSignal.any([means.resources.signal, this.#answered.signal]);
-    this.#ending = AbortSignal.any([this.#cancel, this.#clock.signal]);
-    this.#narrowing = new Narrowing(this.#sweep.axes, (turn) => this.#isSuspect(turn));
+    this.#verdicts = new Verdicts({
+      axes: this.#sweep.axes,
+      searches: this.#searches,
+      kept: means.kept?.violations,
+      interrupt: means.resources.signal,
+      timeUp: this.#clock.signal,
+      planAt: (choice, purpose) => this.#planAt(choice, purpose),
+      secondsLeft: () => this.#left,
+      hasRows: () => !this.#table.isEmpty,
+    });
   }
 
   get #seconds(): number {
@@ -130,13 +118,14 @@ class Sweeper {
   }
 
   async run(): Promise<Run> {
-    const { settings, resources } = this.#means;
+    const [{ settings, resources }, verdicts] = [this.#means, this.#verdicts];
     const show = (): void => resources.line.showCount(this.#searched.size, "choice", this.#seconds);
     const progress = setInterval(show, PROGRESS_MILLISECONDS);
     const running = new Set<Promise<void>>();
     try {
+      await this.#repeatViolations();
       for (;;) {
-        while (running.size < settings.workers && !this.#ending.aborted && this.#suspects === 0) {
+        while (running.size < settings.workers && !verdicts.ending.aborted && !verdicts.isPending) {
           const task: Promise<void> | undefined = this.#nextTask(running.size === 0)?.then(
             () => void running.delete(task!),
           );
@@ -149,11 +138,18 @@ class Sweeper {
         await nextTurn();
       }
     } finally {
-      this.#answered.abort();
+      verdicts.close();
       clearInterval(progress);
       this.#clock.stop();
       await Promise.allSettled(running);
       await this.#searches.close();
+    }
+  }
+
+  async #repeatViolations(): Promise<void> {
+    for (const earlier of this.#means.kept?.violations.all ?? []) {
+      const mended = this.#verdicts.cancel.aborted ? undefined : await this.#verdicts.ofEarlier(earlier);
+      if (mended !== undefined) this.#table.add(mended.choice, mended.row);
     }
   }
 
@@ -202,16 +198,17 @@ class Sweeper {
   async #take(turn: Turn): Promise<Report> {
     const plan = this.#planAt(turn.choice);
     if (plan === undefined) return { ending: "refused", states: 0, seconds: 0 };
-    const entry = await this.#means.kept?.entryFor(plan, turn.isSkim);
-    const earlier = entry?.result;
+    const kept = await this.#means.kept?.entryFor(plan, turn.isSkim);
+    const earlier = kept?.result;
     const isKnown = earlier !== undefined && answers(earlier, turn);
     const result = isKnown ? earlier : await this.#search(plan, turn);
-    const hasEnded = result.ending === "complete" || result.ending === "vacuous";
-    if (hasEnded && !result.isReduced) this.#searched.add(turn.choice.join());
+    const isVacuous = result.ending === "vacuous";
+    if ((result.ending === "complete" || isVacuous) && !result.isReduced)
+      entry(this.#searched, turn.choice.join(), () => ({ isRecalled: isKnown, isVacuous }));
     if (result.row !== undefined) this.#table.add(turn.choice, result.row);
     else if (result.ending === "complete" && !result.isChecked && !result.isReduced)
       this.#table.addScouted(turn.choice, result);
-    if (!isKnown) this.#keep(entry, result);
+    if (!isKnown) this.#keep(kept, result);
     return result;
   }
 
@@ -223,26 +220,11 @@ class Sweeper {
     const plan = this.#planAt(choice, "simulate");
     // A refusal takes no time, and must not be drawn without end.
     if (plan === undefined) return this.#shares.charge("random", seconds / 10);
-    const { runs, repeat } = await this.#shares.during("random", seconds, () =>
-      this.#searches.runAtRandom(plan, Math.min(seconds, 0.9 * this.#left), this.#ending),
+    const { runs, violating } = await this.#shares.during("random", seconds, () =>
+      this.#searches.runAtRandom(plan, Math.min(seconds, 0.9 * this.#left), this.#verdicts.ending),
     );
     this.#randomRuns += runs;
-    if (repeat === undefined) return;
-    this.#suspects++;
-    const run = await repeat(this.#cancel);
-    // A search would give a shortest trace.
-    const fitted = await this.#narrowing.ofRun(run, choice);
-    if (fitted !== undefined) await this.#checkSuspect(fitted);
-    if (run.verdict === "violated" || run.failure !== null) this.#fail(run);
-    this.#suspects--;
-  }
-
-  async #isSuspect({ choice, seconds, isSkim = false }: Turn): Promise<boolean> {
-    // A skim's find must be narrowed even if the time runs out, since no check gets through its survey.
-    const signal = isSkim && this.#left > -SKIM_OVERTIME_SECONDS / 2 ? this.#cancel : this.#ending;
-    const plan = signal.aborted ? undefined : this.#planAt(choice);
-    const report = plan && (await this.#searches.scout(plan, { seconds, isSkim }, signal));
-    return report?.ending === "suspect";
+    if (violating !== undefined) await this.#verdicts.ofRandomRun(plan, choice, violating);
   }
 
   /** Checks a choice that a scout has finished. */
@@ -252,20 +234,19 @@ class Sweeper {
     const plan = this.#planAt(choice);
     // The model may refuse a survey without its idle inputs.
     if (plan === undefined) return;
-    const result = await this.#shares.during("checks", seconds, () =>
-      this.#check(plan, Infinity, this.#ending),
-    );
+    const result = await this.#shares.during("checks", seconds, () => this.#verdicts.check(plan, {}));
     if (result.row !== undefined) this.#table.add(choice, result.row);
     // A later sweep must guess from the scout's cost, as this one has.
-    const entry = await this.#means.kept?.entryFor(plan);
+    const kept = await this.#means.kept?.entryFor(plan);
     if (result.ending !== "cut")
-      this.#keep(entry, { ...result, seconds: entry?.result?.seconds ?? result.seconds });
+      this.#keep(kept, { ...result, seconds: kept?.result?.seconds ?? result.seconds });
   }
 
-  #keep(entry: Entry | undefined, result: Result): void {
+  #keep(kept: Entry | undefined, result: Result): void {
+    const { ending, unconfirmed } = this.#verdicts;
     // A later sweep must meet an unconfirmed violation again.
-    const isBrokenOff = result.ending === "cut" && (this.#ending.aborted || this.#unconfirmed.size > 0);
-    if (result.ending !== "failed" && !isBrokenOff) entry?.keep(result);
+    const isBrokenOff = result.ending === "cut" && (ending.aborted || unconfirmed.size > 0);
+    if (result.ending !== "failed" && !isBrokenOff) kept?.keep(result);
   }
 
   /** `undefined` if the model refuses these bounds. */
@@ -281,7 +262,7 @@ class Sweeper {
       const isMistake = error.cause instanceof TypeError || error.cause instanceof ReferenceError;
       if (isMistake) {
         const broken = brokenRun(this.#plan.instance, error.message, undefined, this.#circumstances());
-        this.#fail({ ...broken, ...assignmentsOf(this.#sweep.axes, choice) });
+        this.#verdicts.fail({ ...broken, ...assignmentsOf(this.#sweep.axes, choice) });
       } else if (!isRestricted(this.#sweep.axes, choice)) this.#refusal ??= error.message;
       return undefined;
     }
@@ -289,72 +270,22 @@ class Sweeper {
 
   async #search(plan: PlannedRun, turn: Turn): Promise<Result> {
     const { choice, seconds, isSkim = false } = turn;
+    const verdicts = this.#verdicts;
     const mayReduce = turn.mayReduce === true && allowsSymmetry(plan);
     if (blackBoxOf(plan.instance) === undefined && seconds > MAX_SCOUT_SECONDS && !mayReduce)
-      return this.#check(plan, seconds, this.#ending);
+      return verdicts.check(plan, { seconds });
     const start = this.#seconds;
-    const report = await this.#searches.scout(plan, { seconds, mayReduce, isSkim }, this.#ending);
+    const report = await this.#searches.scout(plan, { seconds, mayReduce, isSkim }, verdicts.ending);
     // The check has the time to find an endless step.
     if (report.ending === "broken")
-      return this.#check(plan, seconds + 2 * this.#means.settings.stepSeconds, this.#cancel);
+      return verdicts.check(
+        plan,
+        { seconds: seconds + 2 * this.#means.settings.stepSeconds },
+        verdicts.cancel,
+      );
     if (report.ending !== "suspect") return { ...report, isChecked: false };
     const patience = Math.max(MIN_SHARE_SECONDS, 2 * (this.#seconds - start));
-    this.#suspects++;
-    const checked = report.isReduced
-      ? this.#checkReduced(this.#planAt(choice, "reduced") ?? plan, REDUCED_PATIENCE * patience)
-      : this.#checkSuspect({ choice, seconds: patience, isSkim }, report.usage);
-    return checked.finally(() => this.#suspects--);
-  }
-
-  /** Checks what a scout has found, even if the time runs out meanwhile. */
-  async #checkSuspect(suspect: Turn, usage?: Usage): Promise<Result> {
-    const least = await this.#narrowing.leastChoice(suspect, usage);
-    const checkAt = async (choice: Choice): Promise<Result> => {
-      const plan = this.#planAt(choice)!;
-      const share = suspect.isSkim
-        ? Math.max(MIN_SHARE_SECONDS, this.#left + SKIM_OVERTIME_SECONDS)
-        : Infinity;
-      const result = await this.#check(plan, share, this.#cancel);
-      if (result.ending === "cut" && !this.#answered.signal.aborted) this.#unconfirmed.add(plan.repeat);
-      return result;
-    };
-    const result = await checkAt(least);
-    const isLast = least === suspect.choice || result.ending === "failed" || result.ending === "cut";
-    return isLast ? result : checkAt(suspect.choice);
-  }
-
-  /** Checks what a scout has found with symmetry. The user has not vouched for that, so only a violation with its trace counts. */
-  async #checkReduced(plan: PlannedRun, share: number): Promise<Result> {
-    const run = await this.#searches.check(plan, share, this.#cancel);
-    const result = { states: run.states, seconds: run.seconds, isChecked: false, isReduced: true };
-    if (run.failure !== null || run.verdict !== "violated" || lacksTrace(run))
-      return { ...result, ending: run.limit === null ? "complete" : "cut" };
-    this.#fail(run);
-    return { ...result, ending: "failed" };
-  }
-
-  async #check(plan: PlannedRun, share: number, signal: AbortSignal): Promise<Result> {
-    const run = await this.#searches.check(plan, share, signal);
-    if (lacksTrace(run) && run.limit === "time") {
-      const whole = await this.#searches.check(plan, Infinity, this.#cancel);
-      if (whole.verdict === "violated") this.#fail(whole);
-    }
-    const { bounds, faults, states, seconds, repeat, assumptions = [] } = run;
-    const cost = { states, seconds, isChecked: true };
-    if (run.failure !== null || run.verdict === "violated") {
-      this.#fail(run);
-      return { ...cost, ending: "failed" };
-    }
-    if (!holdsFully(run)) return { ...cost, ending: run.limit === null ? "vacuous" : "cut" };
-    return { ...cost, ending: "complete", row: { bounds, faults, states, seconds, repeat, assumptions } };
-  }
-
-  /** Notes a run that is violated or has failed. */
-  #fail(run: Run): void {
-    if (run.failure !== null) this.#failures.push(run);
-    else this.#violation ??= run;
-    const isHopeless = this.#failures.length >= MAX_FAILURES && this.#table.isEmpty;
-    if (this.#violation !== undefined || isHopeless) this.#answered.abort();
+    return verdicts.ofScout(plan, { choice, seconds: patience, isSkim }, report);
   }
 
   #circumstances(): Circumstances {
@@ -363,18 +294,19 @@ class Sweeper {
   }
 
   #result(): Run {
-    const { rows } = this.#table;
-    const [seconds, searched, refusal] = [this.#seconds, this.#searched.size, this.#refusal];
+    const [{ rows }, { unconfirmed, worst }] = [this.#table, this.#verdicts];
+    const [seconds, searched, refusal] = [this.#seconds, [...this.#searched.values()], this.#refusal];
     const sweep = {
       held: rows.map(({ assumptions: _, ...held }) => held),
-      searched,
+      searched: searched.length,
+      recalled: searched.filter(({ isRecalled }) => isRecalled).length,
+      vacuous: searched.filter(({ isVacuous }) => isVacuous).length,
       randomRuns: this.#randomRuns,
       seconds,
       ...(refusal && { refusal }),
-      ...(this.#unconfirmed.size > 0 && { unconfirmed: [...this.#unconfirmed] }),
+      ...(unconfirmed.size > 0 && { unconfirmed: [...unconfirmed] }),
     };
-    const found = this.#violation ?? this.#failures[0];
-    if (found !== undefined) return { ...found, sweep };
+    if (worst !== undefined) return { ...worst, sweep };
     const { resources } = this.#means;
     const assumptions = [...new Set(rows.flatMap((row) => row.assumptions))];
     return {

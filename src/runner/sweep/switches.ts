@@ -1,7 +1,7 @@
 /** Finds out what each feature of a target changes, by building the target with that feature alone. */
 
 import { blackBoxOf } from "../../model/black-box.ts";
-import { type Axis, type Choice, isFeature, type Switches } from "../../sweep/axes.ts";
+import { type Axis, type Choice, hasFeature, type Switches } from "../../sweep/axes.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
 type Built = Pick<PlannedRun, "instance" | "properties">;
@@ -24,5 +24,4 @@ export function switchesOf(axes: readonly Axis[], planAt: (choice: Choice) => Bu
   return switches;
 }
 
-const isSwitch = (axis: Axis): boolean =>
-  axis.kind !== "budget" && axis.usual < axis.max && isFeature(axis, axis.usual + 1);
+const isSwitch = (axis: Axis): boolean => axis.kind !== "budget" && hasFeature(axis);

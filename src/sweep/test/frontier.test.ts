@@ -65,6 +65,19 @@ test("given the time, every choice that the model takes is searched once, or cov
   );
 });
 
+test("no search leaves the range of an axis, however costly it is", () => {
+  fc.assert(
+    fc.property(fc.array(anyAxis, { maxLength: 4 }), fc.nat(10_000), (axes, states) => {
+      const inRange = allChoices(axes).map(String);
+      order(axes, (choice) => {
+        expect(inRange).toContain(String(choice));
+        return states;
+      });
+    }),
+    { seed: 1, numRuns: 200 },
+  );
+});
+
 test("a larger budget covers a smaller one, but no size, variant or feature that is off", () => {
   const kinds = ["budget", "feature", "size", "variant"] as const;
   expect(kinds.filter((kind) => covers([axis(kind, 0, 2, 0)], [2], [1]))).toEqual(["budget", "feature"]);

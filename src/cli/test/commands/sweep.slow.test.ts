@@ -91,7 +91,57 @@ describe.concurrent("muchado sweep", () => {
     const again = await swept(cwd, ...words);
     // Equal times show that no check was repeated.
     expect(new Set(again.sweep!.held)).toEqual(new Set(first.sweep!.held));
+    expect([first.sweep!.recalled, again.sweep!.recalled > 0]).toEqual([0, true]);
     writeFileSync(join(cwd, "m.js"), counter(DEEP));
+    expect((await swept(cwd, ...words)).verdict).toBe("violated");
+  });
+
+  test("repeats a kept violation first, until the model is mended", async () => {
+    const cwd = project({ "m.js": counter(DEEP) });
+    const found = await swept(cwd, "--results", "kept");
+    const atOnce = ["--results", "kept", "--max-seconds", "0.001"];
+    expect(await swept(cwd, ...atOnce)).toMatchObject({ verdict: "violated", repeat: found.repeat });
+    expect((await swept(cwd, ...atOnce, "--bound", "top=..2")).verdict).toBe("inconclusive");
+    writeFileSync(join(cwd, "m.js"), counter(`${DEEP} || s.count > 9`));
+    expect((await swept(cwd, ...atOnce)).verdict).toBe("violated");
+    writeFileSync(join(cwd, "m.js"), counter("true"));
+    expect(rowsOf(await swept(cwd, ...atOnce))).toEqual([{ ...found.bounds, ...found.faults }]);
+    expect(readdirSync(join(cwd, "kept"))).toEqual(["m.js.sweep.jsonl"]);
+  });
+
+  test("repeats a kept random run", async () => {
+    const cwd = project({ "m.js": counter(DEEP) });
+    const kept = {
+      property: "fine",
+      bounds: { top: 4, twice: 0 },
+      faults: { reset: 4 },
+      states: 0,
+      repeat: "",
+    };
+    const runs = Array.from({ length: 20 }, (_, number) => ({ ...kept, random: { seed: 1, number } }));
+    writeFileSync(join(cwd, "m.js.violations.json"), JSON.stringify(runs));
+    const run = await swept(cwd, "--results", ".", "--max-seconds", "0.001");
+    expect([run.verdict, run.repeat]).toEqual([
+      "violated",
+      expect.stringMatching(/^muchado simulate .*--seed 1/),
+    ]);
+    expect((await swept(cwd, "--results", ".", "--max-seconds", "0.001")).repeat).toBe(run.repeat);
+  });
+
+  test.for(["m.js.sweep.jsonl", "m.js.violations.json"])("leaves a foreign file %s alone", async (name) => {
+    const cwd = project({ "m.js": counter("true"), [name]: "my notes" });
+    const { exitCode, stderr } = await muchado(["sweep", "m.js", "--results", "."], { cwd });
+    expect([exitCode, stderr]).toEqual([64, expect.stringContaining("was not written by a sweep")]);
+    expect(readFileSync(join(cwd, name), "utf8")).toBe("my notes");
+  });
+
+  test("checks the kept rows of a model again if it reads files", async () => {
+    const reads = `import { createRequire } from "node:module";
+      const most = createRequire(import.meta.url)("./most.json");`;
+    const cwd = project({ "m.js": reads + counter("s.count <= most"), "most.json": "4" });
+    const words = ["--results", "kept", "--bound", "twice=0", "--faults", "reset=0"];
+    expect(rowsOf(await swept(cwd, ...words))).toHaveLength(1);
+    writeFileSync(join(cwd, "most.json"), "3");
     expect((await swept(cwd, ...words)).verdict).toBe("violated");
   });
 
@@ -115,6 +165,8 @@ describe.concurrent("muchado sweep", () => {
     [["m.js", "--bound", "top=.."], "is not name=number or name=from..to"],
     [["m.js", "--bound", "tops=..2"], 'has no bound "tops"'],
     [["m.js", "--bound", "top=7.."], "top=7 is not an integer in 0..4"],
+    [["m.js", "--faults", "top=1"], 'has no fault "top", but a bound of that name'],
+    [["raft-js", "--faults", "duplicat=1"], "its faults: crash, duplicate, lose, resend"],
     [[], "sweep needs a target"],
   ] as const)("refuses %j", async ([words, message]) => {
     const { exitCode, stderr } = await muchado(["sweep", ...words], {
@@ -128,7 +180,9 @@ describe.concurrent("muchado sweep", () => {
     const cwd = project({ "m.js": counter(DEEP), "muchado.config.json": JSON.stringify({ sweeps }) });
     expect((await muchado(["ci", "--shard", "1/2"], { cwd })).exitCode).toBe(0);
     expect((await muchado(["ci", "--shard", "2/2"], { cwd })).exitCode).toBe(1);
-    const { stdout, exitCode } = await muchado(["ci", "--merge", "muchado-parts"], { cwd });
+    const merge = ["ci", "--merge", "muchado-parts", "--reporter", "markdown=summary.md"];
+    const { stdout, exitCode } = await muchado(merge, { cwd });
+    expect(readFileSync(join(cwd, "summary.md"), "utf8")).toMatch(/bounds that hold:\n.* states +top=2/);
     expect([exitCode, stdout.match(/^(swept|violated) /gm)]).toEqual([1, ["swept ", "violated "]]);
   });
 

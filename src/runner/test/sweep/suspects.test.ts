@@ -9,6 +9,13 @@ import { Narrowing } from "../../sweep/narrowing.ts";
 import { skim } from "../../sweep/skim-scout.ts";
 
 const UNLIMITED = { cheap: [], costly: [], until: Infinity, maxBytes: Infinity };
+const BLANK = blankRun(instantiate(smallRaft()), {
+  target: "",
+  repeat: "",
+  properties: [],
+  seconds: 0,
+  workers: 1,
+});
 
 test.for(["cheap", "costly"])("a skim suspects the state in which a %s property throws", (cost) => {
   const model = smallRaft(undefined, {
@@ -39,16 +46,20 @@ test("budgets fall to what a run has used, even if it needs a feature whose time
   expect(await narrowing.leastChoice({ choice: [3, 3, 3], seconds: 1 }, { used })).toEqual([1, 1, 0]);
 });
 
+test("a sweep without a row tells a lack of time from vacuous choices", () => {
+  const run = { ...BLANK, limit: "time" } as const;
+  const reasonWith = (vacuous: number): string | undefined =>
+    sweepLines(run, { held: [], searched: 3, recalled: 0, vacuous, randomRuns: 0, seconds: 0 })[0];
+  expect([2, 3].map(reasonWith)).toEqual([
+    expect.stringContaining("more time"),
+    expect.stringContaining("is vacuous"),
+  ]);
+});
+
 test("a sweep with an unconfirmed violation has no answer, and names the check", () => {
-  const run = blankRun(instantiate(smallRaft()), {
-    target: "",
-    repeat: "",
-    properties: [],
-    seconds: 0,
-    workers: 1,
-  });
+  const run = BLANK;
   const held = [{ bounds: { nodes: 2 }, faults: {}, states: 1, seconds: 0, repeat: "" }];
-  const clean = { held, searched: 1, randomRuns: 0, seconds: 0 };
+  const clean = { held, searched: 1, recalled: 0, vacuous: 0, randomRuns: 0, seconds: 0 };
   const sweep = { ...clean, unconfirmed: ["muchado check m.js"] };
   expect([lacksAnswer({ ...run, sweep: clean }), lacksAnswer({ ...run, sweep })]).toEqual([false, true]);
   expect(sweepLines({ ...run, sweep }, sweep).join("\n")).toMatch(
