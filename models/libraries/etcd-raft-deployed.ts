@@ -12,7 +12,7 @@ const PRECAUTIONS = {
   answersOldLeaders: true,
   guardsLoneReads: true,
   holdsVoteRequests: true,
-  pausesBeforeLeaving: true,
+  tellsOfRemoval: true,
   yieldsWhenLagging: true,
 };
 

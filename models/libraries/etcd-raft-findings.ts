@@ -32,8 +32,8 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
     needs: { nodes: 2, removeLeader: 1, recovers: 1 },
   },
   "removed-longest-log": {
-    about: "a leader that has removed itself has the longest log, and refuses a vote that is needed",
-    lacks: "pausesBeforeLeaving",
+    about: "a node that has been removed has the longest log, and refuses a vote that is needed",
+    lacks: "tellsOfRemoval",
     needs: { nodes: 2, request: 1, removeLeader: 1, recovers: 1 },
   },
   "ignored-leader": {

@@ -74,7 +74,8 @@ func start(host *node.Host) node.Node[*pb.Message, []string] {
 }
 
 func (s *server) Receive(_ int, message *pb.Message) {
-	if !s.refuses(message.GetType()) {
+	s.commitAsTold(message)
+	if message.GetType() != pb.MsgReadIndex || !s.refusesReads() {
 		s.raft.Step(message) // Its errors only say that raft has dropped the message.
 	}
 	if s.AnswersOldLeaders && !s.raft.HasReady() {
@@ -89,7 +90,7 @@ func (s *server) Receive(_ int, message *pb.Message) {
 func (s *server) Request(id int, call []string) {
 	if call[0] == "read" {
 		s.read(id)
-	} else if !s.refuses(pb.MsgProp) {
+	} else {
 		s.raft.Propose(write{id, call[1]}.data())
 	}
 	s.advance()

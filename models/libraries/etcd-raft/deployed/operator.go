@@ -17,7 +17,7 @@ func (s *server) transfer() {
 
 // proposeChange asks a leader for a change at any time. Raft must refuse one that comes too early.
 func (s *server) proposeChange(name string) {
-	if !s.leads() || s.refuses(pb.MsgProp) {
+	if !s.leads() {
 		return
 	}
 	if name == "leaveJoint" {

@@ -17,19 +17,15 @@ type precautions struct {
 	AnswersOldLeaders bool
 	// YieldsWhenLagging replaces a leader that does not know that a change is committed.
 	YieldsWhenLagging bool
+	// TellsOfRemoval lets a node that no longer votes tell a candidate what is committed.
+	TellsOfRemoval bool
 	// For these, raft has no option.
-	GuardsLoneReads, HoldsVoteRequests, PausesBeforeLeaving bool
+	GuardsLoneReads, HoldsVoteRequests bool
 }
 
-// refuses tells whether a read or a proposal must not reach raft now.
-func (s *server) refuses(kind pb.MessageType) bool {
-	switch kind {
-	case pb.MsgReadIndex:
-		return s.GuardsLoneReads && s.leads() && s.hasOneVoter() && !s.hasCommittedInTerm()
-	case pb.MsgProp:
-		return s.PausesBeforeLeaving && s.leads() && s.isLeaving()
-	}
-	return false
+// refusesReads tells whether a read must not reach raft now.
+func (s *server) refusesReads() bool {
+	return s.GuardsLoneReads && s.leads() && s.hasOneVoter() && !s.hasCommittedInTerm()
 }
 
 func (s *server) hasOneVoter() bool { return len(s.raft.Status().Config.Voters.IDs()) == 1 }
@@ -38,25 +34,6 @@ func (s *server) hasCommittedInTerm() bool {
 	status := s.raft.BasicStatus()
 	term, err := s.storage.Term(status.GetCommit())
 	return err == nil && term == status.GetTerm()
-}
-
-// isLeaving tells whether an entry that is not applied yet takes this node's vote away. Further
-// entries could leave it with the longest log, with which it can neither lead nor vote for another.
-func (s *server) isLeaving() bool {
-	endsVote := func(one *pb.ConfChangeSingle) bool {
-		return one.GetNodeId() == s.id() && one.GetType() != pb.ConfChangeAddNode
-	}
-	return slices.ContainsFunc(s.log.after(s.machine.Applied), func(entry *pb.Entry) bool {
-		change := changeIn(entry)
-		if change == nil {
-			return false
-		}
-		if change.LeaveJoint() {
-			return !slices.Contains(s.machine.Members.Voters, s.id())
-		}
-		_, entersJoint := change.EnterJoint()
-		return !entersJoint && slices.ContainsFunc(change.Changes, endsVote)
-	})
 }
 
 // withVotesHeld makes a candidate's requests for votes wait for the write of its own vote.
@@ -107,4 +84,33 @@ func (s *server) yieldIfLagging(answer *pb.Message) {
 	if slices.ContainsFunc(open, isMissed) && status.Progress[answer.GetFrom()].Match == open[len(open)-1].GetIndex() {
 		s.send(&pb.Message{Type: pb.MsgTimeoutNow.Enum(), From: new(s.id()), To: answer.From, Term: new(status.GetTerm())})
 	}
+}
+
+// addApplied puts the last applied entry into a refusal by a node that no longer votes. It may have
+// the longest log, with which it can neither lead nor vote for another.
+func (s *server) addApplied(message *pb.Message) {
+	if !s.TellsOfRemoval || !isRefusal(message) {
+		return
+	}
+	if _, isVoter := s.raft.Status().Config.Voters.IDs()[s.id()]; !isVoter {
+		term, err := s.storage.Term(s.machine.Applied)
+		must(err)
+		message.Commit, message.LogTerm = new(s.machine.Applied), &term
+	}
+}
+
+// commitAsTold commits that entry if this node has it. Only a heartbeat makes raft do so.
+func (s *server) commitAsTold(refusal *pb.Message) {
+	status := s.raft.BasicStatus()
+	isTold := func(entry *pb.Entry) bool {
+		return entry.GetIndex() == refusal.GetCommit() && entry.GetTerm() == refusal.GetLogTerm()
+	}
+	if isRefusal(refusal) && !s.knowsLeader() && slices.ContainsFunc(s.log.after(status.GetCommit()), isTold) {
+		s.raft.Step(&pb.Message{Type: pb.MsgHeartbeat.Enum(), From: refusal.From, Term: new(status.GetTerm()), Commit: refusal.Commit})
+		s.raft.ForgetLeader()
+	}
+}
+
+func isRefusal(message *pb.Message) bool {
+	return message.GetReject() && (message.GetType() == pb.MsgVoteResp || message.GetType() == pb.MsgPreVoteResp)
 }

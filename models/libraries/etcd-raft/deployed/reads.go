@@ -5,7 +5,6 @@ import (
 	"strconv"
 
 	"go.etcd.io/raft/v3"
-	pb "go.etcd.io/raft/v3/raftpb"
 )
 
 // read waits for raft to confirm an index, and then for the register to reach it.
@@ -17,7 +16,7 @@ type read struct {
 
 func (s *server) read(client int) {
 	// Raft drops a read if it knows no leader.
-	if s.knowsLeader() && !s.refuses(pb.MsgReadIndex) {
+	if s.knowsLeader() && !s.refusesReads() {
 		s.reads = append(s.reads, read{client: client})
 		s.raft.ReadIndex([]byte(strconv.Itoa(client)))
 	}

@@ -31,6 +31,7 @@ func (s *server) follow(ready raft.Ready) {
 
 func (s *server) send(message *pb.Message) {
 	s.addCommit(message)
+	s.addApplied(message)
 	if to := numberOf(message.GetTo()); message.GetType() == pb.MsgSnap && s.ReportsLostSnapshots {
 		s.host.TrySend(to, message)
 	} else {

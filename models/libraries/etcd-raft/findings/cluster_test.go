@@ -20,8 +20,9 @@ type cluster struct {
 	nodes   []*node
 	// down has the IDs of the nodes whose messages are all lost.
 	down []uint64
-	// loses may be nil.
-	loses func(*pb.Message) bool
+	// loses and arrived may be nil.
+	loses   func(*pb.Message) bool
+	arrived func(*pb.Message)
 }
 
 type node struct {
@@ -71,6 +72,9 @@ func (c *cluster) settle() {
 			for _, message := range n.sent {
 				if isBusy = true; c.delivers(message) {
 					c.node(message.GetTo()).Step(proto.CloneOf(message))
+					if c.arrived != nil {
+						c.arrived(message)
+					}
 				}
 			}
 			n.sent = nil

@@ -27,20 +27,63 @@ func TestRemovedLeader(t *testing.T) {
 }
 
 func TestRemovedLongestLog(t *testing.T) {
-	for _, pauses := range []bool{false, true} {
-		c := newCluster(2, raft.Config{StepDownOnRemoval: true})
-		c.elect(1)
-		c.node(1).proposeRemoval(1)
-		if !pauses {
-			must(c.node(1).Propose([]byte("x")))
-		}
-		// Node 2 gets the removal, which has index 2, and nothing after it.
-		c.loses = func(m *pb.Message) bool { return m.GetType() == pb.MsgApp && m.GetIndex() >= 2 }
-		c.settle()
-		if recovers := takesWrite(c, 2); recovers != pauses {
-			t.Errorf("proposals pause: %v, and the cluster recovers: %v", pauses, recovers)
+	for name, arrange := range map[string]func() *cluster{
+		"a leader appends after its removal": leaderAppendsAfterRemoval,
+		"its successor loses an entry":       successorLosesEntry,
+		"a follower alone gets an entry":     followerAloneGetsEntry,
+	} {
+		for _, isTold := range []bool{false, true} {
+			c := arrange()
+			if isTold {
+				c.arrived = c.tellOfRemoval
+			}
+			if recovers := takesWrite(c, 2); recovers != isTold {
+				t.Errorf("%s; candidates are told: %v, and the cluster recovers: %v", name, isTold, recovers)
+			}
 		}
 	}
+}
+
+// tellOfRemoval has a refused candidate commit the removal, which has index 2 in all logs.
+func (c *cluster) tellOfRemoval(m *pb.Message) {
+	if m.GetType() == pb.MsgVoteResp && m.GetReject() && c.node(m.GetFrom()).BasicStatus().GetCommit() >= 2 {
+		c.node(m.GetTo()).Step(&pb.Message{Type: pb.MsgHeartbeat.Enum(), From: m.From, Term: m.Term, Commit: new(uint64(2))})
+	}
+}
+
+func leaderAppendsAfterRemoval() *cluster {
+	c := newCluster(2, raft.Config{StepDownOnRemoval: true})
+	c.elect(1)
+	c.node(1).proposeRemoval(1)
+	// Node 2 gets the removal, and nothing after it.
+	c.loses = func(m *pb.Message) bool { return m.GetType() == pb.MsgApp && m.GetIndex() >= 2 }
+	c.propose(1, "x")
+	return c
+}
+
+func successorLosesEntry() *cluster {
+	c := newCluster(2, raft.Config{StepDownOnRemoval: true, AsyncStorageWrites: true})
+	c.elect(1)
+	c.node(1).proposeRemoval(1)
+	c.loses = func(m *pb.Message) bool { return m.GetCommit() >= 2 }
+	c.settle()
+	// Node 2 is elected, sends its first entry to node 1, and crashes before it has stored that.
+	c.arrived = func(m *pb.Message) { c.node(2).isDiskStuck = m.GetFrom() == 1 || c.node(2).leads() }
+	c.elect(2)
+	c.arrived = nil
+	c.node(2).restart()
+	return c
+}
+
+func followerAloneGetsEntry() *cluster {
+	c := newCluster(4, raft.Config{})
+	c.elect(1)
+	c.node(1).proposeRemoval(4)
+	// Only node 4 gets the next entry, and hears of the commit. Then the leader goes down.
+	c.loses = func(m *pb.Message) bool { return m.GetType() == pb.MsgApp && m.GetIndex() >= 2 && m.GetTo() != 4 }
+	c.propose(1, "x")
+	c.down = []uint64{1}
+	return c
 }
 
 func TestIgnoredLeader(t *testing.T) {
