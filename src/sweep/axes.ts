@@ -87,15 +87,15 @@ export function assignmentsOf(
   return { bounds: valuesOf(false), faults: valuesOf(true) };
 }
 
-/** The inverse of {@link assignmentsOf}; `undefined` if a value is out of range. Reports leave out what is off. */
+/** The inverse of {@link assignmentsOf}, with usual values for the other axes; `undefined` if the bounds do not fit the axes. */
 export function choiceOf(
   axes: readonly Axis[],
-  { bounds, faults }: ReturnType<typeof assignmentsOf>,
+  bounds: Assignments,
+  faults: Assignments,
 ): Choice | undefined {
-  const choice = axes.map(({ name, isFault }) => (isFault ? faults : bounds)[name] ?? 0);
-  const varied = assignmentsOf(axes, choice).faults;
-  const hasAllFaults = Object.entries(faults).every(([name, budget]) => budget === (varied[name] ?? 0));
-  return hasAllFaults && isInRange(axes, choice) ? choice : undefined;
+  const choice = axes.map(({ name, isFault, usual }) => (isFault ? faults : bounds)[name] ?? usual);
+  const known = assignmentsOf(axes, choice).bounds;
+  return Object.keys(bounds).every((name) => name in known) && isInRange(axes, choice) ? choice : undefined;
 }
 
 /** How many inputs and faults of each kind a run has had, as far as its last state tells that. */

@@ -24,6 +24,8 @@ export interface Sweep {
   readonly refusal?: string;
   /** The commands of the checks that were to confirm what a scout has found, and that a limit has stopped. */
   readonly unconfirmed?: readonly string[];
+  /** The commands of the violations of earlier sweeps that this one has neither repeated nor ruled out. */
+  readonly unsettled?: readonly string[];
   /** The time of the whole sweep. */
   readonly seconds: number;
 }

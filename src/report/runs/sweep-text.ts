@@ -19,8 +19,8 @@ export const sweepFigures = ({ searched, recalled, randomRuns, seconds }: Sweep)
 /** The lines below the head of a sweep's report. */
 export function sweepLines(run: Run, sweep: Sweep): string[] {
   const { verdict, failure, limit, expected } = run;
-  const { held, refusal } = sweep;
-  const suspicions = suspicionsOf(run);
+  const { held, refusal, unsettled = [] } = sweep;
+  const suspicions = [...suspicionsOf(run), ...unsettled.map(unsettledText)];
   if (verdict === "violated") return [`found by a sweep: ${sweepFigures(sweep)}`];
   const end =
     limit === "interrupted" ? "interrupted" : limit === null ? "no choice is left" : "the time is up";
@@ -43,6 +43,9 @@ export function sweepLines(run: Run, sweep: Sweep): string[] {
     ...notes,
   ];
 }
+
+const unsettledText = (command: string): string =>
+  `an earlier sweep's violation is neither repeated nor ruled out; once it is mended, delete it from the .violations.json file of --results: ${command}`;
 
 function whyNoRow({ limit }: Run, { searched, vacuous }: Sweep): string {
   if (searched > 0 && vacuous === searched) return "each choice that was searched is vacuous";

@@ -14,7 +14,7 @@ import { remark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { sha256 } from "../targets/model-digest.ts";
 import { reachOf } from "../targets/model-reach.ts";
-import { KeptViolations } from "./kept-violations.ts";
+import { KeptViolations, tryToKeep } from "./kept-violations.ts";
 import type { Row } from "./table.ts";
 
 /** What is known of one choice. */
@@ -49,17 +49,18 @@ export class KeptResults {
     const isUnsure = await mayHaveChanged(plan);
     try {
       makeFolder(folder);
-      return new KeptResults(stem, JSON.stringify({ format: FORMAT, model }), isUnsure);
+      const violations = new KeptViolations(`${stem}.violations.json`, plan);
+      const head = JSON.stringify({ format: FORMAT, model });
+      return new KeptResults(`${stem}.sweep.jsonl`, head, { violations, isUnsure });
     } catch (error) {
       throw new UsageError(`--results: ${folder} cannot be used: ${(error as Error).message}`);
     }
   }
 
-  private constructor(stem: string, head: string, mayHaveChanged: boolean) {
-    const file = `${stem}.sweep.jsonl`;
+  private constructor(file: string, head: string, known: { violations: KeptViolations; isUnsure: boolean }) {
     this.#file = file;
-    this.violations = new KeptViolations(`${stem}.violations.json`);
-    this.#mayHaveChanged = mayHaveChanged;
+    this.violations = known.violations;
+    this.#mayHaveChanged = known.isUnsure;
     const [first = "", ...lines] = existsSync(file) ? readFileSync(file, "utf8").split(/\r?\n/) : [head];
     if (!HEAD_START.startsWith(first.slice(0, HEAD_START.length)))
       throw new Error(`${file} was not written by a sweep: move it away`);
@@ -82,7 +83,7 @@ export class KeptResults {
     const key = isSkim ? `${ofChoice} skim` : ofChoice;
     const keep = (result: Result): void => {
       this.#results.set(key, result);
-      appendFileSync(this.#file, `${JSON.stringify([key, result])}\n`);
+      tryToKeep(this.#file, () => appendFileSync(this.#file, `${JSON.stringify([key, result])}\n`));
     };
     const result = this.#results.get(key);
     return { result: result && this.#mayHaveChanged ? asScouted(result) : result, keep };

@@ -4,9 +4,14 @@
  */
 
 import { existsSync, readFileSync, rmSync } from "node:fs";
+import { normalize } from "node:path";
 import type { Assignments } from "../../model/assignments.ts";
 import { isSame } from "../../schema/plain/same.ts";
+import { assignmentsOf } from "../../sweep/axes.ts";
+import type { Run } from "../../verdict/run.ts";
 import { writeAtomically } from "../files/atomic-write.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { remark } from "../process/notices.ts";
 import type { RandomRun } from "./searches.ts";
 
 /** How a violation was shown, unless by a check with the user's reductions. */
@@ -17,6 +22,8 @@ export interface Way {
 }
 
 export interface KeptViolation extends Way {
+  /** Two targets may share a file. */
+  readonly target: string;
   readonly property: string;
   readonly bounds: Assignments;
   readonly faults: Assignments;
@@ -28,22 +35,40 @@ export interface KeptViolation extends Way {
 
 export class KeptViolations {
   readonly #file: string;
+  readonly #plan: PlannedRun;
   #all: readonly KeptViolation[];
 
   /** @throws Error if the file has anything else */
-  constructor(file: string) {
+  constructor(file: string, plan: PlannedRun) {
     this.#file = file;
+    this.#plan = plan;
     this.#all = existsSync(file) ? read(file) : [];
   }
 
   get all(): readonly KeptViolation[] {
-    return this.#all;
+    return this.#all.filter(({ target }) => target === normalize(this.#plan.target));
   }
 
   /** It replaces one of the same property at the same bounds. */
-  add(violation: KeptViolation): void {
-    const keyOf = ({ property, bounds, faults }: KeptViolation) => [property, bounds, faults];
-    this.#write([...this.#all.filter((other) => !isSame(keyOf(other), keyOf(violation))), violation]);
+  add(run: Run, way: Way): void {
+    const property = run.properties.find(({ verdict }) => verdict === "violated")?.name;
+    if (property === undefined) return;
+    const { axes } = this.#plan.sweep!;
+    // A run leaves out what is off.
+    const off = assignmentsOf(
+      axes,
+      axes.map(() => 0),
+    );
+    const place = {
+      target: normalize(this.#plan.target),
+      property,
+      bounds: { ...off.bounds, ...run.bounds },
+      faults: { ...off.faults, ...run.faults },
+    };
+    const others = this.#all.filter(
+      ({ target, property, bounds, faults }) => !isSame({ target, property, bounds, faults }, place),
+    );
+    this.#write([...others, { ...place, states: run.states, repeat: run.repeat, ...way }]);
   }
 
   drop(violation: KeptViolation): void {
@@ -52,8 +77,22 @@ export class KeptViolations {
 
   #write(all: readonly KeptViolation[]): void {
     this.#all = all;
-    if (all.length === 0) rmSync(this.#file, { force: true });
-    else writeAtomically(this.#file, `${JSON.stringify(all, null, 2)}\n`);
+    tryToKeep(this.#file, () => {
+      if (all.length === 0) rmSync(this.#file, { force: true });
+      else writeAtomically(this.#file, `${JSON.stringify(all, null, 2)}\n`);
+    });
+  }
+}
+
+const unwritable = new Set<string>();
+
+/** A full disk must not cost a sweep its answer. */
+export function tryToKeep(file: string, write: () => void): void {
+  try {
+    write();
+  } catch (error) {
+    if (!unwritable.has(file)) remark(`${file} cannot be written: ${(error as Error).message}`);
+    unwritable.add(file);
   }
 }
 
@@ -68,8 +107,8 @@ function read(file: string): KeptViolation[] {
 }
 
 function isViolation(value: Partial<KeptViolation> | null): boolean {
-  const { property, repeat, bounds, faults, states, random = { seed: 0, number: 0 } } = value ?? {};
+  const { target, property, repeat, bounds, faults, states, random = { seed: 0, number: 0 } } = value ?? {};
   const numbers = [states, random.seed, random.number, ...Object.values({ ...bounds, ...faults })];
-  const isNamed = typeof property === "string" && typeof repeat === "string";
+  const isNamed = [target, property, repeat].every((text) => typeof text === "string");
   return isNamed && Boolean(bounds && faults) && numbers.every(Number.isInteger);
 }

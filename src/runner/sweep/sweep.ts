@@ -25,11 +25,12 @@ import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { startClock } from "../run/clock.ts";
 import type { Resources, RunSettings } from "../run/run-context.ts";
 import { type Entry, KeptResults, type Result } from "./kept-results.ts";
+import { repeatViolation } from "./repeat-violation.ts";
 import { Searches } from "./searches.ts";
 import { Shares } from "./shares.ts";
 import { switchesOf } from "./switches.ts";
 import { type CheckCost, type Scouted, SweepTable } from "./table.ts";
-import { Verdicts } from "./verdicts.ts";
+import { type SweepUnderWay, Verdicts } from "./verdicts.ts";
 
 /** While other searches wait, a check must be worth this part of the largest row of its size. */
 const MIN_WORTH = 1 / 20;
@@ -69,6 +70,7 @@ class Sweeper {
   readonly #frontier: Frontier;
   readonly #table: SweepTable;
   readonly #searches: Searches;
+  readonly #underWay: SweepUnderWay;
   readonly #verdicts: Verdicts;
   readonly #start = performance.now();
   readonly #clock;
@@ -96,7 +98,7 @@ class Sweeper {
     this.#shares = new Shares(means.settings.workers, isLibrary ? "library" : "model", () => this.#seconds);
     this.#searches = new Searches(means.settings, means.resources);
     this.#clock = startClock(means.settings.limits);
-    this.#verdicts = new Verdicts({
+    this.#underWay = {
       axes: this.#sweep.axes,
       searches: this.#searches,
       kept: means.kept?.violations,
@@ -105,7 +107,8 @@ class Sweeper {
       planAt: (choice, purpose) => this.#planAt(choice, purpose),
       secondsLeft: () => this.#left,
       hasRows: () => !this.#table.isEmpty,
-    });
+    };
+    this.#verdicts = new Verdicts(this.#underWay);
   }
 
   get #seconds(): number {
@@ -147,9 +150,13 @@ class Sweeper {
   }
 
   async #repeatViolations(): Promise<void> {
-    for (const earlier of this.#means.kept?.violations.all ?? []) {
-      const mended = this.#verdicts.cancel.aborted ? undefined : await this.#verdicts.ofEarlier(earlier);
-      if (mended !== undefined) this.#table.add(mended.choice, mended.row);
+    const { kept } = this.#underWay;
+    for (const earlier of kept?.all ?? []) {
+      if (this.#verdicts.cancel.aborted) return;
+      const mended = await repeatViolation(earlier, this.#underWay, this.#verdicts);
+      if (mended === undefined) continue;
+      this.#table.add(mended.choice, mended.row);
+      kept!.drop(earlier);
     }
   }
 
@@ -307,7 +314,8 @@ class Sweeper {
       ...(unconfirmed.size > 0 && { unconfirmed: [...unconfirmed] }),
     };
     if (worst !== undefined) return { ...worst, sweep };
-    const { resources } = this.#means;
+    const { resources, kept } = this.#means;
+    const unsettled = kept?.violations.all.map(({ repeat }) => repeat) ?? [];
     const assumptions = [...new Set(rows.flatMap((row) => row.assumptions))];
     return {
       ...blankRun(this.#plan.instance, this.#circumstances()),
@@ -315,7 +323,7 @@ class Sweeper {
       theorem: null,
       limit: resources.signal.aborted ? "interrupted" : this.#clock.signal.aborted ? "time" : null,
       ...(assumptions.length > 0 && { assumptions }),
-      sweep,
+      sweep: { ...sweep, ...(unsettled.length > 0 && { unsettled }) },
     };
   }
 }

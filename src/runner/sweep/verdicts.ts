@@ -1,26 +1,23 @@
 /** Turns what the scouts and random runs of a sweep suspect into verdicts, by ordinary checks, and keeps those that are bad. */
 
-import { type Axis, type Choice, choiceOf, type Usage } from "../../sweep/axes.ts";
+import type { Axis, Choice, Usage } from "../../sweep/axes.ts";
 import { MIN_SHARE_SECONDS, type Turn } from "../../sweep/turn.ts";
 import { holdsFully, type Run } from "../../verdict/run.ts";
 import type { PlannedRun, SweepPurpose } from "../plan/plan.ts";
 import type { Result } from "./kept-results.ts";
-import type { KeptViolation, KeptViolations, Way } from "./kept-violations.ts";
+import type { KeptViolations, Way } from "./kept-violations.ts";
 import { Narrowing } from "./narrowing.ts";
 import type { Suspect } from "./scout-worker.ts";
 import type { RandomRun, Searches, Share } from "./searches.ts";
-import type { Row } from "./table.ts";
 
 /** A false symmetry can feign a violation, so the check of such a find has a limit: this many times the time of a further scout. */
 const REDUCED_PATIENCE = 10;
 /** A skim gets further than any check, so the check of its find ends this long after the time is up. */
 const SKIM_OVERTIME_SECONDS = 120;
-/** The check of an earlier violation may visit this many times its states, and some more: a mended model has no early end. */
-const REPEATED_STATES = { factor: 4, more: 10_000 };
 /** A model that fails at so many choices, and holds at none, is taken to be wrong at all. */
 const MAX_FAILURES = 5;
 
-interface Sweep {
+export interface SweepUnderWay {
   readonly axes: readonly Axis[];
   readonly searches: Searches;
   readonly kept: KeptViolations | undefined;
@@ -41,14 +38,14 @@ export class Verdicts {
   readonly ending: AbortSignal;
   /** The commands of the checks of suspects that a limit has stopped. */
   readonly unconfirmed = new Set<string>();
-  readonly #sweep: Sweep;
+  readonly #sweep: SweepUnderWay;
   readonly #narrowing: Narrowing;
   readonly #answered = new AbortController();
   readonly #failures: Run[] = [];
   #violation: Run | undefined;
   #suspects = 0;
 
-  constructor(sweep: Sweep) {
+  constructor(sweep: SweepUnderWay) {
     this.#sweep = sweep;
     this.cancel = AbortSignal.any([sweep.interrupt, this.#answered.signal]);
     this.ending = AbortSignal.any([this.cancel, sweep.timeUp]);
@@ -73,10 +70,10 @@ export class Verdicts {
   /** Notes a run that is violated or has failed. */
   fail(run: Run, way: Way = {}): void {
     if (run.failure !== null) this.#failures.push(run);
-    else this.#violation ??= run;
-    const property = run.properties.find(({ verdict }) => verdict === "violated")?.name;
-    const { bounds, faults, states, repeat } = run;
-    if (property !== undefined) this.#sweep.kept?.add({ property, bounds, faults, states, repeat, ...way });
+    else if (this.#violation === undefined) {
+      this.#violation = run;
+      this.#sweep.kept?.add(run, way);
+    }
     const isHopeless = this.#failures.length >= MAX_FAILURES && !this.#sweep.hasRows();
     if (this.#violation !== undefined || isHopeless) this.close();
   }
@@ -102,7 +99,7 @@ export class Verdicts {
   ofScout(plan: PlannedRun, turn: Turn, { isReduced, usage }: Suspect): Promise<Result> {
     return this.#pending(() =>
       isReduced
-        ? this.#checkReduced(this.#sweep.planAt(turn.choice, "reduced") ?? plan, {
+        ? this.checkReduced(this.#sweep.planAt(turn.choice, "reduced") ?? plan, {
             seconds: REDUCED_PATIENCE * turn.seconds,
           })
         : this.#checkSuspect(turn, usage),
@@ -117,31 +114,6 @@ export class Verdicts {
       if (fitted !== undefined) await this.#checkSuspect(fitted);
       if (run.verdict === "violated" || run.failure !== null) this.fail(run, { random });
     });
-  }
-
-  /**
-   * Repeats what an earlier sweep has found, however long that takes, and forgets it if it is gone. One outside the ranges
-   * or the properties of this sweep stays.
-   * @returns the row, if its choice now holds
-   */
-  async ofEarlier(earlier: KeptViolation): Promise<{ choice: Choice; row: Row } | undefined> {
-    const { property, random, isReduced, states } = earlier;
-    const choice = choiceOf(this.#sweep.axes, earlier);
-    const plan = choice && this.#sweep.planAt(choice, random ? "simulate" : isReduced ? "reduced" : "check");
-    if (choice === undefined || !plan?.properties.includes(property)) return undefined;
-    const share = { states: REPEATED_STATES.factor * states + REPEATED_STATES.more };
-    const failures = this.#failures.length;
-    const result = await (random
-      ? this.ofRandomRun(plan, choice, random)
-      : isReduced
-        ? this.#checkReduced(plan, share)
-        : this.check(plan, share, this.cancel));
-    if (this.cancel.aborted || this.#failures.length > failures) return undefined;
-    // The same search meets a violation after as many states each time.
-    const isOpen = result?.ending === "cut" && (result.states <= states || plan.repeat !== earlier.repeat);
-    if (isOpen) this.unconfirmed.add(earlier.repeat);
-    else this.#sweep.kept?.drop(earlier);
-    return result?.row && { choice, row: result.row };
   }
 
   #pending<T>(work: () => Promise<T>): Promise<T> {
@@ -173,7 +145,7 @@ export class Verdicts {
   }
 
   /** The user has not vouched for the symmetry that a scout has used, so only a violation with its trace counts. */
-  async #checkReduced(plan: PlannedRun, share: Share): Promise<Result> {
+  async checkReduced(plan: PlannedRun, share: Share): Promise<Result> {
     const run = await this.#sweep.searches.check(plan, share, this.cancel);
     const result = { states: run.states, seconds: run.seconds, isChecked: false, isReduced: true };
     if (run.failure !== null || run.verdict !== "violated" || lacksTrace(run))

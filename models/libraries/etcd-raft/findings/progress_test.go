@@ -44,7 +44,8 @@ func TestRemovedLongestLog(t *testing.T) {
 	}
 }
 
-// tellOfRemoval has a refused candidate commit the removal, which has index 2 in all logs.
+// tellOfRemoval has a refused candidate commit the removal, which has index 2 in all these logs.
+// ../deployed/precautions.go does that for any logs.
 func (c *cluster) tellOfRemoval(m *pb.Message) {
 	if m.GetType() == pb.MsgVoteResp && m.GetReject() && c.node(m.GetFrom()).BasicStatus().GetCommit() >= 2 {
 		c.node(m.GetTo()).Step(&pb.Message{Type: pb.MsgHeartbeat.Enum(), From: m.From, Term: m.Term, Commit: new(uint64(2))})

@@ -101,7 +101,9 @@ describe.concurrent("muchado sweep", () => {
     const found = await swept(cwd, "--results", "kept");
     const atOnce = ["--results", "kept", "--max-seconds", "0.001"];
     expect(await swept(cwd, ...atOnce)).toMatchObject({ verdict: "violated", repeat: found.repeat });
-    expect((await swept(cwd, ...atOnce, "--bound", "top=..2")).verdict).toBe("inconclusive");
+    expect((await swept(cwd, ...atOnce, "--bound", "top=..2")).sweep!.unsettled).toEqual([found.repeat]);
+    writeFileSync(join(cwd, "m.js"), counter("true").replaceAll("twice", "renamed"));
+    expect((await swept(cwd, ...atOnce)).sweep!.unsettled).toContain(found.repeat);
     writeFileSync(join(cwd, "m.js"), counter(`${DEEP} || s.count > 9`));
     expect((await swept(cwd, ...atOnce)).verdict).toBe("violated");
     writeFileSync(join(cwd, "m.js"), counter("true"));
@@ -112,6 +114,7 @@ describe.concurrent("muchado sweep", () => {
   test("repeats a kept random run", async () => {
     const cwd = project({ "m.js": counter(DEEP) });
     const kept = {
+      target: "m.js",
       property: "fine",
       bounds: { top: 4, twice: 0 },
       faults: { reset: 4 },
@@ -126,6 +129,25 @@ describe.concurrent("muchado sweep", () => {
       expect.stringMatching(/^muchado simulate .*--seed 1/),
     ]);
     expect((await swept(cwd, "--results", ".", "--max-seconds", "0.001")).repeat).toBe(run.repeat);
+  });
+
+  test("looks at the bounds of a kept random run if its seed now stands for another run", async () => {
+    const cwd = project({ "m.js": counter("s.count < 4 || s.resets !== 1") });
+    const place = { target: "m.js", property: "gone", bounds: { top: 4 }, faults: { reset: 1 } };
+    const kept = { ...place, states: 0, repeat: "", random: { seed: 1, number: 0 } };
+    writeFileSync(join(cwd, "m.js.violations.json"), JSON.stringify([kept]));
+    const run = await swept(cwd, "--results", ".");
+    expect([run.verdict, run.sweep!.searched]).toEqual(["violated", 0]);
+  });
+
+  test("reports a violation even if its folder is gone", async () => {
+    const model = counter(DEEP).replace(
+      "=>\n    system(",
+      "=>\n    top === 3 && rmSync('kept', { recursive: true, force: true }) ||\n    system(",
+    );
+    const cwd = project({ "m.js": `import { rmSync } from "node:fs";${model}` });
+    const { exitCode, stderr } = await muchado(["sweep", "m.js", "--results", "kept"], { cwd });
+    expect([exitCode, stderr]).toEqual([1, expect.stringContaining("cannot be written")]);
   });
 
   test.for(["m.js.sweep.jsonl", "m.js.violations.json"])("leaves a foreign file %s alone", async (name) => {
