@@ -12,7 +12,7 @@ import { dueOf, isTested } from "./raft-rs-turns.ts";
 describe.runIf(isTested("deployed"))("the deployed raft-rs", () => {
   test("has the defects without Muchado, too", () => {
     const printed = new Cargo(folderAt(crate), []).run("test", "--locked", "--test=findings");
-    expect(printed).toContain("9 passed; 0 failed");
+    expect(printed).toContain("10 passed; 0 failed");
   });
 
   test.each(dueOf(findings, 1))("$name ends as expected", async ({ name, expected }) => {

@@ -41,12 +41,13 @@ impl Server {
         }
     }
 
-    /// Raft ignores a leader of an earlier term, and counts on a campaign to depose it. A node without a vote never campaigns.
+    /// Raft ignores a leader of an earlier term, and counts on a campaign to depose it. Only voters campaign, and only among voters.
     pub fn tell_stale_leader(&mut self, message: &Message) {
         let raft = &mut self.raw.raft;
         let is_stale = message.msg_type == MsgHeartbeat && message.term < raft.term;
         let tells_by_itself = raft.pre_vote || raft.check_quorum;
-        if self.settings.takes("tell-stale-leader") && is_stale && !raft.promotable() && !tells_by_itself {
+        let campaign_tells = raft.promotable() && raft.prs().conf().voters().contains(message.from);
+        if self.settings.takes("tell-stale-leader") && is_stale && !campaign_tells && !tells_by_itself {
             let (from, to, term) = (raft.id, message.from, raft.term);
             raft.msgs.push(Message { msg_type: MsgAppendResponse, from, to, term, ..Message::new() });
         }

@@ -65,6 +65,28 @@ fn ignored_leader() {
 }
 
 #[test]
+fn ignored_new_leader() {
+    let (mut old, mut lagging) = leader_and_follower();
+    let mut newcomer = Node::new(3, &[1, 2], &[]);
+    // Only the newcomer hears that its addition is committed.
+    old.change(ConfChangeType::AddNode, 3);
+    old.deliver_to(&mut lagging);
+    lagging.deliver_to(&mut old);
+    run_for_long(&mut old, &mut newcomer);
+
+    // The old leader is down for good. The newcomer is elected, and its voter campaigns before it hears of that.
+    newcomer.time_out();
+    newcomer.deliver_to(&mut lagging);
+    lagging.deliver_to(&mut newcomer);
+    lagging.time_out();
+    let committed = newcomer.raw.raft.raft_log.committed;
+    newcomer.write("stuck");
+    run_for_long(&mut newcomer, &mut lagging);
+    assert!(newcomer.leads() && lagging.raw.raft.term > newcomer.raw.raft.term);
+    assert_eq!(newcomer.raw.raft.raft_log.committed, committed);
+}
+
+#[test]
 fn lagging_leader() {
     let (mut old, mut lagging) = leader_and_follower();
     let mut newcomer = Node::new(3, &[1, 2], &[]);
