@@ -15,8 +15,9 @@ export interface Sweep {
   readonly held: readonly HeldChoice[];
   /** How many choices were searched to their end without a violation, with the vacuous ones and those that were only scouted. */
   readonly searched: number;
-  /** How many of those have their results from earlier sweeps, and how many are vacuous. */
+  /** How many of the searched choices have their results from earlier sweeps. */
   readonly recalled: number;
+  /** How many of the searched choices are vacuous. */
   readonly vacuous: number;
   /** How many random runs it has made, at larger bounds. */
   readonly randomRuns: number;

@@ -61,7 +61,9 @@ export class KeptResults {
     this.#file = file;
     this.violations = known.violations;
     this.#mayHaveChanged = known.isUnsure;
-    const [first = "", ...lines] = existsSync(file) ? readFileSync(file, "utf8").split(/\r?\n/) : [head];
+    const [first = "", ...lines] = existsSync(file)
+      ? readFileSync(file, "utf8").trimStart().split(/\r?\n/)
+      : [head];
     if (!HEAD_START.startsWith(first.slice(0, HEAD_START.length)))
       throw new Error(`${file} was not written by a sweep: move it away`);
     if (first !== head) remark(`${file} is of another model or version: the sweep begins anew`);
