@@ -237,6 +237,15 @@ export class Surveys {
     for (const i of this.#options.filter((option) => choice[option] === this.#plain[option]))
       for (const step of this.#axes[i]!.kind === "variant" ? [1, 2] : [1])
         this.#offer({ ...wider, choice: choice.with(i, choice[i]! + step) });
+    if (kinds !== undefined) this.#offer({ ...wider, choice: this.#withAllOptions(choice) });
+  }
+
+  /** Deployments combine options, such as pre-votes and leases. Those that other inputs need are of no use in a narrow survey. */
+  #withAllOptions(choice: Choice): Choice {
+    return this.#axes.map((axis, i) => {
+      const isOn = this.#options.includes(i) && !axis.isFault && this.#effects.get(i) !== "needed";
+      return choice[i]! + Number(isOn);
+    });
   }
 
   #rankOf(survey: Survey): number {
@@ -248,7 +257,8 @@ export class Surveys {
     const byEffect = kinds === undefined ? OPTION_ODDNESS : NARROW_ODDNESS;
     const options = this.#optionsIn(choice);
     const each = options.map((i) => byEffect[this.#effects.get(i) ?? "lively"]);
-    if (options.length === 1) return each[0]!;
+    // A narrow survey has one option, or all.
+    if (options.length === 1 || (options.length > 1 && kinds !== undefined)) return Math.min(...each);
     const sorts = new Set(options.map((i) => this.#axes[i]!.isFault)).size;
     // No option makes a combination likelier.
     return each.reduce(

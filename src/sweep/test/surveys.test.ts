@@ -13,6 +13,7 @@ const AXES = [
   axis("transfer", "feature", 255),
   axis("reads", "variant", 1),
   axis("window", "variant", 1),
+  axis("preVote", "variant", 1),
   axis("outside", "variant", 15),
   axis("recovers", "variant", 1),
   axis("deviations", "restriction", 8),
@@ -28,12 +29,12 @@ function valuesOf(choice: Choice): Values {
   return { ...bounds, ...faults };
 }
 
-/** The first surveys of a library in which `outside` lets a new action happen, and `window` changes nothing. */
+/** The first surveys of a library in which `outside` lets a new action happen, and the other options change nothing. */
 function firstSurveys(count: number, axes: readonly Axis[] = AXES): (Values & { seconds: number })[] {
   const named = (...names: string[]): Axis[] => axes.filter(({ name }) => names.includes(name));
   const surveys = new Surveys(axes, {
     inputs: named("transfer", "reads"),
-    options: named("window", "outside"),
+    options: named("window", "preVote", "outside"),
     properties: named("recovers"),
   });
   return Array.from({ length: count }).flatMap(() => {
@@ -77,7 +78,7 @@ test("both values of an option that lets a new action happen come before one tha
   expect(dull).toBeGreaterThan(Math.max(one!, two!));
 });
 
-test("each option also comes with elections alone, and then with no second option", () => {
+test("each option also comes with elections alone, and then with no fault", () => {
   const usual = firstSurveys(300).filter(({ nodes }) => nodes === 3);
   for (const option of ["window", "outside", "crash"])
     expect(usual.find((at) => at[option] === 1 && at.transfer === 0)).toMatchObject({
@@ -88,9 +89,18 @@ test("each option also comes with elections alone, and then with no second optio
   expect(usual.filter((at) => at.transfer === 0 && at.crash && at.outside)).toEqual([]);
 });
 
+test("elections alone also meet all options at once, but for those that other inputs need", () => {
+  const combined = firstSurveys(300).filter((at) => at.transfer === 0 && at.window && at.preVote);
+  expect(combined[0]).toMatchObject({ nodes: 3, election: 3, recovers: 1, outside: 0, crash: 0 });
+});
+
 test("a survey that is cut comes again with twice the time, with deviations, and at last in full", () => {
   const plain = wideSurveys(300).filter(
-    (at) => at.nodes === 3 && at.inputs === 3 && at.prepared === 1 && !at.outside && !at.window && !at.crash,
+    (at) =>
+      at.nodes === 3 &&
+      at.inputs === 3 &&
+      at.prepared === 1 &&
+      !(at.outside || at.window || at.preVote || at.crash),
   );
   expect(plain.filter(({ deviations }) => deviations === 0)).toMatchObject([
     { skim: 1, seconds: 6 },
@@ -102,7 +112,16 @@ test("a survey that is cut comes again with twice the time, with deviations, and
 });
 
 test("surveys keep to the user's ranges, and end with them", () => {
-  const limits: Values = { nodes: 2, election: 2, transfer: 1, inputs: 3, prepared: 0, outside: 1, crash: 0 };
+  const limits: Values = {
+    nodes: 2,
+    election: 2,
+    transfer: 1,
+    inputs: 3,
+    prepared: 0,
+    outside: 1,
+    preVote: 0,
+    crash: 0,
+  };
   const axes = AXES.map((one) => {
     const max = limits[one.name] ?? one.max;
     return { ...one, max, usual: Math.min(max, one.usual) };
@@ -120,6 +139,6 @@ test("there are no surveys if the total is fixed at 0", () => {
 });
 
 test("a row of the table lacks the budgets of what has not happened", () => {
-  const row = valuesOf(withoutIdle(AXES, [2, 3, 3, 1, 0, 1, 1, 0, 3, 1, 1], ["election"]));
+  const row = valuesOf(withoutIdle(AXES, [2, 3, 3, 1, 0, 0, 1, 1, 0, 3, 1, 1], ["election"]));
   expect(row).toMatchObject({ election: 3, transfer: 0, crash: 0, reads: 1, outside: 1, inputs: 3 });
 });
