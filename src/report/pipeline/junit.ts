@@ -9,6 +9,7 @@ import { NO_REASON } from "../../model/violation.ts";
 import { shortfallOf } from "../../verdict/proof.ts";
 import { endAt, lacksAnswer, type PropertyResult, type Run, suspicionsOf } from "../../verdict/run.ts";
 import { configuration, runText } from "../runs/run-text.ts";
+import { sweepWithoutViolation } from "../runs/sweep-text.ts";
 import { painter } from "../text/paint.ts";
 import { type Element, element, xmlDocument } from "../text/xml.ts";
 import { type PipelineReport, runTitle } from "./pipeline-report.ts";
@@ -88,7 +89,7 @@ function suiteOfRun(run: Run, failures: readonly GateFailure[]): Suite {
   const { bounds, faults, states, transitions, depth, workers } = run;
   const classname = classOf(run.target) + configuration(run);
   // The properties of a sweep are undecided unless one is violated.
-  const results = run.sweep && run.verdict !== "violated" ? [] : run.properties;
+  const results = sweepWithoutViolation(run) ? [] : run.properties;
   const asked = results.map((property): Case => {
     return { name: property.name, classname, seconds: 0, end: endOf(property, run) };
   });

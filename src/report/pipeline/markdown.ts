@@ -5,7 +5,7 @@ import type { TraceDocument } from "../../trace/trace-document.ts";
 import { type Run, tracesOf } from "../../verdict/run.ts";
 import { mermaidText } from "../exports/export-mermaid.ts";
 import { statusOf, undecidedLines } from "../runs/run-text.ts";
-import { sweepFigures, sweepLines } from "../runs/sweep-text.ts";
+import { sweepFigures, sweepLines, sweepWithoutViolation } from "../runs/sweep-text.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import { painter } from "../text/paint.ts";
 import { printable, printableLines } from "../text/printable.ts";
@@ -52,7 +52,7 @@ function table(runs: readonly Run[]): string {
   const rows = runs.map((run) => [
     `**${statusOf(run)}**`,
     code(runTitle(run)),
-    ...(run.sweep && run.verdict === "inconclusive"
+    ...(sweepWithoutViolation(run)
       ? ["", "", ""]
       : [count(run.states), count(run.transitions), String(run.depth)]),
     duration(run.seconds),
@@ -67,8 +67,9 @@ function table(runs: readonly Run[]): string {
 
 /** The table of a sweep that has found no violation. */
 function swept(run: Run): string {
-  if (run.sweep === undefined || run.verdict !== "inconclusive") return "";
-  const lines = [sweepFigures(run.sweep), ...sweepLines(run, run.sweep)];
+  const sweep = sweepWithoutViolation(run);
+  if (sweep === undefined) return "";
+  const lines = [sweepFigures(sweep), ...sweepLines(run, sweep)];
   return `### Sweep of ${code(runTitle(run))}\n\n${fenced(lines.join("\n"), "text")}\n\n`;
 }
 

@@ -25,7 +25,7 @@ import { sequelLines, traceLines } from "../traces/trace-text.ts";
 import { inferredLines } from "./inference-text.ts";
 import { proofFigures, proofLines, scopeText } from "./proof-text.ts";
 import { reductionLines } from "./reduction-lines.ts";
-import { sweepFigures, sweepLines } from "./sweep-text.ts";
+import { sweepFigures, sweepLines, sweepWithoutViolation } from "./sweep-text.ts";
 
 export interface TextOptions {
   /** The terminal width; `undefined` disables wrapping. */
@@ -211,7 +211,8 @@ function figures(run: Run): string {
       `${duration(seconds)} with ${plural(workers, "worker")}`,
     ].join(", ");
   }
-  if (run.sweep && run.verdict === "inconclusive" && run.failure === null) return sweepFigures(run.sweep);
+  const sweep = sweepWithoutViolation(run);
+  if (sweep !== undefined && run.failure === null) return sweepFigures(sweep);
   if (log !== undefined) return logFigures(log, seconds);
   // A violation that the solver has found may be at other bounds than the search.
   if (isInduction(run) || run.proof?.solver) return proofFigures(run.proof!, seconds);

@@ -9,6 +9,10 @@ import { printable } from "../text/printable.ts";
 
 const MAX_ROWS = 12;
 
+/** A sweep that has found a violation is reported as the check that shows it. Any other is reported by this summary. */
+export const sweepWithoutViolation = ({ sweep, verdict }: Run): Sweep | undefined =>
+  verdict === "violated" ? undefined : sweep;
+
 export const sweepFigures = ({ searched, recalled, randomRuns, seconds }: Sweep): string =>
   [
     `${plural(searched, "choice")} of bounds searched${recalled > 0 ? ` (${count(recalled)} by earlier sweeps)` : ""}`,

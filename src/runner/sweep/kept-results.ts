@@ -9,12 +9,13 @@ import { identityOf } from "../checkpoints/identity.ts";
 import { inputsOf } from "../checkpoints/model-inputs.ts";
 import { makeFolder } from "../files/make-folder.ts";
 import { safeName } from "../files/run-name.ts";
+import { tryToKeep } from "../files/try-to-keep.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { remark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { sha256 } from "../targets/model-digest.ts";
 import { reachOf } from "../targets/model-reach.ts";
-import { KeptViolations, tryToKeep } from "./kept-violations.ts";
+import { KeptViolations } from "./kept-violations.ts";
 import type { Row } from "./table.ts";
 
 /** What is known of one choice. */
@@ -46,24 +47,28 @@ export class KeptResults {
     const { version, code, inputs, properties } = await identityOf(plan);
     const model = sha256(JSON.stringify([version, code, inputs, properties]));
     const stem = join(folder, safeName(plan.target, MAX_NAME_BYTES));
-    const isUnsure = await mayHaveChanged(plan);
+    const mayHaveChanged = await canChangeUnseen(plan);
     try {
       makeFolder(folder);
       const violations = new KeptViolations(`${stem}.violations.json`, plan);
       const head = JSON.stringify({ format: FORMAT, model });
-      return new KeptResults(`${stem}.sweep.jsonl`, head, { violations, isUnsure });
+      return new KeptResults(`${stem}.sweep.jsonl`, head, { violations, mayHaveChanged });
     } catch (error) {
       throw new UsageError(`--results: ${folder} cannot be used: ${(error as Error).message}`);
     }
   }
 
-  private constructor(file: string, head: string, known: { violations: KeptViolations; isUnsure: boolean }) {
+  private constructor(
+    file: string,
+    head: string,
+    known: { violations: KeptViolations; mayHaveChanged: boolean },
+  ) {
     this.#file = file;
     this.violations = known.violations;
-    this.#mayHaveChanged = known.isUnsure;
-    const [first = "", ...lines] = existsSync(file)
-      ? readFileSync(file, "utf8").trimStart().split(/\r?\n/)
-      : [head];
+    this.#mayHaveChanged = known.mayHaveChanged;
+    // The last line may end within a character, which `readText` would refuse.
+    const text = existsSync(file) ? new TextDecoder().decode(readFileSync(file)) : head;
+    const [first = "", ...lines] = text.split(/\r?\n/);
     if (!HEAD_START.startsWith(first.slice(0, HEAD_START.length)))
       throw new Error(`${file} was not written by a sweep: move it away`);
     if (first !== head) remark(`${file} is of another model or version: the sweep begins anew`);
@@ -93,7 +98,7 @@ export class KeptResults {
 }
 
 /** A library, or a model that reads files, can depend on what no digest covers. So its rows need a check in each sweep. */
-const mayHaveChanged = async ({ instance, file, origin }: PlannedRun): Promise<boolean> =>
+const canChangeUnseen = async ({ instance, file, origin }: PlannedRun): Promise<boolean> =>
   hasBlackBoxes(instance) || (file !== undefined && (await reachOf(origin)).isOpen);
 
 const asScouted = ({ row: _row, ...result }: Result): Result => ({ ...result, isChecked: false });

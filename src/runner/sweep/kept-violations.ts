@@ -3,15 +3,16 @@
  * have met one by luck, and must not pass until that is mended.
  */
 
-import { existsSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, rmSync } from "node:fs";
 import { normalize } from "node:path";
 import type { Assignments } from "../../model/assignments.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { assignmentsOf } from "../../sweep/axes.ts";
 import type { Run } from "../../verdict/run.ts";
 import { writeAtomically } from "../files/atomic-write.ts";
+import { readText } from "../files/text-file.ts";
+import { tryToKeep } from "../files/try-to-keep.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { remark } from "../process/notices.ts";
 import type { RandomRun } from "./searches.ts";
 
 /** How a violation was shown, unless by a check with the user's reductions. */
@@ -84,21 +85,10 @@ export class KeptViolations {
   }
 }
 
-const unwritable = new Set<string>();
-
-/** A full disk must not cost a sweep its answer. */
-export function tryToKeep(file: string, write: () => void): void {
-  try {
-    write();
-  } catch (error) {
-    if (!unwritable.has(file)) remark(`${file} cannot be written: ${(error as Error).message}`);
-    unwritable.add(file);
-  }
-}
-
 function read(file: string): KeptViolation[] {
+  const text = readText(file);
   try {
-    const all: unknown = JSON.parse(readFileSync(file, "utf8").trim());
+    const all: unknown = JSON.parse(text);
     if (Array.isArray(all) && all.every(isViolation)) return all;
   } catch {
     // The message below serves for this too.

@@ -1,7 +1,8 @@
 /** Looks for a violation that an earlier sweep has found. Only a complete check shows that it is gone. */
 
 import { type Choice, choiceOf } from "../../sweep/axes.ts";
-import { MIN_SHARE_SECONDS } from "../../sweep/turn.ts";
+import { MIN_SHARE_SECONDS, type Turn } from "../../sweep/turn.ts";
+import type { PlannedRun } from "../plan/plan.ts";
 import type { Result } from "./kept-results.ts";
 import type { KeptViolation } from "./kept-violations.ts";
 import type { Row } from "./table.ts";
@@ -22,7 +23,7 @@ export async function repeatViolation(
   const plan = choice && sweep.planAt(choice);
   if (choice === undefined || plan === undefined) return undefined;
   const seconds = Math.min(MAX_SECONDS, Math.max(MIN_SHARE_SECONDS, TIME_PART * sweep.secondsLeft()));
-  let result = await repeatAsFound(earlier, choice, { sweep, verdicts, seconds });
+  let result = await repeatAsFound(earlier, { choice, plan, seconds }, sweep, verdicts);
   if (!verdicts.ending.aborted && (result === undefined || result.ending === "cut"))
     result = await verdicts.check(plan, { seconds });
   const { budgets } = plan.instance;
@@ -35,19 +36,20 @@ export async function repeatViolation(
 /** @returns the result, if that takes an ordinary check */
 async function repeatAsFound(
   { random, isReduced, states }: KeptViolation,
-  choice: Choice,
-  { sweep, verdicts, seconds }: { sweep: SweepUnderWay; verdicts: Verdicts; seconds: number },
+  { choice, plan, seconds }: Turn & { readonly plan: PlannedRun },
+  sweep: SweepUnderWay,
+  verdicts: Verdicts,
 ): Promise<Result | undefined> {
-  const plan = sweep.planAt(choice, random ? "simulate" : isReduced ? "reduced" : "check");
   const share = { states: STATES.factor * states + STATES.more };
-  if (plan === undefined) return undefined;
-  if (isReduced) await verdicts.checkReduced(plan, share);
-  else if (random === undefined) return verdicts.check(plan, share, verdicts.cancel);
+  if (random === undefined && !isReduced) return verdicts.check(plan, share, verdicts.cancel);
+  const special = sweep.planAt(choice, random ? "simulate" : "reduced");
+  if (special === undefined) return undefined;
+  if (random === undefined) await verdicts.checkReduced(special, share);
   else {
-    await verdicts.ofRandomRun(plan, choice, random);
+    await verdicts.ofRandomRun(special, choice, random);
     // After a change to the model, a seed stands for other runs.
-    const { violating } = await sweep.searches.runAtRandom(plan, seconds, verdicts.ending);
-    if (violating !== undefined) await verdicts.ofRandomRun(plan, choice, violating);
+    const { violating } = await sweep.searches.runAtRandom(special, seconds, verdicts.ending);
+    if (violating !== undefined) await verdicts.ofRandomRun(special, choice, violating);
   }
   return undefined;
 }
