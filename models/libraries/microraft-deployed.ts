@@ -11,6 +11,7 @@ const PRECAUTIONS = {
   addsOnlyNewNodes: true,
   awaitsTransfer: true,
   countsOnlyVoters: true,
+  campaignsWhileLeaving: true,
   needsVotersToLead: true,
   restoresRoleOfSnapshot: true,
 };

@@ -30,6 +30,11 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
     lacks: "countsOnlyVoters",
     needs: { nodes: 2, removeLeader: 1, startVote: 1, crash: 1 },
   },
+  "removed-longest-log": {
+    about: "a leader that is deposed while it leaves two voters no longer campaigns, and refuses the other",
+    lacks: "campaignsWhileLeaving",
+    needs: { nodes: 2, removeLeader: 1, startVote: 1, recovers: 1 },
+  },
   "promoted-by-snapshot": {
     about: "a node that crashes after it has stored the snapshot that promotes it cannot start again",
     lacks: "restoresRoleOfSnapshot",

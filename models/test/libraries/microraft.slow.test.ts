@@ -74,6 +74,7 @@ describe.skipIf(lacksMaven || !isLong)("MicroRaft, at length,", () => {
     ["stuck-pre-vote", /^recovers, 11 steps/],
     ["added-again", /^no-trap, \d+ steps: .*on termination/],
     ["removed-counts-itself", /^one-leader, \d+ steps/],
+    ["removed-longest-log", /^recovers, 10 steps/],
     ["learner-keeps-leader", /^recovers, 36 steps/],
     ["promoted-by-snapshot", /^no-trap, 20 steps: .*Promotion to voting member failed/],
     ["send-to-nobody", /^no-trap, 14 steps: .*"to" is null/],
@@ -81,12 +82,15 @@ describe.skipIf(lacksMaven || !isLong)("MicroRaft, at length,", () => {
     expect(outcomeOf(name)).toMatch(violation);
   });
 
-  test.for(["transfer-to-removed", "added-again", "removed-counts-itself", "promoted-by-snapshot"])(
-    "holds with the precaution against %s",
-    (name) => {
-      expect(outcomeOf(`${name}-avoided`)).toEqual(expect.any(Array));
-    },
-  );
+  test.for([
+    "transfer-to-removed",
+    "added-again",
+    "removed-counts-itself",
+    "removed-longest-log",
+    "promoted-by-snapshot",
+  ])("holds with the precaution against %s", (name) => {
+    expect(outcomeOf(`${name}-avoided`)).toEqual(expect.any(Array));
+  });
 
   test("lets a deposed leader without a learner step down by its own timeout", () => {
     const options = deployedOptions("needsVotersToLead");

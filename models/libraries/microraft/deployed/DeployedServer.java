@@ -60,7 +60,7 @@ class DeployedServer extends Server {
   @Override
   public void timer(String name) {
     switch (name) {
-      case "election" -> super.timer(name);
+      case "election" -> timeOut();
       case "heartbeat" -> beat();
       case "slowHeartbeat" -> beatAndWait();
       case "snapshot" -> raft.takeSnapshot();
@@ -68,6 +68,11 @@ class DeployedServer extends Server {
       default -> operator.act(name);
     }
     noteSilent();
+  }
+
+  private void timeOut() {
+    super.timer("election");
+    precautions().afterTimeout(this);
   }
 
   private void beat() {

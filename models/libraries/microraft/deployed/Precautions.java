@@ -1,5 +1,6 @@
 import io.microraft.MembershipChangeMode;
 import io.microraft.RaftEndpoint;
+import io.microraft.RaftRole;
 import io.microraft.impl.RaftNodeImpl;
 import io.microraft.impl.log.RaftLog;
 import io.microraft.impl.state.CandidateState;
@@ -17,7 +18,7 @@ import java.util.Set;
 /** How the harness avoids the defects in docs/findings.md. A target that shows one goes without its precaution. */
 record Precautions(
     boolean learnsTermFromPreVote, boolean dropsSendsToNobody, boolean addsOnlyNewNodes, boolean awaitsTransfer,
-    boolean countsOnlyVoters, boolean needsVotersToLead, boolean restoresRoleOfSnapshot) {
+    boolean countsOnlyVoters, boolean campaignsWhileLeaving, boolean needsVotersToLead, boolean restoresRoleOfSnapshot) {
   /** A node cannot be built if its stored role differs from that in its snapshot. Later entries change the role as it starts. */
   RestoredRaftState beforeRestoring(RestoredRaftState stored) {
     SnapshotEntry snapshot = stored.getSnapshotEntry();
@@ -50,6 +51,14 @@ record Precautions(
     } catch (ReflectiveOperationException cause) {
       throw new IllegalStateException(cause);
     }
+  }
+
+  /** A node that has appended its removal does not campaign if one voter is left, though its log may be the longest. */
+  void afterTimeout(Server server) {
+    RaftState state = server.state();
+    boolean isLeaving = state.role() == RaftRole.FOLLOWER && !state.isVotingMember(state.localEndpoint());
+    if (campaignsWhileLeaving && isLeaving && state.leaderElectionQuorumSize() == 1 && state.preCandidateState() == null)
+      ((RaftNodeImpl) server.raft).runPreVote();
   }
 
   /** MicroRaft counts the answers of learners, too, when it checks that a leader has a quorum. */

@@ -15,6 +15,7 @@ public class Findings {
     confirm("added-again", new Cluster(3, 0), Findings::addedAgain);
     confirm("send-to-nobody", new Cluster(3, 0), Findings::sendToNobody);
     confirm("removed-counts-itself", new Cluster(4, 0), Findings::removedCountsItself);
+    confirm("removed-longest-log", new Cluster(2, 0), Findings::removedLongestLog);
     confirm("learner-keeps-leader", new Cluster(3, 1), Findings::learnerKeepsLeader);
     Disk first = new Disk(), learner = new Disk();
     confirm("stale-after-snapshot", new Cluster(3, 0, Map.of(0, first)), cluster -> staleAfterSnapshot(cluster, first));
@@ -61,14 +62,14 @@ public class Findings {
 
     // Node 2 asks for the snapshot. Its request is delayed until the leader has stepped down, and it knows none.
     cluster.arrives = (message, to) -> !isOfElection(message) && !(message instanceof InstallSnapshotResponse);
-    cluster.await("node 2 has asked", () -> firstRequestForChunk(cluster).isPresent());
+    cluster.await("node 2 has asked", () -> firstOf(InstallSnapshotResponse.class, cluster).isPresent());
     cluster.arrives = (message, to) -> false;
     cluster.await("node 0 has stepped down", () -> !cluster.knowsLeader(0));
     cluster.await("node 2 knows no leader", () -> !cluster.knowsLeader(2));
 
     // The former leader answers as a follower.
     cluster.arrives = (message, to) -> hasChunk(message);
-    cluster.node(0).handle(firstRequestForChunk(cluster).orElseThrow());
+    cluster.node(0).handle(firstOf(InstallSnapshotResponse.class, cluster).orElseThrow());
     cluster.await("a message is sent to null", () -> cluster.sent.stream().anyMatch(sent -> sent.to() == null));
   }
 
@@ -112,6 +113,29 @@ public class Findings {
     cluster.arrives = (message, to) -> Cluster.senderOf(message) / 2 == to / 2
         && (!isOfElection(message) || isOfCampaign(0, message, to) || isOfCampaign(2, message, to));
     cluster.await("nodes 0 and 2 lead one term", () -> cluster.leads(0) && cluster.leads(2) && cluster.termOf(0) == cluster.termOf(2));
+  }
+
+  static void removedLongestLog(Cluster cluster) throws InterruptedException {
+    // Node 0 grants a pre-vote. That answer is delayed, and node 0 is elected.
+    cluster.arrives = (message, to) -> message instanceof PreVoteRequest && to == 0;
+    cluster.await("node 0 has answered", () -> firstOf(PreVoteResponse.class, cluster).isPresent());
+    RaftMessage grant = firstOf(PreVoteResponse.class, cluster).orElseThrow();
+    RaftNode leader = electFirst(cluster);
+
+    // The leader's removal does not arrive. Node 1 times out, and takes the old answer for a new one.
+    cluster.arrives = (message, to) -> false;
+    leader.changeMembership(leader.getLocalEndpoint(), MembershipChangeMode.REMOVE_MEMBER, 0);
+    cluster.await("node 1 knows no leader", () -> !cluster.knowsLeader(1));
+    cluster.node(1).handle(grant);
+    cluster.await("node 1 has a later term", () -> cluster.termOf(1) > cluster.termOf(0));
+
+    // Both are up, and lose no message.
+    cluster.arrives = (message, to) -> true;
+    cluster.await("node 0 has stepped down", () -> !cluster.leads(0));
+    cluster.sent.clear();
+    cluster.await("node 0 has answered 20 campaigns", () -> cluster.countOf(VoteResponse.class::isInstance) >= 20);
+    if (cluster.countOf(message -> Cluster.senderOf(message) == 0 && isAsking(message)) > 0 || cluster.leads(1))
+      throw new AssertionError("the cluster has moved on");
   }
 
   static void learnerKeepsLeader(Cluster cluster) throws InterruptedException {
@@ -201,8 +225,8 @@ public class Findings {
     return message instanceof InstallSnapshotRequest request && request.getSnapshotChunk() != null;
   }
 
-  static Optional<RaftMessage> firstRequestForChunk(Cluster cluster) {
-    return cluster.sent.stream().map(Cluster.Sent::message).filter(InstallSnapshotResponse.class::isInstance).findFirst();
+  static Optional<RaftMessage> firstOf(Class<? extends RaftMessage> type, Cluster cluster) {
+    return cluster.sent.stream().map(Cluster.Sent::message).filter(type::isInstance).findFirst();
   }
 
   static long refusalsBy(int node, Cluster cluster) {
