@@ -32,14 +32,18 @@ export interface PlannedRun extends Plan {
   readonly sweep?: SweepPlan;
 }
 
-export interface SweepPlan extends Pick<Sweeping, "folder"> {
+export interface SweepPlan extends Pick<Sweeping, "folder">, Pick<RunOptions, "reductions"> {
   readonly axes: readonly Axis[];
+  /** The model's name in its file. */
+  readonly export: string | undefined;
   /** @throws UsageError if the model refuses the choice */
-  planAt(choice: Choice, purpose?: SweepPurpose): PlannedRun;
+  planAt(choice: Choice, departure?: Departure): PlannedRun;
 }
 
-/** A `check` has the user's reductions, and a `reduced` one has symmetry. */
-export type SweepPurpose = "check" | "reduced" | "simulate";
+/** How a run departs from the check of a choice with the user's reductions. Its faults are added to those of the choice. */
+export interface Departure extends Partial<Pick<RunOptions, "faults" | "reductions">> {
+  readonly isRandom?: boolean;
+}
 
 /** @throws UsageError for an unknown target, bound, fault or property. */
 export async function planRuns(
@@ -136,13 +140,21 @@ function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping
   const options = { ...given, sweeping: undefined, limits: { typed: [] } };
   const usual = planRun(target, { ...options, ...firstValues(target.model, sweeping), reductions: [] });
   const axes = axesOf(usual.instance, sweeping);
-  const planAt: SweepPlan["planAt"] = (choice, purpose = "check") => {
-    const reductions = ({ check: options.reductions, reduced: ["symmetry"], simulate: [] } as const)[purpose];
-    const command = purpose === "simulate" ? purpose : "check";
-    return planReduced(target, { ...options, ...assignmentsOf(axes, choice), reductions }, command, []);
+  const planAt: SweepPlan["planAt"] = (choice, departure = {}) => {
+    const { isRandom, reductions = isRandom ? [] : options.reductions } = departure;
+    const { bounds, faults } = assignmentsOf(axes, choice);
+    const own = { bounds, faults: { ...departure.faults, ...faults }, reductions };
+    return planReduced(target, { ...options, ...own }, isRandom ? "simulate" : "check", []);
   };
   const repeat = ["muchado sweep", shellWord(target.name), ...sweepWords(sweeping), ...optionWords(given)];
-  return { ...usual, repeat: repeat.join(" "), sweep: { axes, planAt, folder: sweeping.folder } };
+  const sweep = {
+    axes,
+    planAt,
+    folder: sweeping.folder,
+    reductions: given.reductions,
+    export: target.export,
+  };
+  return { ...usual, repeat: repeat.join(" "), sweep };
 }
 
 /** The bounds that have another default in simulations. */

@@ -1,7 +1,7 @@
 /** The results of earlier sweeps of the same model, in a file of JSON lines to which each search adds one. */
 
-import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { appendFileSync, existsSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
+import { join, relative, sep } from "node:path";
 import { hasBlackBoxes } from "../../model/black-box.ts";
 import { foreignCodeIn, foreignExecutables } from "../../model/foreign-code.ts";
 import type { Report } from "../../sweep/turn.ts";
@@ -42,15 +42,16 @@ export class KeptResults {
   readonly #mayHaveChanged: boolean;
   readonly #results = new Map<string, Result>();
 
-  /** Results of another model, other properties or another version of Muchado are dropped.  @throws UsageError */
+  /** Results of another model or another version of Muchado are dropped.  @throws UsageError */
   static async open(folder: string, plan: PlannedRun): Promise<KeptResults> {
-    const { version, code, inputs, properties } = await identityOf(plan);
-    const model = sha256(JSON.stringify([version, code, inputs, properties]));
-    const stem = join(folder, safeName(plan.target, MAX_NAME_BYTES));
+    const { version, code, inputs } = await identityOf(plan);
+    const model = sha256(JSON.stringify([version, code, inputs]));
     const mayHaveChanged = await canChangeUnseen(plan);
     try {
       makeFolder(folder);
-      const violations = new KeptViolations(`${stem}.violations.json`, plan);
+      const target = targetFrom(folder, plan);
+      const stem = join(folder, safeName(target, MAX_NAME_BYTES));
+      const violations = new KeptViolations(`${stem}.violations.json`, target, plan.sweep!);
       const head = JSON.stringify({ format: FORMAT, model });
       return new KeptResults(`${stem}.sweep.jsonl`, head, { violations, mayHaveChanged });
     } catch (error) {
@@ -95,6 +96,13 @@ export class KeptResults {
     const result = this.#results.get(key);
     return { result: result && this.#mayHaveChanged ? asScouted(result) : result, keep };
   }
+}
+
+/** A name that depends neither on the working directory nor on the other models of a file. */
+function targetFrom(folder: string, { target, file, sweep }: PlannedRun): string {
+  if (file === undefined) return target;
+  const path = relative(realpathSync(folder), realpathSync(file)).replaceAll(sep, "/");
+  return sweep!.export === "default" ? path : `${path}:${sweep!.export}`;
 }
 
 /** A library, or a model that reads files, can depend on what no digest covers. So its rows need a check in each sweep. */

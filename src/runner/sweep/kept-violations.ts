@@ -4,7 +4,6 @@
  */
 
 import { existsSync, rmSync } from "node:fs";
-import { normalize } from "node:path";
 import type { Assignments } from "../../model/assignments.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { assignmentsOf } from "../../sweep/axes.ts";
@@ -12,13 +11,14 @@ import type { Run } from "../../verdict/run.ts";
 import { writeAtomically } from "../files/atomic-write.ts";
 import { readText } from "../files/text-file.ts";
 import { tryToKeep } from "../files/try-to-keep.ts";
-import type { PlannedRun } from "../plan/plan.ts";
+import type { SweepPlan } from "../plan/plan.ts";
+import type { AskedReduction } from "../plan/reductions.ts";
 import type { RandomRun } from "./searches.ts";
 
-/** How a violation was shown, unless by a check with the user's reductions. */
+/** How a violation was shown. */
 export interface Way {
-  /** By a check with symmetry. */
-  readonly isReduced?: true;
+  /** Those that its check was asked for; by default the user's. */
+  readonly reductions?: readonly AskedReduction[];
   readonly random?: RandomRun;
 }
 
@@ -34,51 +34,59 @@ export interface KeptViolation extends Way {
   readonly repeat: string;
 }
 
+const placeOf = ({ target, property, bounds, faults }: KeptViolation) => ({
+  target,
+  property,
+  bounds,
+  faults,
+});
+
 export class KeptViolations {
   readonly #file: string;
-  readonly #plan: PlannedRun;
+  readonly #target: string;
+  readonly #sweep: SweepPlan;
   #all: readonly KeptViolation[];
 
   /** @throws Error if the file has anything else */
-  constructor(file: string, plan: PlannedRun) {
+  constructor(file: string, target: string, sweep: SweepPlan) {
     this.#file = file;
-    this.#plan = plan;
-    this.#all = existsSync(file) ? read(file) : [];
+    this.#target = target;
+    this.#sweep = sweep;
+    this.#all = read(file);
   }
 
   get all(): readonly KeptViolation[] {
-    return this.#all.filter(({ target }) => target === normalize(this.#plan.target));
+    return this.#all.filter(({ target }) => target === this.#target);
   }
 
-  /** It replaces one of the same property at the same bounds. */
-  add(run: Run, way: Way): void {
-    const property = run.properties.find(({ verdict }) => verdict === "violated")?.name;
-    if (property === undefined) return;
-    const { axes } = this.#plan.sweep!;
+  /** Keeps one for each violated property. It replaces one of that property at the same bounds. */
+  add({ properties, bounds, faults, states, repeat }: Run, way: Way): void {
+    const { axes, reductions } = this.#sweep;
     // A run leaves out what is off.
     const off = assignmentsOf(
       axes,
       axes.map(() => 0),
     );
-    const place = {
-      target: normalize(this.#plan.target),
-      property,
-      bounds: { ...off.bounds, ...run.bounds },
-      faults: { ...off.faults, ...run.faults },
-    };
-    const others = this.#all.filter(
-      ({ target, property, bounds, faults }) => !isSame({ target, property, bounds, faults }, place),
-    );
-    this.#write([...others, { ...place, states: run.states, repeat: run.repeat, ...way }]);
+    const values = { bounds: { ...off.bounds, ...bounds }, faults: { ...off.faults, ...faults } };
+    for (const { name: property, verdict } of properties) {
+      const violation = { target: this.#target, property, ...values, states, repeat, reductions, ...way };
+      if (verdict === "violated") this.#replace(violation, [violation]);
+    }
   }
 
   drop(violation: KeptViolation): void {
-    this.#write(this.#all.filter((other) => other !== violation));
+    this.#replace(violation, []);
   }
 
-  #write(all: readonly KeptViolation[]): void {
-    this.#all = all;
+  #replace(old: KeptViolation, added: readonly KeptViolation[]): void {
+    const changed = (all: readonly KeptViolation[]): KeptViolation[] => [
+      ...all.filter((other) => !isSame(placeOf(other), placeOf(old))),
+      ...added,
+    ];
+    this.#all = changed(this.#all);
     tryToKeep(this.#file, () => {
+      // Another sweep may have written it meanwhile.
+      const all = changed(read(this.#file));
       if (all.length === 0) rmSync(this.#file, { force: true });
       else writeAtomically(this.#file, `${JSON.stringify(all, null, 2)}\n`);
     });
@@ -86,6 +94,7 @@ export class KeptViolations {
 }
 
 function read(file: string): KeptViolation[] {
+  if (!existsSync(file)) return [];
   const text = readText(file);
   try {
     const all: unknown = JSON.parse(text);
@@ -100,5 +109,10 @@ function isViolation(value: Partial<KeptViolation> | null): boolean {
   const { target, property, repeat, bounds, faults, states, random = { seed: 0, number: 0 } } = value ?? {};
   const numbers = [states, random.seed, random.number, ...Object.values({ ...bounds, ...faults })];
   const isNamed = [target, property, repeat].every((text) => typeof text === "string");
-  return isNamed && Boolean(bounds && faults) && numbers.every(Number.isInteger);
+  return (
+    isNamed &&
+    Boolean(bounds && faults) &&
+    Array.isArray(value?.reductions ?? []) &&
+    numbers.every(Number.isInteger)
+  );
 }

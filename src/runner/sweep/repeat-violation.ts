@@ -1,10 +1,12 @@
 /** Looks for a violation that an earlier sweep has found. Only a complete check shows that it is gone. */
 
+import { isSame } from "../../schema/plain/same.ts";
 import { type Choice, choiceOf } from "../../sweep/axes.ts";
 import { MIN_SHARE_SECONDS, type Turn } from "../../sweep/turn.ts";
-import type { PlannedRun } from "../plan/plan.ts";
+import type { Departure } from "../plan/plan.ts";
 import type { Result } from "./kept-results.ts";
 import type { KeptViolation } from "./kept-violations.ts";
+import type { RandomRun } from "./searches.ts";
 import type { Row } from "./table.ts";
 import type { SweepUnderWay, Verdicts } from "./verdicts.ts";
 
@@ -19,37 +21,34 @@ export async function repeatViolation(
   sweep: SweepUnderWay,
   verdicts: Verdicts,
 ): Promise<{ readonly choice: Choice; readonly row: Row } | undefined> {
+  const { random, reductions = [] } = earlier;
   const choice = choiceOf(sweep.axes, earlier.bounds, earlier.faults);
-  const plan = choice && sweep.planAt(choice);
+  // A model may have further faults at these bounds.
+  const faults = Object.fromEntries(Object.entries(earlier.faults).filter(([, budget]) => budget > 0));
+  const plan = choice && sweep.planAt(choice, { faults });
   if (choice === undefined || plan === undefined) return undefined;
   const seconds = Math.min(MAX_SECONDS, Math.max(MIN_SHARE_SECONDS, TIME_PART * sweep.secondsLeft()));
-  let result = await repeatAsFound(earlier, { choice, plan, seconds }, sweep, verdicts);
+  const share = { states: STATES.factor * earlier.states + STATES.more };
+  let result: Result | undefined;
+  if (random !== undefined) await repeatRun(random, { choice, seconds, faults }, sweep, verdicts);
+  else if (isSame(reductions, sweep.reductions)) result = await verdicts.check(plan, share, verdicts.cancel);
+  else await verdicts.checkOtherwise(choice, { faults, reductions }, share);
   if (!verdicts.ending.aborted && (result === undefined || result.ending === "cut"))
     result = await verdicts.check(plan, { seconds });
-  const { budgets } = plan.instance;
-  const isSameCheck =
-    plan.properties.includes(earlier.property) &&
-    Object.entries(earlier.faults).every(([name, budget]) => budget === (budgets[name] ?? 0));
-  return isSameCheck && result?.row !== undefined ? { choice, row: result.row } : undefined;
+  const row = plan.properties.includes(earlier.property) ? result?.row : undefined;
+  return row && { choice, row };
 }
 
-/** @returns the result, if that takes an ordinary check */
-async function repeatAsFound(
-  { random, isReduced, states }: KeptViolation,
-  { choice, plan, seconds }: Turn & { readonly plan: PlannedRun },
+async function repeatRun(
+  random: RandomRun,
+  { choice, seconds, ...departure }: Turn & Departure,
   sweep: SweepUnderWay,
   verdicts: Verdicts,
-): Promise<Result | undefined> {
-  const share = { states: STATES.factor * states + STATES.more };
-  if (random === undefined && !isReduced) return verdicts.check(plan, share, verdicts.cancel);
-  const special = sweep.planAt(choice, random ? "simulate" : "reduced");
-  if (special === undefined) return undefined;
-  if (random === undefined) await verdicts.checkReduced(special, share);
-  else {
-    await verdicts.ofRandomRun(special, choice, random);
-    // After a change to the model, a seed stands for other runs.
-    const { violating } = await sweep.searches.runAtRandom(special, seconds, verdicts.ending);
-    if (violating !== undefined) await verdicts.ofRandomRun(special, choice, violating);
-  }
-  return undefined;
+): Promise<void> {
+  const plan = sweep.planAt(choice, { ...departure, isRandom: true });
+  if (plan === undefined) return;
+  await verdicts.ofRandomRun(plan, choice, random);
+  // After a change to the model, a seed stands for other runs.
+  const { violating } = await sweep.searches.runAtRandom(plan, seconds, verdicts.ending);
+  if (violating !== undefined) await verdicts.ofRandomRun(plan, choice, violating);
 }

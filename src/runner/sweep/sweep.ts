@@ -18,7 +18,7 @@ import { brokerAddress } from "../../toolchain/processes/broker.ts";
 import { blankRun, type Circumstances } from "../../verdict/blank-run.ts";
 import { brokenRun } from "../../verdict/broken-run.ts";
 import type { Run } from "../../verdict/run.ts";
-import type { PlannedRun, SweepPlan, SweepPurpose } from "../plan/plan.ts";
+import type { Departure, PlannedRun, SweepPlan } from "../plan/plan.ts";
 import { fixedValues } from "../plan/sweep-plan.ts";
 import { nextTurn } from "../process/next-turn.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
@@ -100,11 +100,12 @@ class Sweeper {
     this.#clock = startClock(means.settings.limits);
     this.#underWay = {
       axes: this.#sweep.axes,
+      reductions: this.#sweep.reductions,
       searches: this.#searches,
       kept: means.kept?.violations,
       interrupt: means.resources.signal,
       timeUp: this.#clock.signal,
-      planAt: (choice, purpose) => this.#planAt(choice, purpose),
+      planAt: (choice, departure) => this.#planAt(choice, departure),
       secondsLeft: () => this.#left,
       hasRows: () => !this.#table.isEmpty,
     };
@@ -181,7 +182,9 @@ class Sweeper {
   }
 
   get #switches(): Switches {
-    this.#knownSwitches ??= switchesOf(this.#sweep.axes, (choice) => this.#planAt(choice, "simulate"));
+    this.#knownSwitches ??= switchesOf(this.#sweep.axes, (choice) =>
+      this.#planAt(choice, { isRandom: true }),
+    );
     return this.#knownSwitches;
   }
 
@@ -224,7 +227,7 @@ class Sweeper {
   }
 
   async #runAtRandom({ choice, seconds }: Turn): Promise<void> {
-    const plan = this.#planAt(choice, "simulate");
+    const plan = this.#planAt(choice, { isRandom: true });
     // A refusal takes no time, and must not be drawn without end.
     if (plan === undefined) return this.#shares.charge("random", seconds / 10);
     const { runs, violating } = await this.#shares.during("random", seconds, () =>
@@ -257,15 +260,15 @@ class Sweeper {
   }
 
   /** `undefined` if the model refuses these bounds. */
-  #planAt(choice: Choice, purpose?: SweepPurpose): PlannedRun | undefined {
+  #planAt(choice: Choice, departure?: Departure): PlannedRun | undefined {
     try {
       // It may build a harness, which takes minutes.
-      return this.#shares.excluding(() => this.#sweep.planAt(choice, purpose));
+      return this.#shares.excluding(() => this.#sweep.planAt(choice, departure));
     } catch (error) {
       // A harness that cannot be built is no refusal.
       if (!(error instanceof UsageError) || error instanceof ProgramError) throw error;
       // Few models are made for the bounds of random runs.
-      if (purpose === "simulate") return undefined;
+      if (departure?.isRandom) return undefined;
       const isMistake = error.cause instanceof TypeError || error.cause instanceof ReferenceError;
       if (isMistake) {
         const broken = brokenRun(this.#plan.instance, error.message, undefined, this.#circumstances());
@@ -292,7 +295,7 @@ class Sweeper {
       );
     if (report.ending !== "suspect") return { ...report, isChecked: false };
     const patience = Math.max(MIN_SHARE_SECONDS, 2 * (this.#seconds - start));
-    return verdicts.ofScout(plan, { choice, seconds: patience, isSkim }, report);
+    return verdicts.ofScout({ choice, seconds: patience, isSkim }, report);
   }
 
   #circumstances(): Circumstances {

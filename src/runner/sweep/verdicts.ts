@@ -1,9 +1,9 @@
 /** Turns what the scouts and random runs of a sweep suspect into verdicts, by ordinary checks, and keeps those that are bad. */
 
-import type { Axis, Choice, Usage } from "../../sweep/axes.ts";
+import type { Choice, Usage } from "../../sweep/axes.ts";
 import { MIN_SHARE_SECONDS, type Turn } from "../../sweep/turn.ts";
 import { holdsFully, type Run } from "../../verdict/run.ts";
-import type { PlannedRun, SweepPurpose } from "../plan/plan.ts";
+import type { Departure, PlannedRun, SweepPlan } from "../plan/plan.ts";
 import type { Result } from "./kept-results.ts";
 import type { KeptViolations, Way } from "./kept-violations.ts";
 import { Narrowing } from "./narrowing.ts";
@@ -17,14 +17,13 @@ const SKIM_OVERTIME_SECONDS = 120;
 /** A model that fails at so many choices, and holds at none, is taken to be wrong at all. */
 const MAX_FAILURES = 5;
 
-export interface SweepUnderWay {
-  readonly axes: readonly Axis[];
+export interface SweepUnderWay extends Pick<SweepPlan, "axes" | "reductions"> {
   readonly searches: Searches;
   readonly kept: KeptViolations | undefined;
   readonly interrupt: AbortSignal;
   readonly timeUp: AbortSignal;
   /** `undefined` if the model refuses these bounds. */
-  planAt(choice: Choice, purpose?: SweepPurpose): PlannedRun | undefined;
+  planAt(choice: Choice, departure?: Departure): PlannedRun | undefined;
   secondsLeft(): number;
   hasRows(): boolean;
 }
@@ -96,14 +95,10 @@ export class Verdicts {
   }
 
   /** Checks what a scout has found, even if the time runs out meanwhile.  @param turn has the time for each further scout */
-  ofScout(plan: PlannedRun, turn: Turn, { isReduced, usage }: Suspect): Promise<Result> {
-    return this.#pending(() =>
-      isReduced
-        ? this.checkReduced(this.#sweep.planAt(turn.choice, "reduced") ?? plan, {
-            seconds: REDUCED_PATIENCE * turn.seconds,
-          })
-        : this.#checkSuspect(turn, usage),
-    );
+  ofScout(turn: Turn, { isReduced, usage }: Suspect): Promise<Result> {
+    if (!isReduced) return this.#pending(() => this.#checkSuspect(turn, usage));
+    const share = { seconds: REDUCED_PATIENCE * turn.seconds };
+    return this.#pending(() => this.checkOtherwise(turn.choice, { reductions: ["symmetry"] }, share));
   }
 
   ofRandomRun(plan: PlannedRun, choice: Choice, random: RandomRun): Promise<void> {
@@ -144,13 +139,19 @@ export class Verdicts {
     return isLast ? result : checkAt(suspect.choice);
   }
 
-  /** The user has not vouched for the symmetry that a scout has used, so only a violation with its trace counts. */
-  async checkReduced(plan: PlannedRun, share: Share): Promise<Result> {
+  /** Checks with other reductions than the user's. Nobody has vouched for those, so only a violation with its trace counts. */
+  async checkOtherwise(
+    choice: Choice,
+    departure: Departure & Required<Pick<Way, "reductions">>,
+    share: Share,
+  ): Promise<Result> {
+    const plan = this.#sweep.planAt(choice, departure);
+    if (plan === undefined) return { ending: "refused", states: 0, seconds: 0, isChecked: false };
     const run = await this.#sweep.searches.check(plan, share, this.cancel);
     const result = { states: run.states, seconds: run.seconds, isChecked: false, isReduced: true };
     if (run.failure !== null || run.verdict !== "violated" || lacksTrace(run))
       return { ...result, ending: run.limit === null ? "complete" : "cut" };
-    this.fail(run, { isReduced: true });
+    this.fail(run, { reductions: departure.reductions });
     return { ...result, ending: "failed" };
   }
 }

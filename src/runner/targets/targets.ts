@@ -21,6 +21,8 @@ export interface Target {
   readonly origin: ModelReference;
   /** The file it was found in, where a file was named. */
   readonly file?: string;
+  /** Its name in that file. */
+  readonly export?: string;
   /** Bounds and faults that come with the target, where it is one run of a suite or a mutant. */
   readonly pinned?: PinnedRun;
   /** The same model with an invariant, if the catalog has one. */
@@ -137,6 +139,7 @@ async function openFile(
     reference,
     origin,
     file: path,
+    export: name,
   }));
 }
 

@@ -111,6 +111,34 @@ describe.concurrent("muchado sweep", () => {
     expect(readdirSync(join(cwd, "kept"))).toEqual(["m.js.sweep.jsonl"]);
   });
 
+  test("knows a kept violation from any folder and among other models, and apart from a file of the same name", async () => {
+    const cwd = project({ "a/m.js": counter(DEEP), "b/m.js": counter("true") });
+    const atOnce = ["--max-seconds", "0.001"];
+    await swept(join(cwd, "a"), "--results", "../kept");
+    await swept(join(cwd, "b"), "--results", "../kept", ...atOnce);
+    writeFileSync(join(cwd, "a/m.js"), `${counter(DEEP)} export { default as other } from "../b/m.js";`);
+    const words = ["sweep", `${join(cwd, "a/m.js")}:default`, "--results", "kept", ...atOnce];
+    expect((await muchado(words, { cwd })).exitCode).toBe(1);
+  });
+
+  test("keeps the violation of each property", async () => {
+    const withSecond = (test: string): string =>
+      counter(test).replace("properties: {", `properties: { second: always((s) => ${DEEP}),`);
+    const cwd = project({ "m.js": withSecond(DEEP) });
+    const atOnce = ["--results", "kept", "--max-seconds", "0.001"];
+    await swept(cwd, "--results", "kept");
+    expect((await swept(cwd, ...atOnce, "--property", "fine")).verdict).toBe("violated");
+    expect((await swept(cwd, ...atOnce, "--property", "second")).verdict).toBe("violated");
+  });
+
+  test("repeats a kept violation with its reductions, and with a fault that smaller bounds lack", async () => {
+    const model = counter("s.resets < 2").replace(/faults: (\{.*\}),/, "faults: top < 4 ? {} : $1,");
+    const cwd = project({ "m.js": model });
+    const found = await swept(cwd, "--results", "kept", "--bound", "top=4,twice=0", "--reduce", "all");
+    expect(found.repeat).toMatch(/reset=2 --reduce all/);
+    expect((await swept(cwd, "--results", "kept", "--max-seconds", "0.001")).repeat).toBe(found.repeat);
+  });
+
   test("repeats a kept random run", async () => {
     const cwd = project({ "m.js": counter(DEEP) });
     const kept = {
