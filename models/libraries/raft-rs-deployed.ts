@@ -20,7 +20,8 @@ export type Precaution =
   | "await-writes"
   | "store-term-first"
   | "tell-stale-leader"
-  | "learn-commit";
+  | "learn-commit"
+  | "read-once";
 
 const timers = { ...featureTimers, demoteLeader: "off", leaveJoint: "off" } as const;
 
@@ -31,7 +32,7 @@ const bounds = {
 } satisfies { [name: string]: Bound };
 
 const WORKAROUNDS =
-  "the application works around the defects of 0.7.0 in docs/findings.md: a leader without a vote steps down, a single voter campaigns with no write open and stores its term before it sends, no node campaigns while it writes a snapshot, a node without a vote tells a stale leader its term, and a leader learns of commits from its followers";
+  "the application works around the defects of 0.7.0 in docs/findings.md: a leader without a vote steps down, a single voter campaigns with no write open and stores its term before it sends, no node campaigns while it writes a snapshot, a node without a vote tells a stale leader its term, a leader learns of commits from its followers, and takes each forwarded read only once";
 
 export const crate = new URL("raft-rs/deployed", import.meta.url);
 

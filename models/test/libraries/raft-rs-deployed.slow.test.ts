@@ -1,8 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { folder, muchado } from "../../../src/cli/test/fixtures/command.ts";
+import { instantiate, simulate } from "../../../src/index.ts";
 import { Cargo } from "../../../src/nodes/hosts/process/cargo.ts";
 import { folderAt } from "../../../src/nodes/hosts/process/toolchain.ts";
-import raftRs, { crate, withFeatures } from "../../libraries/raft-rs-deployed.ts";
+import { nodeModel } from "../../../src/nodes/nodes.ts";
+import raftRs, { crate, type Precaution, withFeatures } from "../../libraries/raft-rs-deployed.ts";
 import { findings } from "../../libraries/raft-rs-findings.ts";
 import { check, outcome } from "../fixtures/check.ts";
 import { watchedModel } from "./calls.ts";
@@ -12,12 +14,23 @@ import { dueOf, isTested } from "./raft-rs-turns.ts";
 describe.runIf(isTested("deployed"))("the deployed raft-rs", () => {
   test("has the defects without Muchado, too", () => {
     const printed = new Cargo(folderAt(crate), []).run("test", "--locked", "--test=findings");
-    expect(printed).toContain("10 passed; 0 failed");
+    expect(printed).toContain("11 passed; 0 failed");
   });
 
   test.each(dueOf(findings, 1))("$name ends as expected", async ({ name, expected }) => {
     const { stdout } = await muchado(["check", name, "--workers", "1"], { cwd: folder() });
     expect(stdout).toMatch(expected === "violated" ? /^refuted / : /^holds /);
+  });
+
+  test("serves a stale read in a random run, unless it takes each forwarded read once", async () => {
+    const violationWithout = async (precaution: Precaution | null) => {
+      const bounds = { election: 2, request: 4, reads: 1, forward: 1 };
+      const instance = instantiate(nodeModel(withFeatures(precaution)), bounds, { duplicate: 2 });
+      const runs = { strategy: "scenarios", steps: 100, seed: 2, from: 0, to: 1000, isRaw: true } as const;
+      return (await simulate(instance, { properties: ["linearizable"], ...runs })).violation;
+    };
+    expect(await violationWithout("read-once")).toBeDefined();
+    expect(await violationWithout(null)).toBeUndefined();
   });
 
   describe.each(dueOf(runs, 2))("with $title", ({ names, at }) => {

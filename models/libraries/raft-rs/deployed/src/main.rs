@@ -16,6 +16,8 @@ mod store;
 mod views;
 mod workarounds;
 
+use std::collections::BTreeSet;
+
 use muchado_node::{Dump, Input, Node, Start, Value, World};
 use raft::{prelude::*, StateRole};
 
@@ -26,6 +28,8 @@ struct Server {
     settings: Settings,
     disk: Disk,
     reads: Reads,
+    /// The terms and contexts of the forwarded reads that it has taken as a leader.
+    taken_reads: BTreeSet<(u64, Vec<u8>)>,
 }
 
 impl Node for Server {
@@ -36,7 +40,13 @@ impl Node for Server {
         let store = Store::load(&start, &settings);
         let config = settings.config(start.node + 1, store.machine.index);
         let raw = RawNode::new(&config, store, &slog::Logger::root(slog::Discard, slog::o!())).unwrap();
-        let mut server = Server { raw, settings, disk: Disk::default(), reads: Reads::default() };
+        let mut server = Server {
+            raw,
+            settings,
+            disk: Disk::default(),
+            reads: Reads::default(),
+            taken_reads: BTreeSet::new(),
+        };
         server.drain(world);
         server
     }

@@ -10,7 +10,7 @@ impl Server {
     pub fn receive(&mut self, bytes: &[u8]) {
         let message = Message::parse_from_bytes(bytes).unwrap();
         let (kind, from, term) = (message.msg_type, message.from, message.term);
-        if kind == MsgTimeoutNow && !self.may_campaign() {
+        if kind == MsgTimeoutNow && !self.may_campaign() || self.is_repeated_read(&message) {
             return;
         }
         self.tell_stale_leader(&message);

@@ -65,7 +65,14 @@ impl Server {
             ]
         };
         let peers = Vec::from_iter((1..=self.settings.nodes).map(|id| raft.prs().get(id).map(peer)));
-        dump![peers, raft.lead_transferee, raft.pending_conf_index, dump![raft.read_only].sorted()]
+        let taken_reads = Vec::from_iter(self.taken_reads.iter().filter(|(term, _)| *term == raft.term));
+        dump![
+            peers,
+            raft.lead_transferee,
+            raft.pending_conf_index,
+            dump![raft.read_only].sorted(),
+            taken_reads
+        ]
     }
 
     /// For each index, how many appends in a window end after it. `Debug` would also show the ring's stale slots.

@@ -41,6 +41,14 @@ impl Server {
         }
     }
 
+    /// Raft matches the answers to its heartbeats with reads by the read's context. If that comes again, an old answer confirms later reads.
+    pub fn is_repeated_read(&mut self, message: &Message) -> bool {
+        self.settings.takes("read-once")
+            && message.msg_type == MsgReadIndex
+            && self.leads()
+            && !self.taken_reads.insert((self.raw.raft.term, message.entries[0].data.to_vec()))
+    }
+
     /// Raft ignores a leader of an earlier term, and counts on a campaign to depose it. Only voters campaign, and only among voters.
     pub fn tell_stale_leader(&mut self, message: &Message) {
         let raft = &mut self.raw.raft;

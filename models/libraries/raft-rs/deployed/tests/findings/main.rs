@@ -21,6 +21,39 @@ fn read_removed_leader() {
 }
 
 #[test]
+fn read_duplicate() {
+    let [mut old, mut asking, mut new] = [1, 2, 3].map(|id| Node::new(id, &[1, 2, 3], &[]));
+    old.time_out();
+    settle(&mut old, &mut new);
+    run_for_long(&mut old, &mut asking);
+    settle(&mut old, &mut asking);
+
+    // A follower forwards a read, and the network keeps a copy. Both followers answer its heartbeat, but one answer is late.
+    asking.raw.read_index(b"first".to_vec());
+    asking.drain();
+    let copy = asking.sent.clone();
+    asking.deliver_to(&mut old);
+    let heartbeats = old.sent.clone();
+    old.deliver_to(&mut new);
+    let late = std::mem::take(&mut new.sent);
+    old.sent = heartbeats;
+    settle(&mut old, &mut asking);
+
+    new.time_out();
+    settle(&mut new, &mut asking);
+    new.write("new");
+    settle(&mut new, &mut asking);
+    let written = new.applied.last().unwrap();
+    assert_eq!(&written.data[..], b"new");
+
+    // The deposed leader gets another read, then the copy, and then the late answer.
+    old.raw.read_index(b"second".to_vec());
+    asking.sent = [copy, late].concat();
+    asking.deliver_to(&mut old);
+    assert!(old.reads[0].request_ctx == b"second" && old.reads[0].index < written.index);
+}
+
+#[test]
 fn term_led_twice() {
     let mut learner = Node::new(2, &[1], &[2]);
     let mut voter = Node::new(1, &[1], &[2]);
