@@ -133,6 +133,15 @@ const overhaul: Plot = (random) => ({
   slowness: 1,
 });
 
+/** A minority hears a candidate or a leader, and its answers come twice. The majority then elects another. */
+const repetition: Plot = (random) => ({
+  reigns: [
+    { electorate: random.pick(["minority", "all"]), reach: "minority", turns: 1 },
+    { electorate: "majority", reach: "majority", turns: 1 },
+  ],
+  copying: 0.5,
+});
+
 const wild: Plot = (random) => {
   const trouble = (): number => random.pick([0, 0, 0.1, 0.3]);
   return {
@@ -160,7 +169,7 @@ const wild: Plot = (random) => {
 const WILD_ONCE_IN = 20;
 
 export function drawStyle(random: Random): Style {
-  const rare = random.pick([disruption, overhaul]);
+  const rare = random.pick([disruption, disruption, repetition, overhaul, overhaul]);
   const plot = random.oneIn(WILD_ONCE_IN)
     ? wild
     : random.pick([rivalry, split, failover, interruption, catchingUp, rare]);

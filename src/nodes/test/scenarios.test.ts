@@ -53,6 +53,11 @@ test("they find a defect among five nodes, and a run does not depend on those be
   expect(again.violation).toEqual(violation);
 });
 
+test("they find that a candidate among five nodes counts a repeated vote", async () => {
+  const options = { nodes: 5, timers: { election: 4 }, faults: { duplicate: 4 } };
+  expect((await scenariosOf(smallRaft("counts-twice", options), 0, 500)).violation).toBeDefined();
+});
+
 test("a run that violates an invariant at its end does so too if all its states are asked", async () => {
   const model = smallRaft(undefined, {
     properties: ({ always }) => ({ leaderless: always((s) => !s.nodes.values().some(({ leads }) => leads)) }),
