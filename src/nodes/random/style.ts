@@ -142,6 +142,16 @@ const repetition: Plot = (random) => ({
   copying: 0.5,
 });
 
+/** A new leader reaches the former one, which has entries of its own. Then it loses most nodes, and goes on. */
+const desertion: Plot = () => ({
+  reigns: [
+    reign("minority", 2),
+    { electorate: "majority", reach: "all", turns: 1 },
+    { reach: "minority", turns: 2 },
+  ],
+  ticking: 0.5,
+});
+
 const wild: Plot = (random) => {
   const trouble = (): number => random.pick([0, 0, 0.1, 0.3]);
   return {
@@ -169,7 +179,7 @@ const wild: Plot = (random) => {
 const WILD_ONCE_IN = 20;
 
 export function drawStyle(random: Random): Style {
-  const rare = random.pick([disruption, disruption, repetition, overhaul, overhaul]);
+  const rare = random.oneIn(4) ? random.pick([repetition, desertion]) : random.pick([disruption, overhaul]);
   const plot = random.oneIn(WILD_ONCE_IN)
     ? wild
     : random.pick([rivalry, split, failover, interruption, catchingUp, rare]);

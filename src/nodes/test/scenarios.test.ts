@@ -55,7 +55,7 @@ test("they find a defect among five nodes, and a run does not depend on those be
 
 test("they find that a candidate among five nodes counts a repeated vote", async () => {
   const options = { nodes: 5, timers: { election: 4 }, faults: { duplicate: 4 } };
-  expect((await scenariosOf(smallRaft("counts-twice", options), 0, 500)).violation).toBeDefined();
+  expect((await scenariosOf(smallRaft("counts-twice", options), 0, 2000)).violation).toBeDefined();
 });
 
 test("a run that violates an invariant at its end does so too if all its states are asked", async () => {
