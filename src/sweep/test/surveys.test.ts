@@ -70,7 +70,7 @@ test("a pair has each of its two inputs twice at the usual size, long before a w
 });
 
 test("both values of an option that lets a new action happen come before one that changes nothing", () => {
-  const usual = wideSurveys(200).filter(({ nodes }) => nodes === 3);
+  const usual = wideSurveys(300).filter(({ nodes }) => nodes === 3);
   const [one, two, dull] = [["outside", 1] as const, ["outside", 2] as const, ["window", 1] as const].map(
     ([name, value]) => usual.findIndex((at) => at[name] === value),
   );
