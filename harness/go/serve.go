@@ -29,8 +29,9 @@ func Serve[Message, Request any](start func(*Host) Node[Message, Request], omit 
 
 	// A package-level logger has kept the pointer, so the file itself must change.
 	stdout := *os.Stdout
+	defer stdout.Close()
 	*os.Stdout = *os.Stderr
-	in, out := bufio.NewReaderSize(os.Stdin, 1<<16), json.NewEncoder(&stdout)
+	in, out := bufio.NewReaderSize(os.Stdin, 1<<16), json.NewEncoder(reserve(&stdout))
 	s := server[Message, Request]{start: start, layouts: newLayouts(omit)}
 	exit := func(outcome reply) {
 		outcome["exits"] = true

@@ -65,6 +65,10 @@ describe.skipIf(lacksGo)("with Go", () => {
     expect(host.run([...firing("print"), add(2)])).toMatchObject({ effects: [{}, { text: "the sum is 2" }] });
   });
 
+  test.runIf(process.platform === "linux")("a line that a node logs to /dev/stdout is no reply", () => {
+    expect(host.run(firing("log"))).toMatchObject({ effects: [], observed: {} });
+  });
+
   test("a node is described by its fields, and goes on afterwards", () => {
     expect((host as ProgramHost).describe([START, add(2)])).toMatch(/^host.Nodes = 3\nsum = 2$/m);
     expect((host as ProgramHost).describe([START])).not.toContain("logger");
