@@ -47,6 +47,15 @@ export function statedBounds(
 /** All faults that a run can name, of a system that has some only if they are named. */
 export const faultNames = new WeakMap<System<unknown>, readonly string[]>();
 
+export class UnknownFault extends BoundsError {
+  readonly fault: string;
+
+  constructor(fault: string, message: string) {
+    super(message);
+    this.fault = fault;
+  }
+}
+
 export function chooseBudgets(
   model: Model,
   system: System<unknown>,
@@ -58,7 +67,10 @@ export function chooseBudgets(
   if (unknown !== undefined) {
     const names = (faultNames.get(system) ?? Object.keys(known)).join(", ") || "none";
     const asBound = Object.hasOwn(model.bounds, unknown) ? ", but a bound of that name" : "";
-    throw new BoundsError(`${model.name} has no fault "${unknown}"${asBound}; its faults: ${names}`);
+    throw new UnknownFault(
+      unknown,
+      `${model.name} has no fault "${unknown}"${asBound}; its faults: ${names}`,
+    );
   }
   const budgets = Object.entries(known).map(([name, { budget }]) => [name, faults[name] ?? budget] as const);
   for (const [name, budget] of budgets) {

@@ -3,6 +3,7 @@
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import { assignmentsText } from "../../model/assignments.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
+import { UnknownFault } from "../../model/chosen-bounds.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { ModelReference } from "../../model/load.ts";
 import type { Model } from "../../model/model.ts";
@@ -144,7 +145,7 @@ function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping
     const { isRandom, reductions = isRandom ? [] : options.reductions } = departure;
     const { bounds, faults } = assignmentsOf(axes, choice);
     const own = { bounds, faults: { ...departure.faults, ...faults }, reductions };
-    return planReduced(target, { ...options, ...own }, isRandom ? "simulate" : "check", []);
+    return planChoice(target, { ...options, ...own }, isRandom ? "simulate" : "check");
   };
   const repeat = ["muchado sweep", shellWord(target.name), ...sweepWords(sweeping), ...optionWords(given)];
   const sweep = {
@@ -155,6 +156,18 @@ function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping
     export: target.export,
   };
   return { ...usual, repeat: repeat.join(" "), sweep };
+}
+
+/** A model may lack a fault at some bounds. That is no reason to skip them while its budget is 0. */
+function planChoice(target: Target, options: RunOptions, command: Command): PlannedRun {
+  try {
+    return planReduced(target, options, command, []);
+  } catch (error) {
+    if (!(error instanceof UsageError && error.cause instanceof UnknownFault)) throw error;
+    const { [error.cause.fault]: budget, ...faults } = options.faults;
+    if (budget !== 0) throw error;
+    return planChoice(target, { ...options, faults }, command);
+  }
 }
 
 /** The bounds that have another default in simulations. */
