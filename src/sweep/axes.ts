@@ -87,13 +87,15 @@ export function assignmentsOf(
   return { bounds: valuesOf(false), faults: valuesOf(true) };
 }
 
-/** The inverse of {@link assignmentsOf}, with usual values for the other axes; `undefined` if the bounds do not fit the axes. */
+/** The inverse of {@link assignmentsOf}, with usual values for other bounds and no other faults; `undefined` if the bounds do not fit the axes. */
 export function choiceOf(
   axes: readonly Axis[],
   bounds: Assignments,
   faults: Assignments,
 ): Choice | undefined {
-  const choice = axes.map(({ name, isFault, usual }) => (isFault ? faults : bounds)[name] ?? usual);
+  const choice = axes.map(({ name, isFault, usual }) =>
+    isFault ? (faults[name] ?? 0) : (bounds[name] ?? usual),
+  );
   const known = assignmentsOf(axes, choice).bounds;
   return Object.keys(bounds).every((name) => name in known) && isInRange(axes, choice) ? choice : undefined;
 }

@@ -39,6 +39,8 @@ const MAX_NAME_BYTES = 160;
 export class KeptResults {
   readonly violations: KeptViolations;
   readonly #file: string;
+  /** Each key depends on this digest too, since a sweep of an older model may still be adding to the file. */
+  readonly #model: string;
   readonly #mayHaveChanged: boolean;
   readonly #results = new Map<string, Result>();
 
@@ -52,8 +54,7 @@ export class KeptResults {
       const target = targetFrom(folder, plan);
       const stem = join(folder, safeName(target, MAX_NAME_BYTES));
       const violations = new KeptViolations(`${stem}.violations.json`, target, plan.sweep!);
-      const head = JSON.stringify({ format: FORMAT, model });
-      return new KeptResults(`${stem}.sweep.jsonl`, head, { violations, mayHaveChanged });
+      return new KeptResults(`${stem}.sweep.jsonl`, model, { violations, mayHaveChanged });
     } catch (error) {
       throw new UsageError(`--results: ${folder} cannot be used: ${(error as Error).message}`);
     }
@@ -61,12 +62,14 @@ export class KeptResults {
 
   private constructor(
     file: string,
-    head: string,
+    model: string,
     known: { violations: KeptViolations; mayHaveChanged: boolean },
   ) {
     this.#file = file;
+    this.#model = model;
     this.violations = known.violations;
     this.#mayHaveChanged = known.mayHaveChanged;
+    const head = JSON.stringify({ format: FORMAT, model });
     // The last line may end within a character, which `readText` would refuse.
     const text = existsSync(file) ? new TextDecoder().decode(readFileSync(file)) : head;
     const [first = "", ...lines] = text.split(/\r?\n/);
@@ -86,7 +89,7 @@ export class KeptResults {
 
   /** `undefined` if nothing can be kept for these bounds. A skim has an entry apart from that of the full search. */
   async entryFor(plan: PlannedRun, isSkim = false): Promise<Entry | undefined> {
-    const ofChoice = await keyOf(plan);
+    const ofChoice = await keyOf(this.#model, plan);
     if (ofChoice === undefined) return undefined;
     const key = isSkim ? `${ofChoice} skim` : ofChoice;
     const keep = (result: Result): void => {
@@ -112,13 +115,13 @@ const canChangeUnseen = async ({ instance, file, origin }: PlannedRun): Promise<
 const asScouted = ({ row: _row, ...result }: Result): Result => ({ ...result, isChecked: false });
 
 /** At other bounds, a model may read other files, and a library may run other code. */
-async function keyOf(plan: PlannedRun): Promise<string | undefined> {
+async function keyOf(model: string, plan: PlannedRun): Promise<string | undefined> {
   const { instance, properties, reductions } = plan;
   // To watch a library load would start its harness for each choice.
   const inputs = hasBlackBoxes(instance) ? [] : await inputsOf(plan);
   const code = foreignCodeIn(instance.root).map((one) => [one, foreignExecutables.get(one)]);
   return (
     inputs &&
-    sha256(JSON.stringify([instance.bounds, instance.budgets, properties, reductions, inputs, code]))
+    sha256(JSON.stringify([model, instance.bounds, instance.budgets, properties, reductions, inputs, code]))
   );
 }

@@ -94,8 +94,8 @@ export class KeptViolations {
 }
 
 function read(file: string): KeptViolation[] {
-  if (!existsSync(file)) return [];
-  const text = readText(file);
+  const text = existsSync(file) ? readText(file) : "";
+  if (text.trim() === "") return [];
   try {
     const all: unknown = JSON.parse(text);
     if (Array.isArray(all) && all.every(isViolation)) return all;

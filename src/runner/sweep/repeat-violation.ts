@@ -21,10 +21,9 @@ export async function repeatViolation(
   sweep: SweepUnderWay,
   verdicts: Verdicts,
 ): Promise<{ readonly choice: Choice; readonly row: Row } | undefined> {
-  const { random, reductions = [] } = earlier;
-  const choice = choiceOf(sweep.axes, earlier.bounds, earlier.faults);
+  const { bounds, faults, random, reductions = [] } = earlier;
+  const choice = choiceOf(sweep.axes, bounds, faults);
   // A model may have further faults at these bounds.
-  const faults = Object.fromEntries(Object.entries(earlier.faults).filter(([, budget]) => budget > 0));
   const plan = choice && sweep.planAt(choice, { faults });
   if (choice === undefined || plan === undefined) return undefined;
   const seconds = Math.min(MAX_SECONDS, Math.max(MIN_SHARE_SECONDS, TIME_PART * sweep.secondsLeft()));
@@ -36,7 +35,8 @@ export async function repeatViolation(
   if (!verdicts.ending.aborted && (result === undefined || result.ending === "cut"))
     result = await verdicts.check(plan, { seconds });
   const row = plan.properties.includes(earlier.property) ? result?.row : undefined;
-  return row && { choice, row };
+  // A new bound may have been a constant of another value.
+  return row && Object.keys(row.bounds).every((name) => name in bounds) ? { choice, row } : undefined;
 }
 
 async function repeatRun(

@@ -215,7 +215,8 @@ class Sweeper {
     const isVacuous = result.ending === "vacuous";
     if ((result.ending === "complete" || isVacuous) && !result.isReduced)
       entry(this.#searched, turn.choice.join(), () => ({ isRecalled: isKnown, isVacuous }));
-    if (result.row !== undefined) this.#table.add(turn.choice, result.row);
+    // An earlier sweep may have run in another folder.
+    if (result.row !== undefined) this.#table.add(turn.choice, { ...result.row, repeat: plan.repeat });
     else if (result.ending === "complete" && !result.isChecked && !result.isReduced)
       this.#table.addScouted(turn.choice, result);
     if (!isKnown) this.#keep(kept, result);

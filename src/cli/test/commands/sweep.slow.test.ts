@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
@@ -81,6 +81,14 @@ describe.concurrent("muchado sweep", () => {
     expect([refused.exitCode, refused.sweep!.refusal]).toEqual([0, expect.stringContaining("too high")]);
   });
 
+  test("searches bounds that lack a fault of the default ones, and repeats what it has found there", async () => {
+    const model = counter("s.count < 3").replace(/faults: (\{.*\}),/, "faults: top > 2 ? {} : $1,");
+    const cwd = project({ "m.js": model.replace("budget: 0", "budget: 1") });
+    expect((await swept(cwd)).verdict).toBe("violated");
+    const { repeat } = await swept(cwd, "--results", "kept", "--bound", "top=4");
+    expect((await swept(cwd, "--results", "kept", "--max-seconds", "0.001")).repeat).toBe(repeat);
+  });
+
   test("goes on from kept results, unless the model has changed", async () => {
     const cwd = project({ "m.js": counter("true") });
     const words = ["--results", "kept", "--faults", "reset=..1"];
@@ -94,6 +102,40 @@ describe.concurrent("muchado sweep", () => {
     expect([first.sweep!.recalled, again.sweep!.recalled > 0]).toEqual([0, true]);
     writeFileSync(join(cwd, "m.js"), counter(DEEP));
     expect((await swept(cwd, ...words)).verdict).toBe("violated");
+  });
+
+  test("ignores the results that a sweep of an older model has added meanwhile", async () => {
+    const cwd = project({ "m.js": counter("true") });
+    const [words, file] = [["--results", ".", "--faults", "reset=..1"], join(cwd, "m.js.sweep.jsonl")];
+    await swept(cwd, ...words);
+    const late = readFileSync(file, "utf8").replace(/^.*\n/, "");
+    writeFileSync(join(cwd, "m.js"), counter(DEEP));
+    await swept(cwd, ...words, "--bound", "top=0");
+    appendFileSync(file, late);
+    expect((await swept(cwd, ...words)).verdict).toBe("violated");
+  });
+
+  test("gives a kept row the command for the current folder", async () => {
+    const cwd = project({ "a/m.js": counter("true") });
+    const words = ["--faults", "reset=0", "--bound", "top=1,twice=0"];
+    await swept(join(cwd, "a"), "--results", "../kept", ...words);
+    const { stdout } = await muchado(["sweep", "a/m.js", "--json", "--results", "kept", ...words], { cwd });
+    expect(JSON.parse(stdout).runs[0].sweep).toMatchObject({
+      recalled: 1,
+      held: [{ repeat: expect.stringMatching(/^muchado check a\/m.js /) }],
+    });
+  });
+
+  test("does not drop a kept violation by the default of a new bound", async () => {
+    const constant = counter(DEEP)
+      .replace(/ *top: \{.*\n/, "")
+      .replace("{ top, twice }", "{ twice }, _, top = 4");
+    const cwd = project({ "m.js": constant });
+    const { repeat } = await swept(cwd, "--results", "kept");
+    writeFileSync(join(cwd, "m.js"), counter(DEEP));
+    expect(
+      (await swept(cwd, "--results", "kept", "--bound", "top=..1", "--faults", "reset=..1")).sweep!.unsettled,
+    ).toEqual([repeat]);
   });
 
   test("repeats a kept violation first, until the model is mended", async () => {
@@ -176,6 +218,11 @@ describe.concurrent("muchado sweep", () => {
     const cwd = project({ "m.js": `import { rmSync } from "node:fs";${model}` });
     const { exitCode, stderr } = await muchado(["sweep", "m.js", "--results", "kept"], { cwd });
     expect([exitCode, stderr]).toEqual([1, expect.stringContaining("cannot be written")]);
+  });
+
+  test("takes a blank file for one without violations", async () => {
+    const cwd = project({ "m.js": counter("true"), "m.js.violations.json": "\n" });
+    expect((await swept(cwd, "--results", ".", "--faults", "reset=0")).exitCode).toBe(0);
   });
 
   test.for(["m.js.sweep.jsonl", "m.js.violations.json"])("leaves a foreign file %s alone", async (name) => {
