@@ -94,6 +94,7 @@ function clusterOf(
       return next > ballots ? [] : [next];
     },
     lacks: () => "ballots",
+    supply: { bound: "ballots", ownerOf: (ballot) => (ballot - 1) % nodes },
     startElection(s, client) {
       if (s.nodes[client]!.role === "LEADER") crash(s, client);
       step(on_election_timeout, s, { at: client });

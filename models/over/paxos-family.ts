@@ -88,6 +88,7 @@ function paxosCluster(
       const further = Array.from({ length: clients }, (_, i) => bounds.ballots! + 1 + i);
       return further.some((ballot) => owner(ballot) === client && begins(s, ballot)) ? "ballots" : undefined;
     },
+    supply: { bound: "ballots", ownerOf: owner },
     startElection: (s, _, ballot) => step(startElection, s, { ballot }),
     isCandidate: (s, client) => isNow(s, client, "candidate"),
     elections: {

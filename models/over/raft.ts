@@ -56,6 +56,7 @@ function raftCluster(bounds: RaftBounds, clients: number): Cluster<RaftState> {
     network: { ...network, stepDown: { ...network.stepDown!, mayBeAbsent: clients === 1 } },
     rounds: (s, client) => (s.servers[client]!.term < bounds.terms ? [s.servers[client]!.term + 1] : []),
     lacks: () => "terms",
+    supply: { bound: "terms" },
     startElection(s, client) {
       forget(s.servers[client]!); // it may lead already
       step(startElection, s, client);

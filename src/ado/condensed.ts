@@ -8,6 +8,7 @@
  *   a cache if the method changed nothing, and merges it with equal siblings.
  * - It drops a cache that no client can continue from or push, unless the cache leads to one that is kept.
  * - It drops the position of a client that will pull again before it invokes or pushes.
+ * - With {@link ANY_TIMES}, it keeps the caches that nobody can push as a set of states, without their order.
  *
  * All values are plain and canonical: equal ones have equal JSON.
  */
@@ -18,7 +19,7 @@ import type { Method } from "./ado-r.ts";
 export interface Condensed {
   /** The state of the object at the end of the log. */
   readonly committed: Method;
-  /** How many times nobody has tried yet. */
+  /** How many times nobody has tried yet, or {@link ANY_TIMES}. */
   readonly left: number;
   /** The ADO with an empty log. The `method` of each cache is a pair: the state after the method, and its answer. */
   readonly ado: Ado21;
@@ -30,6 +31,12 @@ export interface Condensed {
 
 /** What a client may still do with an object before its next pull. A client that is `gone` will not pull again either. */
 export type RemainingUse = "gone" | "none" | "push" | "invoke";
+
+/** Stands for times that never run out. Pulls of such an object must not skip or spend times, so that none stays open. */
+export const ANY_TIMES = 2 ** 20;
+
+/** The untried times that remain of `left` after `tried` more are tried. */
+export const timesAfter = (left: number, tried: number): number => (left === ANY_TIMES ? left : left - tried);
 
 /** The initial object, with `times` untried times. */
 export function untouched(state: Method, times: number): Condensed {

@@ -3,10 +3,11 @@
 import { entry } from "../schema/plain/entry.ts";
 import { type CacheId, extend, NO_OWNER, parentOf, timeOf } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
-import { type Condensed, ownerOf, type RemainingUse } from "./condensed.ts";
+import { ANY_TIMES, type Condensed, ownerOf, type RemainingUse } from "./condensed.ts";
 import type { InternedValue, ValueInterner } from "./known-values.ts";
 import {
   type Branch,
+  flattened,
   type InternedTreeNode,
   type Pruning,
   SharedCaches,
@@ -82,7 +83,7 @@ export class ObjectStore {
     const others = object.invokers.filter((other) => other !== client);
     const all = claim === "invoke" ? [...others, client].sort((a, b) => a - b) : others;
     const invokers = this.hasOwnersOnly ? all.filter((other) => other === owner) : all;
-    const root = this.#caches.prune(object.root, committed, {
+    const pruning: Pruning = {
       owner,
       canPush: object.canPush && !(isDropped && client === object.owner),
       invokers,
@@ -90,7 +91,9 @@ export class ObjectStore {
       open,
       hasTimesLeft: left > 0,
       rank,
-    });
+    };
+    const pruned = this.#caches.prune(object.root, committed, pruning);
+    const root = left === ANY_TIMES ? this.#caches.prune(flattened(pruned), committed, pruning) : pruned;
     const isOwned = owner > 0 && (open > 0 || hasPosition(root, owner));
     return this.#shared({
       committed,

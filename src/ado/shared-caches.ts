@@ -119,6 +119,26 @@ export class SharedCaches {
   }
 }
 
+/**
+ * Moves every cache that nobody can push to the end of the log, and merges those with equal states. That is exact if no pull comes
+ * late: only a pull can use such a cache, and sees only its state, and the next commit prunes it wherever it stands. Retries
+ * that lead to the same states again then lead to the same tree.
+ */
+export function flattened(root: TreeNode): TreeNode {
+  const pushable = ({ above }: TreeNode): Branch[] => above.filter(({ owner }) => owner > 0);
+  const byState = new Map<InternedValue, Branch>();
+  const collect = ({ above }: TreeNode): void => {
+    for (const cache of above.filter(({ owner }) => owner === 0)) {
+      const same = byState.get(cache.state) ?? { above: [], next: [] };
+      const merged = { above: [...same.above, ...pushable(cache)], next: [...same.next, ...cache.next] };
+      byState.set(cache.state, { ...cache, ...merged });
+      collect(cache);
+    }
+  };
+  collect(root);
+  return { above: [...pushable(root), ...byState.values()], next: root.next };
+}
+
 /** Sorts sibling branches, and drops duplicates and those that a sibling replaces. */
 function distinct(branches: readonly InternedBranch[]): InternedBranch[] {
   const sorted = [...new Set(branches)].sort((a, b) => (a.text < b.text ? -1 : 1));

@@ -6,7 +6,7 @@
 import { entry } from "../schema/plain/entry.ts";
 import type { CacheId } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
-import type { Condensed, RemainingUse } from "./condensed.ts";
+import { type Condensed, type RemainingUse, timesAfter } from "./condensed.ts";
 import type { InternedValue } from "./known-values.ts";
 import { ObjectStore, type UncondensedObject } from "./object-store.ts";
 import type { Branch, ClientPositions, TreeNode } from "./shared-caches.ts";
@@ -102,7 +102,12 @@ export class SharedObjects {
       win(time, time, 0, { open: open - 1, owner: isLatest ? client : owner, rank });
     }
     for (let skipped = from; skipped < Math.min(left, to); skipped++) {
-      const change = { open: open + skipped, owner: client, canPush: false, left: left - skipped - 1 };
+      const change = {
+        open: open + skipped,
+        owner: client,
+        canPush: false,
+        left: timesAfter(left, skipped + 1),
+      };
       win(latest + skipped + 1, open + skipped, skipped, change);
     }
     return wins;

@@ -7,7 +7,6 @@ import type { ReadFile } from "./parser/join-imports.ts";
 import { readProgram } from "./read-program.ts";
 import type { LogEntry, ReplicatedLog } from "./replicated-object.ts";
 import { type ProgramCall, type ProgramClient, RunnableProgram } from "./runnable-program.ts";
-import type { Theorem } from "./syntax/ast.ts";
 import { errorAt, formatError, formatErrors, type LanguageError } from "./syntax/errors.ts";
 import { compileNamed, theoremReference } from "./theorem/load-theorem.ts";
 import { theoremModel } from "./theorem/theorem-model.ts";
@@ -58,7 +57,7 @@ export function theoremsOf(
     const found = { program, name, ...(over?.kind === "implementation" && { over: over.reference }) };
     const reference = theoremReference(found);
     const origin = theoremReference({ ...found, program: { ...program, file: "" } });
-    const model = withPlaces(theoremModel(compiled, over), typed.names.theorems.get(name)!, file);
+    const model = theoremModel(compiled, over);
     const runnable = new RunnableProgram(typed, compiled);
     return { kind: "theorem", name, model, reference, origin, program: runnable };
   };
@@ -69,20 +68,6 @@ export function theoremsOf(
     if (!(error instanceof EvaluationError)) throw error;
     return { errors: [errorAt(program, error.span, error.message, error.hint)] };
   }
-}
-
-/** The model with the places of the numbers that stand in its theorem and nowhere else. */
-function withPlaces(model: Model, theorem: Theorem, file: string): Model {
-  const bounds = Object.entries(model.bounds).map(([name, bound]) => {
-    if (bound.min !== bound.max) return [name, bound] as const;
-    const setting = theorem.given.find((given) => given.kind === "setting" && given.name.text === name);
-    const { line, column } = (setting ?? theorem.name).span;
-    return [
-      name,
-      { ...bound, givenBy: `theorem \`${theorem.name.text}\`, ${file}:${line}:${column}` },
-    ] as const;
-  });
-  return { ...model, bounds: Object.fromEntries(bounds) };
 }
 
 export {

@@ -1,10 +1,19 @@
 /** Validates the bounds and fault budgets of a run, and adds the defaults of those that are not given. */
 
 import { show } from "../schema/drafts/errors.ts";
+import type { Assignments } from "./assignments.ts";
 import { type Bound, BoundsError, type Model, type System } from "./model.ts";
 
 /** The largest fault budget. */
 export const MAX_BUDGET = 255;
+
+/** The model that a run with these settings checks; see {@link Model.at}. It keeps the name and the expected verdict of `model`. */
+export function modelAt(model: Model, bounds: Assignments, faults: Assignments): Model {
+  const other = model.at?.(bounds, faults);
+  if (other === undefined) return model;
+  const { expected: _, ...rest } = other;
+  return { ...rest, name: model.name, ...(model.expected && { expected: model.expected }) };
+}
 
 /** @param most the maximum of a bound whose declared maximum is smaller */
 export function chooseBounds(

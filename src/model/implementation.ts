@@ -35,6 +35,8 @@ export interface Cluster<S> {
   rounds(s: S, client: number): readonly number[];
   /** If no round is available, the bound that would have to be larger to allow one. */
   lacks?(s: S, client: number): string | undefined;
+  /** The bound on the number of rounds, and the client that may start a round, if only one may. Only warnings use this. */
+  readonly supply?: { readonly bound: string; ownerOf?(round: number): number };
   startElection(s: S, client: number, round: number): void;
   isCandidate(s: S, client: number): boolean;
   /** A pull succeeds: the steps by which a candidate becomes a leader, and whose node that is. */

@@ -15,7 +15,7 @@ import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./audit/declarations.ts";
 import { beginRowWatch, noteInHand } from "./audit/row-watch.ts";
 import { choiceMaker, type MakeChoice } from "./choice.ts";
-import { chooseBounds, chooseBudgets, MAX_BUDGET, statedBounds } from "./chosen-bounds.ts";
+import { chooseBounds, chooseBudgets, MAX_BUDGET, modelAt, statedBounds } from "./chosen-bounds.ts";
 import { declarationOf, wrapped } from "./declared.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Model, type System, vocabulary } from "./model.ts";
@@ -104,10 +104,11 @@ export function instantiateInHand(
 
 /** Like {@link instantiateInHand}, for a model that is built in, has probes, or is known to be in hand. */
 export function instantiate(
-  model: Model,
+  stated: Model,
   bounds: { readonly [name: string]: number } = {},
   faults: { readonly [name: string]: number } = {},
 ): Instance {
+  const model = modelAt(stated, bounds, faults);
   const chosen = chooseBounds(model, bounds);
   // A copy, since a model may change what it gets, and is built from these bounds again.
   const system = model.system({ ...chosen }, faults);
@@ -131,10 +132,11 @@ const ANY_NUMBER = 1_000_000_000;
  * @throws BoundsError for a bound or fault that the model does not have, or one that is too small; RangeError for a broken model
  */
 export function instantiatePlainly(
-  model: Model,
+  stated: Model,
   bounds: { readonly [name: string]: number } = {},
   faults: { readonly [name: string]: number } = {},
 ): Instance {
+  const model = modelAt(stated, bounds, faults);
   return boundlessly(() => {
     const chosen = chooseBounds(model, bounds, Number.MAX_SAFE_INTEGER);
     const system = model.system({ ...chosen });
@@ -177,7 +179,11 @@ export function isPlainOnly(
   model: Model,
   { bounds, faults }: { readonly bounds: Assignments; readonly faults: Assignments },
 ): boolean {
-  const isLarge = ([name, value]: [string, number]): boolean => value > (model.bounds[name]?.max ?? value);
+  // A fixed bound is another model's to change; see `Model.at`.
+  const isLarge = ([name, value]: [string, number]): boolean => {
+    const bound = model.bounds[name];
+    return bound !== undefined && value > bound.max && !(model.at && bound.min === bound.max);
+  };
   return Object.entries(bounds).some(isLarge) || Object.values(faults).some((budget) => budget > MAX_BUDGET);
 }
 

@@ -115,6 +115,8 @@ export interface System<D, _Choices = unknown> {
   readonly isPure?: boolean;
   /** Doubts about the model that do not stop a run. Every report of a run shows them. */
   readonly warnings?: readonly string[];
+  /** Says which bounds are too small for what the system is meant to do. A run that holds shows these as warnings. */
+  shortfalls?(): readonly string[];
   /** Summarizes a complete run from the counts of its notes; see {@link Action.tells}. */
   account?(told: { readonly [what: string]: number }): Account;
 }
@@ -368,6 +370,16 @@ export interface Model<B extends string = string, Choices = unknown> {
   /** The model as earlier versions had it, if it had fewer states at some bounds. Their checkpoints and certificates are of that. */
   readonly former?: () => Model;
   readonly bounds: { readonly [K in B]: Bound };
+  /** The names of bounds that a run may set, and without which it covers any value. */
+  readonly unbounded?: readonly string[];
+  /**
+   * The model that a run with these bounds and budgets checks in place of this one, if any. A theorem of a program is
+   * compiled again for other numbers than those that it states.  @throws BoundsError
+   */
+  at?(
+    bounds: { readonly [name: string]: number },
+    budgets: { readonly [fault: string]: number },
+  ): Model | undefined;
   /** Builds foreign code that its systems run. Unlike `system`, it may take long.  @throws Error that says what is missing */
   prepare?(bounds?: { readonly [name: string]: number }): void;
   /** `budgets` holds the run's overrides of fault budgets. @throws BoundsError if the bounds are inconsistent. */

@@ -6,7 +6,7 @@ import { checkLasso } from "../liveness/lasso.ts";
 import { auditStates, guarded } from "../model/audit/audit.ts";
 import { blackBoxOf } from "../model/black-box.ts";
 import { type Instance, propertiesNamed, type Transition, wholeOf } from "../model/instance.ts";
-import type { Model } from "../model/model.ts";
+import { BoundsError, type Model } from "../model/model.ts";
 import {
   attempts,
   draftOf,
@@ -31,8 +31,13 @@ import type { DocumentedState, DocumentedStep } from "./trace.ts";
 import type { TraceDocument } from "./trace-document.ts";
 import { watchedDraft } from "./watched-draft.ts";
 
-/** The bounds of a trace, without those that `model` fixes. */
+/** The bounds of a trace, without those that `model` fixes and cannot be built at. */
 export function boundsOn(model: Model, { bounds }: Pick<TraceDocument, "bounds">): TraceDocument["bounds"] {
+  try {
+    if (model.at?.(bounds, {}) !== undefined) return bounds;
+  } catch (error) {
+    if (!(error instanceof BoundsError)) throw error;
+  }
   const isFixed = (name: string): boolean => {
     const bound = Object.hasOwn(model.bounds, name) ? model.bounds[name] : undefined;
     return bound !== undefined && bound.min === bound.max;

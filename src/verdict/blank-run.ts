@@ -1,7 +1,7 @@
 /** The empty result that every run starts from. */
 
 import { rowWarnings } from "../model/audit/row-watch.ts";
-import { type Instance, propertiesNamed } from "../model/instance.ts";
+import { type Instance, propertiesNamed, systemOf } from "../model/instance.ts";
 import type { Run } from "./run.ts";
 
 /** Facts about a run that the caller supplies, because the search does not know them. */
@@ -50,6 +50,7 @@ export function blankRun(instance: Instance, circumstances: Circumstances): Run 
     ...emptyRun(circumstances),
     theorem: model.theorem ?? null,
     bounds,
+    ...(model.unbounded && { unbounded: model.unbounded }),
     faults: budgets,
     expected: model.expected ?? "holds",
     properties: propertiesNamed(instance, circumstances.properties).map(([name, { kind }]) => ({
@@ -61,6 +62,15 @@ export function blankRun(instance: Instance, circumstances: Circumstances): Run 
     })),
     ...(warnings.length > 0 && { warnings }),
   };
+}
+
+/** Adds the model's warnings about bounds that are too small to a run that holds. A witness is one at any bounds. */
+export function withShortfalls(run: Run, { transitions }: Instance): Run {
+  const isWitnessed = run.properties.every(
+    ({ kind, verdict }) => kind === "sometimes" && verdict === "holds",
+  );
+  const shortfalls = run.verdict === "holds" && !isWitnessed ? systemOf.get(transitions)?.shortfalls?.() : [];
+  return shortfalls?.length ? { ...run, warnings: [...(run.warnings ?? []), ...shortfalls] } : run;
 }
 
 /** Attaches the theorem to a run only if the run checked all of the model's default properties. */

@@ -7,7 +7,7 @@ import { foreignAccountsIn } from "../model/foreign-code.ts";
 import { type Instance, propertiesNamed, systemOf } from "../model/instance.ts";
 import type { Account } from "../model/model.ts";
 import { witnessesOf } from "../model/property.ts";
-import { blankRun, type Circumstances } from "./blank-run.ts";
+import { blankRun, type Circumstances, withShortfalls } from "./blank-run.ts";
 import { buildTraces } from "./build-traces.ts";
 import { checkLiveness } from "./check-liveness.ts";
 import { cover } from "./coverage.ts";
@@ -54,7 +54,7 @@ export function verdictOn(
   const assumptions = assumptionsOf(instance, exploration, results, remarks);
   const growing = verdict === "inconclusive" ? growingFields(instance, memory) : [];
   const isCut = !isComplete && ending !== "violation" && ending !== "fault";
-  return {
+  const run: Run = {
     ...blankRun(instance, circumstances),
     ...describeReductions(instance, exploration),
     ...(assumptions.length > 0 && failure === null && { assumptions }),
@@ -80,6 +80,7 @@ export function verdictOn(
     bytes,
     coverage,
   };
+  return withShortfalls(run, instance);
 }
 
 /** Merges the results of several stages. If a trace did not replay in one of them, no result is trusted. */

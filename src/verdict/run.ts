@@ -153,6 +153,8 @@ export interface Run {
   /** What a run that holds supports; `null` if the model does not say, or not all properties were checked. */
   readonly theorem: string | null;
   readonly bounds: { readonly [name: string]: number };
+  /** The bounds that the run did without: it covers any value of each. Absent if there are none. */
+  readonly unbounded?: readonly string[];
   /** How often each fault could happen. */
   readonly faults: { readonly [name: string]: number };
   readonly workers: number;

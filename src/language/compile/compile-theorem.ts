@@ -1,5 +1,6 @@
 /** Compiles the claim, workloads and bounds of a theorem. */
 
+import type { Assignments } from "../../model/assignments.ts";
 import {
   type CheckItem,
   type Expression,
@@ -36,6 +37,7 @@ import { Lowering, type Owner } from "./lowering.ts";
 import { hidesLateInvocations, hidesLatePulls } from "./pre-empted.ts";
 import type { Fault } from "./run-procedure.ts";
 import { unset, type Value } from "./values.ts";
+import { withNumbers } from "./with-numbers.ts";
 
 /** The aspects of logical time that a search must cover; see {@link timesThatMatter}. */
 interface TimesThatMatter {
@@ -69,6 +71,10 @@ export interface CompiledTheorem extends TimesThatMatter {
   readonly clientNames: () => ClientNames;
   /** Those of the program and of this theorem, each with its place. */
   readonly warnings: readonly string[];
+  /** The numbers that a run may change, besides `clients`, `calls`, `times` and the faults: `methods`, and given constants. */
+  readonly adjustable: readonly string[];
+  /** The theorem with other numbers in its `given`.  @throws BoundsError if it makes no sense with them */
+  restated(numbers: Assignments): CompiledTheorem;
 }
 
 export type CompiledClaim =
@@ -128,6 +134,11 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
     workloads,
     clientNames: () => whyUnlike(workloads) ?? clientNames(typed, theorem, application),
     bounds,
+    adjustable: [
+      "methods",
+      ...[...constants].flatMap(([name, value]) => (typeof value === "number" ? name : [])),
+    ],
+    restated: (numbers) => withNumbers(program, theorem, numbers, compileTheorem),
     warnings: typed.warnings
       .filter((warning) => (warning.theorem ?? theorem.name.text) === theorem.name.text)
       .map(formatWarning),
@@ -211,7 +222,13 @@ export function withAllSteps(theorem: CompiledTheorem): CompiledTheorem {
   const { protocol, canSkipTimes, skipsTimes, spendsTimes, invokesAsOwner } = theorem;
   if (protocol !== undefined || (skipsTimes === canSkipTimes && spendsTimes && !invokesAsOwner))
     return theorem;
-  return { ...theorem, skipsTimes: canSkipTimes, spendsTimes: true, invokesAsOwner: false };
+  const restated: CompiledTheorem["restated"] = (numbers) => withAllSteps(theorem.restated(numbers));
+  return { ...theorem, skipsTimes: canSkipTimes, spendsTimes: true, invokesAsOwner: false, restated };
+}
+
+/** The theorem with pulls that neither skip nor spend times, so that none comes late. */
+export function withoutOpenTimes(theorem: CompiledTheorem): CompiledTheorem {
+  return { ...theorem, skipsTimes: false, spendsTimes: false };
 }
 
 /** A bound with the name of a constant may be computed, and the type checker sees only literals.  @throws EvaluationError */

@@ -1,6 +1,6 @@
 /** Formats the states of objects for traces. */
 
-import { type Condensed, ownerOf } from "../../ado/condensed.ts";
+import { ANY_TIMES, type Condensed, ownerOf } from "../../ado/condensed.ts";
 import { printValue, type Value } from "./values.ts";
 
 /** `owner = Some(1), vote = YES` */
@@ -16,6 +16,6 @@ export function printObject(fields: readonly string[], object: Condensed): strin
     printState(fields, committed as readonly Value[]),
     ...(ado.tree.length > 0 ? [`${ado.tree.length} uncommitted`] : []),
     ...(owner > 0 ? [`owned by c${owner}`] : []),
-    left === 1 ? "1 time left" : `${left} times left`,
+    ...(left === ANY_TIMES ? [] : [left === 1 ? "1 time left" : `${left} times left`]),
   ].join("; ");
 }

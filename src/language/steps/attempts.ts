@@ -1,7 +1,7 @@
 /** Enumerates the possible outcomes of a client's next operation. */
 
 import type { Method } from "../../ado/ado-r.ts";
-import { type Condensed, countOf, ownerOf } from "../../ado/condensed.ts";
+import { ANY_TIMES, type Condensed, countOf, ownerOf } from "../../ado/condensed.ts";
 import type { CondenseResult, SharedObjects } from "../../ado/shared-objects.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { CompiledCall, CompiledTheorem } from "../compile/compile-theorem.ts";
@@ -316,7 +316,8 @@ function answersOfPush(
   const asItWas: CondenseResult = (claim) => objects.condense(object, me, claim);
   const won = objects.pushes(object, me).flatMap(({ after, seen, count }): Answer[] => {
     const value = seen as Value;
-    const what = count === 1 ? "" : `, with ${count - 1} before it`;
+    // A flattened tree has forgotten how many methods led to an adopted state.
+    const what = count === 1 ? "" : `, with ${object.left === ANY_TIMES ? "others" : count - 1} before it`;
     return [
       { kind: "push", value, after, how: () => `${answerText(value)}${what}` },
       { kind: "lost", value: fail, after, how: () => `FAIL, though it was committed${what}` },

@@ -1,5 +1,6 @@
 /** A theorem whose objects are clusters of a protocol: its clients and the protocol's own steps in one system. */
 
+import type { Assignments } from "../../model/assignments.ts";
 import { embedded } from "../../model/embed.ts";
 import type { AdoImplementation } from "../../model/implementation.ts";
 import {
@@ -28,6 +29,7 @@ import { Observer } from "../steps/observer.ts";
 import { isOfRuns } from "./calls-return.ts";
 import { propertiesOf } from "./claim.ts";
 import { drawSite } from "./draw-site.ts";
+import { shortfalls } from "./enough-times.ts";
 import { actionsOf, isUsed, kindsIn, product } from "./workload.ts";
 
 type Protocol = NonNullable<CompiledTheorem["protocol"]>;
@@ -47,7 +49,8 @@ export function protocolBounds({ bounds }: Protocol, implementation: AdoImplemen
 export function networkSystem(
   theorem: CompiledTheorem,
   implementation: AdoImplementation,
-  bounds: { readonly [bound: string]: number },
+  bounds: Assignments,
+  budgets: Assignments,
 ): System<unknown> {
   const { application, claim } = theorem;
   refuse(theorem, implementation);
@@ -108,6 +111,10 @@ export function networkSystem(
       tells,
     });
     const { fails, lost, crashes } = theorem.bounds;
+    const timeout = (budget: number) => ({
+      ...fault(move("pullFails", "pushFails"), (s, choice) => moves.take(s, choice.move), { budget }),
+      tells,
+    });
     const kinds = kindsIn(theorem).flatMap((kind): NetworkKind[] =>
       kind === "push" ? ["push", "answer"] : [kind],
     );
@@ -127,14 +134,8 @@ export function networkSystem(
           budget: crashes,
         }),
         // A client that waits in vain cannot tell whether the push was lost or only its answer.
-        ...(fails !== undefined && {
-          fails: {
-            ...fault(move("pullFails", "pushFails"), (s, choice) => moves.take(s, choice.move), {
-              budget: fails + lost,
-            }),
-            tells,
-          },
-        }),
+        ...(fails !== undefined && { fails: timeout(fails + ("lost" in budgets ? 0 : lost)) }),
+        ...("lost" in budgets && { lost: timeout(lost) }),
       },
       properties: propertiesOf(
         theorem,
@@ -159,6 +160,11 @@ export function networkSystem(
           });
         }),
       account: (told) => accountOf(theorem, supplies, told),
+      shortfalls() {
+        const { supply } = sites[0]?.cluster ?? {};
+        const known = supplies.find(({ bound }) => bound === supply?.bound);
+        return known === undefined ? [] : shortfalls(theorem, { ...known, ...supply });
+      },
       warnings: theorem.warnings,
     };
   }) as System<unknown>;

@@ -2,25 +2,18 @@
 
 import type { Method } from "../../ado/ado-r.ts";
 import { clientHash, unordered } from "../../ado/client-signs.ts";
-import { type Condensed, untouched } from "../../ado/condensed.ts";
+import { ANY_TIMES, type Condensed, untouched } from "../../ado/condensed.ts";
 import type { Renaming, SharedObjects } from "../../ado/shared-objects.ts";
-import type { Over } from "../../model/implementation.ts";
-import {
-  type Bound,
-  BoundsError,
-  type Model,
-  model,
-  type System,
-  system,
-  type Vocabulary,
-} from "../../model/model.ts";
+import type { Assignments } from "../../model/assignments.ts";
+import type { AdoImplementation, Over } from "../../model/implementation.ts";
+import { BoundsError, type Model, model, type System, system, type Vocabulary } from "../../model/model.ts";
 import { packedSteps } from "../../model/packed-steps.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { byNode, byObject, node } from "../../schema/schema.ts";
 import { type IdsWithin, InternedType } from "../../schema/types/interned.ts";
 import type { NodeType } from "../../schema/types/values.ts";
 import type { Restate } from "../compile/client-names.ts";
-import { type CompiledTheorem, withAllSteps } from "../compile/compile-theorem.ts";
+import { type CompiledTheorem, withAllSteps, withoutOpenTimes } from "../compile/compile-theorem.ts";
 import type { CompiledAdo } from "../compile/flow.ts";
 import { toleratesLateAnswers } from "../compile/late-answers.ts";
 import { printObject } from "../compile/print-state.ts";
@@ -37,7 +30,9 @@ import { MAX_TIMES } from "../syntax/ast.ts";
 import { fairActions, isOfRuns, withoutClock } from "./calls-return.ts";
 import { type Outlook, propertiesOf } from "./claim.ts";
 import { drawObject } from "./draw-object.ts";
+import { enoughTimes, shortfalls } from "./enough-times.ts";
 import { networkSystem, protocolBounds } from "./network-model.ts";
+import { fixedBounds, type Settings, settingsOf, timesBound } from "./settings.ts";
 import { actionsOf, kindsIn, kindsOfAction, product } from "./workload.ts";
 
 /** Values of a part of the state, at the most. */
@@ -54,55 +49,62 @@ interface Draft extends Observed {
  * The system that a theorem speaks of, at the bounds that it gives. `over` is the protocol that it runs over, if it runs over
  * one and there is such a one; what is wrong with it is said when the system is built.
  */
-export function theoremModel(theorem: CompiledTheorem, over?: Over): Model {
-  const { bounds, application, workloads, protocol } = theorem;
-  const fixed = (value: number, about: string): Bound => ({ default: value, min: value, max: value, about });
-  const calls = Math.max(...workloads.map(({ length }) => length));
-  const about = theorem.text;
+export function theoremModel(stated: CompiledTheorem, over?: Over): Model {
+  const models = new Map<string, Model>();
+  const modelFor = (settings: Settings): Model =>
+    entry(models, JSON.stringify(settings), () => {
+      const own: Model = Object.assign(modelWith(stated, settings, over), { at });
+      function at(bounds: Assignments, budgets: Assignments): Model | undefined {
+        const other = modelFor(settingsOf(stated, { bounds, budgets, protocol: protocolOf(over)?.bounds }));
+        return other === own ? undefined : other;
+      }
+      return own;
+    });
+  return modelFor({ numbers: {} });
+}
+
+const protocolOf = (over: Over | undefined): AdoImplementation | undefined =>
+  over?.kind === "implementation" ? over.implementation : undefined;
+
+function modelWith(stated: CompiledTheorem, settings: Settings, over: Over | undefined): Model {
+  const theorem = Object.keys(settings.numbers).length === 0 ? stated : stated.restated(settings.numbers);
+  const { name, text: about, protocol } = theorem;
   const common = {
-    name: theorem.name,
+    name,
     about,
     ...(theorem.expected === "holds" ? { theorem: about } : { expected: "violated" as const }),
   };
-  const ours: Model["bounds"] = {
-    clients: fixed(bounds.clients, "clients"),
-    calls: fixed(calls, "calls of a client"),
-    ...(bounds.methods !== undefined && {
-      methods: fixed(bounds.methods, "methods that a client invokes from one pull to the next"),
-    }),
-  };
+  const fixed = fixedBounds(theorem, settings);
   if (protocol !== undefined) {
-    const implementation = over?.kind === "implementation" ? over.implementation : undefined;
+    const implementation = protocolOf(over);
     return model({
       ...common,
-      bounds: { ...ours, ...(implementation && protocolBounds(protocol, implementation)) },
-      system(all) {
-        if (implementation === undefined)
-          throw new BoundsError(`${theorem.name}: ${refusal(protocol.name, over)}`);
-        const { clients: _, calls: __, methods: ___, ...given } = all;
-        return networkSystem(theorem, implementation, given);
+      bounds: { ...fixed, ...(implementation && protocolBounds(protocol, implementation)) },
+      system(all, budgets = {}) {
+        if (implementation === undefined) throw new BoundsError(`${name}: ${refusal(protocol.name, over)}`);
+        const given = Object.entries(all).filter(([bound]) => !(bound in fixed));
+        return networkSystem(theorem, implementation, Object.fromEntries(given), budgets);
       },
     });
   }
+  const times =
+    theorem.bounds.times ??
+    (settings.times === "chosen" ? enoughTimes(theorem, settings.budgets) : settings.times && 1);
+  const isBounded = times !== undefined && times !== ANY_TIMES;
   const whole = withAllSteps(theorem);
-  return model({
+  return model<string>({
     ...common,
-    ...(whole !== theorem && { whole: () => theoremModel(whole) }),
+    // Only files of releases have the omitted steps, and those releases needed a bound.
+    ...(whole !== theorem && isBounded && { whole: () => theoremModel(withAllSteps(stated)) }),
     ...(composes(theorem) && { composes: "program" }),
+    ...(times === ANY_TIMES && { unbounded: ["times"] }),
     get asymmetry() {
       const names = theorem.clientNames();
       return typeof names === "string" ? names : undefined;
     },
-    bounds: {
-      ...ours,
-      times: {
-        default: bounds.times ?? 1,
-        min: 1,
-        max: MAX_TIMES,
-        about: `logical times of each object of ${application.name}`,
-      },
-    },
-    system: ({ times }, budgets = {}) => systemOf(theorem, times!, budgets),
+    bounds: { ...fixed, ...(isBounded && { times: timesBound(theorem, times) }) },
+    system: (bounds, budgets = {}) =>
+      systemOf(theorem, bounds.times ?? times ?? enoughTimes(theorem, budgets), budgets),
   });
 }
 
@@ -140,7 +142,11 @@ function systemOf(
   const { application, bounds } = theorem;
   const clients = clientsOf(theorem);
   const budget = { fails: bounds.fails ?? 0, lost: bounds.lost, ...budgets };
-  const moves = new Moves(theorem, clients, budget.fails > 0);
+  const moves = new Moves(
+    times === ANY_TIMES ? withoutOpenTimes(theorem) : theorem,
+    clients,
+    budget.fails > 0,
+  );
   const starts = product(application.objects.map(({ type }) => type.initialStates));
   const firstObjects = starts.map((states) => states.map((state) => untouched(state as Method, times)));
 
@@ -194,6 +200,7 @@ function systemOf(
     write(s, hasNoClock ? withoutClock(move, times) : move);
   };
 
+  const supply = { bound: "times", value: times, max: MAX_TIMES };
   const possible = kindsIn(theorem);
   const made = system(fields, (words) => {
     const { action, fault, chosen } = words as unknown as Vocabulary<Draft>;
@@ -258,7 +265,8 @@ function systemOf(
       warnings: theorem.warnings,
       // How runs without end go on is not for those to say that have an end.
       ...(!hasNoClock && {
-        account: (told) => accountOf(theorem, [{ bound: "times", value: times, max: MAX_TIMES }], told),
+        account: (told) => accountOf(theorem, [supply], told),
+        shortfalls: () => (times === ANY_TIMES ? [] : shortfalls(theorem, supply)),
       }),
       // Ways that spend more times than they need look as if it depended on that.
       cost: (state) => -Object.values((state as Draft).objects).reduce((sum, { left }) => sum + left, 0),

@@ -141,17 +141,9 @@ function checkSettings(checking: Checking, theorem: Theorem, subject: Subject): 
   }
   for (const bound of theorem.protocol?.bounds ?? []) checkCount(checking, bound);
   const clients = settings.get("clients");
-  const examples = new Map([
-    ["clients", "clients = 2"],
-    ["times", "times = 3"],
-  ]);
-  for (const [name, example] of examples) {
-    if (settings.has(name) || (name === "times" && theorem.protocol !== undefined)) continue;
-    checking.error(
-      theorem.name.span,
-      `this theorem does not say how many ${name} there are`,
-      `add \`${example}\``,
-    );
+  if (clients === undefined) {
+    const message = "this theorem does not say how many clients there are";
+    checking.error(theorem.name.span, message, "add `clients = 2`");
   }
   for (const constant of subject.constants) {
     if (settings.has(constant)) continue;

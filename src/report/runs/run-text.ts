@@ -184,11 +184,14 @@ const MIN_STATES_FOR_RATE = 10_000;
 
 /** ` (nodes=3, ballots=2; faults: crash=1)` */
 export function configuration(run: Pick<Run, "bounds" | "faults"> & Partial<Run>): string {
-  const { bounds, faults, proof } = run;
+  const { bounds, unbounded = [], faults, proof } = run;
   const scope = isInduction(run) ? scopeText(proof!, faults) : undefined;
   if (scope !== undefined) return scope && ` (${printable(scope)})`;
   const struck = assignmentsText(faults);
-  const parts = [assignmentsText(bounds), struck && `faults: ${struck}`].filter((part) => part !== "");
+  const sizes = [assignmentsText(bounds), ...unbounded.map((name) => `${name}=any`)]
+    .filter(Boolean)
+    .join(", ");
+  const parts = [sizes, struck && `faults: ${struck}`].filter((part) => part !== "");
   return parts.length === 0 ? "" : ` (${printable(parts.join("; "))})`;
 }
 

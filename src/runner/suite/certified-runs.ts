@@ -13,7 +13,7 @@ import { engineFiles } from "../../model/bundling/engine-modules.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
-import { blankRun, withTheorem } from "../../verdict/blank-run.ts";
+import { blankRun, withShortfalls, withTheorem } from "../../verdict/blank-run.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
@@ -56,7 +56,7 @@ export function recalled(plan: PlannedRun, certificate: Certificate): Run {
     ...(certificate.assumptions && { assumptions: certificate.assumptions }),
     isRecalled: true,
   };
-  return withTheorem(run, instance, properties);
+  return withTheorem(withShortfalls(run, instance), instance, properties);
 }
 
 /** The key by which a run's certificate is looked up before the run. */
