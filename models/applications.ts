@@ -31,7 +31,7 @@ interface Program {
 export function applications(findProtocol: FindProtocol, sought = ""): CatalogEntry[] {
   const theorems = programsIn(folder)
     .filter(({ source }) => source.includes(sought))
-    .flatMap((program) => [...theoremsIn(program, findProtocol)]);
+    .flatMap((program) => entriesOf(program, findProtocol));
   const changed = programsIn(new URL("mutants/", folder)).filter(
     ({ name }) => sought === "" || name === sought.split(":")[0],
   );
@@ -42,18 +42,25 @@ export function applications(findProtocol: FindProtocol, sought = ""): CatalogEn
       return { kind: "mutant", model: mutant, reference, mutant: { of, model: mutant, at: {} } };
     }),
   );
-  return [...theorems.map(entryOf), ...mutants];
+  return [...theorems, ...mutants];
 }
 
 /** The theorems of those programs that have one in the pinned suite. */
 export function pinnedApplications(findProtocol: FindProtocol): CatalogEntry[] {
   return programsIn(folder)
     .filter(({ source }) => suite.some((name) => source.includes(name)))
-    .flatMap((program) => theoremsIn(program, findProtocol).map(entryOf));
+    .flatMap((program) => entriesOf(program, findProtocol));
 }
 
-function entryOf({ kind, name, model, origin: reference }: TheoremEntry): CatalogEntry {
-  return { kind, model, reference, pinned: suite.includes(name) ? [{}] : [] };
+function entriesOf(program: Program, findProtocol: FindProtocol): CatalogEntry[] {
+  const source = new URL(`${program.name}.ado`, folder).href;
+  return theoremsIn(program, findProtocol).map(({ kind, name, model, origin: reference }) => ({
+    kind,
+    model,
+    reference,
+    source,
+    pinned: suite.includes(name) ? [{}] : [],
+  }));
 }
 
 function programsIn(place: URL): Program[] {

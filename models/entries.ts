@@ -19,7 +19,8 @@ export function entry(
   over?: Over,
 ): CatalogEntry {
   const reference = { module: moduleOf(file), export: "default", identity: identityOf(model.name) };
-  return { kind, model, reference, pinned, ...(over && { over }) };
+  const source = new URL(`../../models/${file}.ts`, import.meta.url).href;
+  return { kind, model, reference, source, pinned, ...(over && { over }) };
 }
 
 /** Lets programs run over `protocol`, by the one implementation that `exported` has and `file` exports under that name. */

@@ -6,6 +6,7 @@ import type { isolationDocument } from "../../src/report/histories/isolation-doc
 import type { outcomeDocument } from "../../src/report/pipeline/ci-json.ts";
 import type { estimateDocument } from "../../src/report/runs/estimate-text.ts";
 import type { failureDocument } from "../../src/report/runs/failure-document.ts";
+import type { generatedDocument } from "../../src/report/runs/generated-mutants-text.ts";
 import type { matrixDocument } from "../../src/report/runs/kill-matrix.ts";
 import type { listDocument } from "../../src/report/runs/listing.ts";
 import type { proofDocument } from "../../src/report/runs/proof-document.ts";
@@ -21,6 +22,8 @@ export interface Documents {
   readonly check: ReturnType<typeof documentToJson>;
   /** The answer of `muchado mutants --json` */
   readonly mutants: ReturnType<typeof matrixDocument>;
+  /** The answer of `muchado mutants --generate --json` */
+  readonly generate: ReturnType<typeof generatedDocument>;
   /** The answer of `muchado ci --reporter json` */
   readonly ci: ReturnType<typeof outcomeDocument>;
   /** The answer of `muchado prove --json`, and of each JSON file that its `--out` writes */

@@ -75,10 +75,23 @@ DApp KVLockAbort(lk: DLock, data: DVec[string], meta: DVec[int]) {
 }
 
 theorem KV_abort: KVLockAbort implements KV
-  given clients = 2, each set("a", "x") | get("a"), calls = 2, times = 3, crashes = 1, lost = 1;
+  given clients = 2, each set("a", "x") | get("a"), calls = 2, crashes = 1, lost = 1;
+
+theorem KV_abort_sizes: KVLockAbort implements KV
+  given clients = 2, client 1 set("a", "x"), client 2 get("a") | getmeta("a") then get("a") | getmeta("a"),
+        crashes = 1, lost = 1;
+
+// Value and size agree whenever the lock is free, as long as a client that gave up makes no further call.
+theorem KV_abort_consistent: always KVLockAbort
+    lk.owner == None ==> meta.data[hash("a")] == len(data.data[hash("a")])
+  given clients = 2, each set("a", "x") | set("a", "yy"), lost = 1;
+
+// Unless something fails, a call gives the lock back.
+theorem KV_abort_unlocks: always KVLockAbort forall c: c.idle ==> lk.owner == None
+  given clients = 1, each set("a", "x") | get("a") | getmeta("a"), fails = 0;
 
 theorem KV_abort_returns: KVLockAbort returns
-  given clients = 2, each set("a", "x"), times = 3;
+  given clients = 2, each set("a", "x");
 
 // The value is written, the size is not, and the lock is still ours.
 counterexample KV_abort_halfway: KVLockAbort implements KV

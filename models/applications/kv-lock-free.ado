@@ -47,15 +47,14 @@ DApp KVLockFree(data: DVec[string], meta: DVec[option (int * int)]) {
 }
 
 theorem KV_free_correct: KVLockFree implements KV
-  given clients = 2, each set("a", "x") | get("a") | getmeta("a"), calls = 2, times = 3,
-        crashes = 1, lost = 1;
+  given clients = 2, each set("a", "x") | get("a") | getmeta("a"), calls = 2, crashes = 1, lost = 1;
 
 theorem KV_free_correct_for_three: KVLockFree implements KV
   given clients = 3, each set("a", "x") | set("a", "yy") | get("a"), times = 3;
 
 theorem KV_free_no_dangling_index: always KVLockFree
     meta.data[hash("a")] != None ==> the(meta.data[hash("a")])[1] < len(data.data)
-  given clients = 2, each set("a", "x") | set("a", "yy"), times = 3, crashes = 1, lost = 1;
+  given clients = 2, each set("a", "x") | set("a", "yy"), crashes = 1, lost = 1;
 
 // Two clients that try again can pre-empt each other for ever: then no call returns.
 counterexample KV_free_duel: some KVLockFree returns

@@ -80,7 +80,16 @@ DApp KVLockRetry(lk: DLock, data: DVec[string], meta: DVec[int]) {
 }
 
 theorem KV_retry: KVLockRetry implements KV
-  given clients = 2, each set("a", "x") | get("a"), calls = 2, N = 2, times = 3, crashes = 1, lost = 1;
+  given clients = 2, each set("a", "x") | get("a"), calls = 2, N = 2, crashes = 1, lost = 1;
+
+// Value and size agree whenever the lock is free, as long as a client that gave up makes no further call.
+theorem KV_retry_consistent: always KVLockRetry
+    lk.owner == None ==> meta.data[hash("a")] == len(data.data[hash("a")])
+  given clients = 2, each set("a", "x") | set("a", "yy"), N = 2, lost = 1;
+
+// Unless something fails, a call gives the lock back.
+theorem KV_retry_unlocks: always KVLockRetry forall c: c.idle ==> lk.owner == None
+  given clients = 1, each set("a", "x") | get("a"), N = 2, fails = 0;
 
 theorem KV_retry_returns: KVLockRetry returns
-  given clients = 2, each set("a", "x"), N = 1, times = 3;
+  given clients = 2, each set("a", "x"), N = 1;

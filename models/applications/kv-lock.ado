@@ -52,15 +52,18 @@ DApp KVLock(lk: DLock, data: DVec[string], meta: DVec[int]) {
 }
 
 theorem KV_correct: KVLock implements KV
-  given clients = 2, each set("a", "x") | get("a") | getmeta("a"), calls = 2, times = 3,
-        crashes = 1, lost = 1;
+  given clients = 2, each set("a", "x") | get("a") | getmeta("a"), calls = 2, crashes = 1, lost = 1;
 
 theorem KV_correct_for_three: KVLock implements KV
-  given clients = 3, each set("a", "x") | get("a") | getmeta("a"), times = 3;
+  given clients = 3, each set("a", "x") | get("a") | getmeta("a");
 
 theorem KV_consistent: always KVLock
     lk.owner == None ==> meta.data[hash("a")] == len(data.data[hash("a")])
-  given clients = 2, each set("a", "x") | set("a", "yy"), times = 3, lost = 1;
+  given clients = 2, each set("a", "x") | set("a", "yy"), lost = 1;
+
+// A store that kept its lock would be linearizable too, by refusing everybody else.
+theorem KV_unlocks: always KVLock forall c: c.idle ==> lk.owner != Some(c)
+  given clients = 2, each set("a", "x") | get("a") | getmeta("a"), lost = 1;
 
 theorem KV_can_be_set: sometimes KVLock data.data[hash("a")] == "x" && meta.data[hash("a")] == 1
   given clients = 1, each set("a", "x"), times = 2;
@@ -82,7 +85,13 @@ DApp KVAfterCrash(lk: DLock) {
 
 theorem KV_lock_outlives_its_holder: never KVAfterCrash
     exists c, d: c != d && c.crashed && lk.owner == Some(c) && d.passed
-  given clients = 2, client 1 hold(), client 2 pass(), times = 3, crashes = 1;
+  given clients = 2, client 1 hold(), client 2 pass(), crashes = 1;
+
+theorem KV_holder_can_crash: sometimes KVAfterCrash exists c: c.crashed && lk.owner == Some(c)
+  given clients = 1, each hold(), crashes = 1;
+
+theorem KV_free_lock_lets_pass: sometimes KVAfterCrash exists c: c.passed
+  given clients = 1, each pass();
 
 // Who waits for the lock waits for ever once its holder has crashed.
 DApp KVWaiting(lk: DLock, meta: DVec[int]) {

@@ -17,8 +17,10 @@ DApp KVDirect(store: KV) {
 }
 
 theorem KV_direct: KVDirect implements KV
-  given clients = 2, each set("a", "x") | set("a", "yy") | get("a"), calls = 2, times = 4,
-        crashes = 1, lost = 1;
+  given clients = 2, each set("a", "x") | set("a", "yy") | get("a"), calls = 2, crashes = 1, lost = 1;
+
+theorem KV_direct_sizes: KVDirect implements KV
+  given clients = 2, each set("a", "x") | getmeta("a"), lost = 1;
 
 // A set whose answer was lost is invoked again, behind what another client has set meanwhile.
 DApp KVAgain(store: KV) {
@@ -51,5 +53,7 @@ DApp KVRemembering(store: KVOnce) {
 }
 
 theorem KV_remembering: KVRemembering implements KV
-  given clients = 2, client 1 set("a", "x"), client 2 get("a") then set("a", "yy") then get("a"),
-        times = 5, lost = 1;
+  given clients = 2, client 1 set("a", "x"), client 2 get("a") then set("a", "yy") then get("a"), lost = 1;
+
+theorem KV_remembering_sizes: KVRemembering implements KV
+  given clients = 2, each set("a", "x") | getmeta("a"), lost = 1;

@@ -28,10 +28,10 @@ DApp Critical(lk: DLock) {
 }
 
 theorem mutex: never Critical exists c, d: c != d && c.inside && d.inside
-  given clients = 2, each enter() then leave() then enter(), times = 4, crashes = 1, lost = 1;
+  given clients = 2, each enter() then leave() then enter(), crashes = 1, lost = 1;
 
 theorem mutex_for_three: never Critical exists c, d: c != d && c.inside && d.inside
-  given clients = 3, each enter() then leave(), times = 3;
+  given clients = 3, each enter() then leave();
 
 // The same program with the lock on three nodes that run Multi-Paxos, message by message.
 theorem mutex_over_multi_paxos: never Critical exists c, d: c != d && c.inside && d.inside
@@ -39,7 +39,10 @@ theorem mutex_over_multi_paxos: never Critical exists c, d: c != d && c.inside &
   given clients = 2, each enter();
 
 theorem holder_is_owner: always Critical forall c: c.inside ==> lk.owner == Some(c)
-  given clients = 2, each enter() then leave() then enter(), times = 4, crashes = 1, lost = 1;
+  given clients = 2, each enter() then leave() then enter(), crashes = 1, lost = 1;
+
+theorem owner_is_inside: always Critical forall c: c.idle && lk.owner == Some(c) ==> c.inside
+  given clients = 2, each enter() then leave(), lost = 1;
 
 // What was given back is there for the next.
 DApp Visiting(lk: DLock) {

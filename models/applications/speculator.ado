@@ -33,11 +33,11 @@ DApp Speculator(file: File) {
 
 theorem Speculator_shows_what_lasts: always Speculator
     forall c: c.shown > 0 ==> file.had[c.shown]
-  given clients = 2, each edit(), calls = 2, times = 3, lost = 1;
+  given clients = 2, each edit(), calls = 2, lost = 1;
 
 // Nothing is left of a speculation that was given up.
 theorem Speculator_goes_back: always Speculator forall c: c.idle ==> c.length == c.shown
-  given clients = 2, each edit(), calls = 2, times = 3, lost = 1;
+  given clients = 2, each edit(), calls = 2, lost = 1;
 
 theorem Speculator_can_show: sometimes Speculator forall c: c.shown > 0
   given clients = 2, each edit(), times = 2;

@@ -7,7 +7,7 @@ import type { ReductionText } from "../verdict/run.ts";
 export interface Config {
   /** The JSON schema, for editors. Muchado ignores it. */
   readonly $schema?: string;
-  /** The runs to check, in order. Without `runs`, `proofs`, `sweeps` and `logs`, the pinned suite is checked. @minItems 1 */
+  /** The runs to check, in order. Without `runs`, `proofs`, `sweeps`, `logs` and generated mutants, the pinned suite is checked. @minItems 1 */
   readonly runs?: readonly ConfiguredRun[];
   /** The models to prove for all sizes, after the runs. @minItems 1 */
   readonly proofs?: readonly ConfiguredProof[];
@@ -98,6 +98,8 @@ export interface ConfiguredLog {
 /** A mutant, or any model with a known defect, in which a violation must be found. */
 export interface ConfiguredMutant {
   readonly target: string;
+  /** Whether the target is correct, and its mutants are generated. It then fails if only larger bounds catch one. */
+  readonly generate?: boolean;
   /** Bounds at which it has to be caught. */
   readonly bounds?: { readonly [name: string]: number };
   readonly faults?: { readonly [name: string]: number };

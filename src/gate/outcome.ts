@@ -3,6 +3,7 @@
 import { FAULT, gravest, INCONCLUSIVE, VACUOUS } from "../verdict/exit-codes.ts";
 import { exitCodeOf, type Run, type Verdict, verdictOf } from "../verdict/run.ts";
 import type { GateFailure } from "./gates.ts";
+import type { GeneratedMutants } from "./generated-mutants.ts";
 import { mutantResultOf, type TriedMutant } from "./mutants.ts";
 
 export interface SuiteOutcome {
@@ -11,6 +12,8 @@ export interface SuiteOutcome {
   readonly exitCode: number;
   readonly runs: readonly Run[];
   readonly mutants: readonly TriedMutant[];
+  /** Absent if the configuration generates no mutants. */
+  readonly generated?: readonly GeneratedMutants[];
   /** The gates that failed. A run may hold and still fail a gate. */
   readonly failures: readonly GateFailure[];
   /** Files of the certificates that were written. */

@@ -10,6 +10,8 @@ export interface CatalogEntry {
   readonly kind: "protocol" | "reference" | "application" | "theorem" | "mutant" | "ado";
   readonly model: Model;
   readonly reference: ModelReference;
+  /** The URL of the file that it is written in, if a search of that file gives the same model: `mutants --generate` edits it. */
+  readonly source?: string;
   /** Runs of the pinned suite. */
   readonly pinned?: readonly PinnedRun[];
   /** Whether its system has to be compiled from C. Such a mutant is tried only when it is asked for. */

@@ -1,7 +1,7 @@
 /** Checks named targets in this process: plans a run for each model, and runs them. Start reading the runner here. */
 
 import type { LoadCatalog } from "../model/catalog.ts";
-import { planCheckpoints } from "./checkpoints/checkpoints.ts";
+import { planCheckpoints, withResumedTheorems } from "./checkpoints/checkpoints.ts";
 import type { PlannedRun } from "./plan/plan.ts";
 import { planRuns } from "./plan/plan.ts";
 import type { CheckSettings } from "./plan/settings.ts";
@@ -34,7 +34,8 @@ export function checkTargets(
   return runJobs(planJobs, settings, listener);
 }
 
-async function localJobs(plans: readonly PlannedRun[], settings: CheckSettings): Promise<Job[]> {
+async function localJobs(asked: readonly PlannedRun[], settings: CheckSettings): Promise<Job[]> {
+  const plans = await withResumedTheorems(asked, settings.resume);
   const all = await planCheckpoints(plans, settings);
   return plans.map((planned, i) => {
     const checkpoints = all[i];

@@ -2,6 +2,7 @@
 
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { gateText, outcomeText } from "../../report/pipeline/ci-text.ts";
+import { generatedText } from "../../report/runs/generated-mutants-text.ts";
 import { matrixText } from "../../report/runs/kill-matrix.ts";
 import { runText } from "../../report/runs/run-text.ts";
 import { painter } from "../../report/text/paint.ts";
@@ -11,6 +12,7 @@ import { planSuite } from "../../runner/suite/plan-suite.ts";
 import { runPart } from "../../runner/suite/run-part.ts";
 import { runSuite } from "../../runner/suite/run-suite.ts";
 import { fromRoot } from "../../runner/suite/source-places.ts";
+import { withStoredTheorems } from "../../runner/suite/stored-theorems.ts";
 import type { SuiteListener } from "../../runner/suite/suite-settings.ts";
 import { FAULT } from "../../verdict/exit-codes.ts";
 import { ciOptions } from "../options/ci-options.ts";
@@ -25,18 +27,20 @@ export async function ci(typed: Typed, loadCatalog: LoadCatalog): Promise<number
   const { options, reporters, suite } = await preparing(async () => {
     const options = await ciOptions(typed);
     const reporters = new Reporters(options.reporters, process.env.GITHUB_STEP_SUMMARY);
-    return { options, reporters, suite: await planSuite(options.file, loadCatalog) };
+    const planned = await planSuite(options.file, loadCatalog);
+    return { options, reporters, suite: await withStoredTheorems(planned, options) };
   });
   const { file, part } = options;
   const paint = painter(hasColor(options.isPlain));
   const say = (text: string): void => {
     if (reporters.isText) print(text);
   };
+  const text = () => ({ width: terminalWidth(), paint, hasCoverage: false });
   const listener: SuiteListener = {
     display: new TerminalProgress(process.stderr, options.isQuiet),
     signal: watchForInterrupts().signal,
-    onRun: (run, failures) =>
-      say(runText(run, { width: terminalWidth(), paint, hasCoverage: false }) + gateText(failures, paint)),
+    onRun: (run, failures) => say(runText(run, text()) + gateText(failures, paint)),
+    onGenerated: (generated) => say(generatedText(generated, text())),
     onMutant: (tried) => say(matrixText(tried, paint)),
   };
   if (part !== undefined) return runPart(suite, part, options, listener);

@@ -13,6 +13,7 @@ import { plural } from "../../report/text/figures.ts";
 import { painter } from "../../report/text/paint.ts";
 import { chosenMutants, planMutantRuns } from "../../runner/plan/planned-mutants.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
 import { carryOut } from "../../runner/run/carry-out.ts";
 import { type Job, schedule } from "../../runner/run/scheduler.ts";
 import { targetOf } from "../../runner/targets/targets.ts";
@@ -25,6 +26,11 @@ import { TerminalProgress } from "../output/terminal-progress.ts";
 
 /** @returns the exit code: 3 if a mutant is not caught as its model says.  @throws UsageError */
 export async function mutants(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  if (typed.has("generate"))
+    return (await import("./generate-mutants.ts")).generateMutants(typed, loadCatalog);
+  const stray = ["bound", "faults", "property"].find((option) => typed.values(option).length > 0);
+  if (stray !== undefined)
+    throw new UsageError(`--${stray} needs --generate: a known mutant has its own settings`);
   const interrupts = watchForInterrupts();
   const options = checkOptions(typed);
   const chosen = chosenMutants(await loadCatalog(), options.targets);

@@ -163,9 +163,19 @@ export const commands = {
     },
   },
   mutants: {
-    about: "show which known defects the checker catches, and at which bounds",
-    operand: targets("a mutant, or a model to run all of its mutants"),
-    options: { ...search, ...output },
+    about:
+      "show which defects a check catches: known ones, or with --generate those that it plants in a target",
+    operand: targets("a mutant, or a model to run all of its mutants; with --generate, as for `check`"),
+    options: {
+      generate: flag("plant one small mistake at a time, and report those that the check passes"),
+      bound: text("NAME=N", "with --generate, set a bound of the target (repeatable)"),
+      faults: text("NAME=N,…", "with --generate, how often each fault can happen (repeatable)"),
+      property: text("NAME", "with --generate, check this property only (repeatable)"),
+      ...search,
+      "max-states": text("N", "stop each search after this many states"),
+      "max-seconds": text("N", "stop each run after this time, in seconds; with --generate, each target"),
+      ...output,
+    },
   },
   show: {
     about: "show a trace file step by step",

@@ -20,6 +20,8 @@ export interface BundleOptions {
   readonly files: Set<string>;
   /** By default, `console.log` and its like become `console.error`, since stdout belongs to the results. */
   readonly keepsConsole?: boolean;
+  /** A file, by its absolute path, and the text to bundle in place of its own. */
+  readonly replaced?: { readonly file: string; readonly text: string } | undefined;
 }
 
 const CHATTER = ["log", "info", "debug", "dir", "table"];
@@ -28,7 +30,7 @@ const CHATTER = ["log", "info", "debug", "dir", "table"];
 export async function bundleModule(
   { build }: typeof import("esbuild"),
   path: string,
-  { outfile, files, keepsConsole }: BundleOptions,
+  { outfile, files, keepsConsole, replaced }: BundleOptions,
 ): Promise<Bundle> {
   const { outputFiles } = await build({
     entryPoints: [resolve(path)],
@@ -47,7 +49,7 @@ export async function bundleModule(
       ? {}
       : Object.fromEntries(CHATTER.map((method) => [`console.${method}`, "console.error"])),
     banner: { js: requireBeside(resolve(path)) },
-    plugins: [engine, installedPackages, noting(files), ownPlaces],
+    plugins: [engine, installedPackages, noting(files), ownPlaces(replacing(replaced)), replacing(replaced)],
   });
   const textOf = (ending: string): string => outputFiles.find(({ path }) => path.endsWith(ending))!.text;
   return { code: textOf(".mjs"), map: JSON.parse(textOf(".mjs.map")) };
@@ -105,8 +107,18 @@ const engine: Plugin = {
   },
 };
 
+const replacing = (replaced: BundleOptions["replaced"]): Plugin => ({
+  name: "replacing",
+  setup(build) {
+    if (replaced === undefined) return;
+    build.onLoad({ filter: /^/, namespace: "file" }, ({ path }) =>
+      path === replaced.file ? { contents: replaced.text, loader: "default" } : undefined,
+    );
+  },
+});
+
 /** Makes `import.meta.url` and its relatives name the original file, so that a module finds the files beside it. */
-const ownPlaces: Plugin = {
+const ownPlaces = (reading: Plugin): Plugin => ({
   name: "own-places",
   setup(build) {
     build.onLoad({ filter: /\.[cm]?[jt]s$/i }, async ({ path }) => {
@@ -122,6 +134,7 @@ const ownPlaces: Plugin = {
         write: false,
         logLevel: "silent",
         sourcemap: "inline",
+        plugins: [reading],
         define: {
           "import.meta.url": JSON.stringify(pathToFileURL(path).href),
           "import.meta.filename": file,
@@ -136,7 +149,7 @@ const ownPlaces: Plugin = {
       );
     });
   },
-};
+});
 
 /** Keeps installed packages out of the bundle, except JSON files, which not every Node can import. */
 const installedPackages: Plugin = {

@@ -16,7 +16,8 @@ export function gateText(failures: readonly GateFailure[], paint: Painter): stri
 
 /** The summary: the numbers of runs, mutants and failed gates, the time, and the exit code. */
 export function outcomeText(outcome: SuiteOutcome, seconds: number, paint: Painter): string {
-  const { runs, mutants, failures, certified, exitCode } = outcome;
+  const { runs, generated = [], failures, certified, exitCode } = outcome;
+  const mutants = [...outcome.mutants, ...generated.flatMap((one) => one.mutants)];
   const general = gateText(
     failures.filter(({ run }) => run === null),
     paint,
@@ -26,5 +27,5 @@ export function outcomeText(outcome: SuiteOutcome, seconds: number, paint: Paint
     failures.length > 0 ? `${plural(failures.length, "gate")} failed` : "no gate failed",
     ...(certified.length > 0 ? [`${plural(certified.length, "certificate")} written`] : []),
   ];
-  return `${summaryText(outcome, runs.length, seconds)}${general}${parts.join(", ")}: exit code ${exitCode}\n`;
+  return `${runs.length > 0 ? summaryText(outcome, runs.length, seconds) : ""}${general}${parts.join(", ")}: exit code ${exitCode}\n`;
 }

@@ -36,6 +36,7 @@ interface Suite {
 /** One document that the schema of Jenkins' JUnit reader accepts. */
 export function junitXml({ outcome, startedAt }: PipelineReport): string {
   const { runs, mutants, failures } = outcome;
+  const ofMutants = mutants.flatMap(unexpectedResults);
   const suites = [
     ...runs.map((run, i) =>
       suiteOfRun(
@@ -44,7 +45,7 @@ export function junitXml({ outcome, startedAt }: PipelineReport): string {
       ),
     ),
     ...(mutants.length > 0 ? [suiteOfMutants(mutants)] : []),
-    ...suiteOfGates(failures.filter(({ run, gate }) => run === null && gate !== "mutants")),
+    ...suiteOfGates(failures.filter(({ run, message }) => run === null && !ofMutants.includes(message))),
   ];
   const all = suites.flatMap(({ cases }) => cases);
   const nameOf = naming();

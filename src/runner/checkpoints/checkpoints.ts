@@ -23,6 +23,7 @@ import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckpointSettings } from "../plan/settings.ts";
 import { remark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
+import { modelDigest } from "../targets/model-digest.ts";
 import { identityOf, layoutDigest, refuseOther } from "./identity.ts";
 import { inputsWarning } from "./model-inputs.ts";
 
@@ -171,6 +172,30 @@ function unwritten(path: string, error: unknown): string {
   return `no checkpoint could be written to ${path}: ${(error as Error).message}`;
 }
 
+/** The runs that checkpoints are of: a release may have begun one with a theorem as it was stated then.  @throws UsageError */
+export function withResumedTheorems(
+  plans: readonly PlannedRun[],
+  resume: string | undefined,
+): Promise<PlannedRun[]> {
+  const resumed = async (plan: PlannedRun): Promise<PlannedRun> => {
+    const released = resume === undefined ? undefined : oldFormatsOf(plan).asReleased();
+    if (released === undefined) return plan;
+    const path = placeToRead(resume!, `${stemOfPlan(released)}.checkpoint`, plans.length);
+    if (!existsSync(path)) return plan;
+    const { code, bounds } = new CheckpointReader(path).identity;
+    const isCurrent = code === (await modelDigest(plan.origin, plan.instance));
+    if (isCurrent || bounds.times !== released.instance.bounds.times) return plan;
+    remark(
+      printable(`${path}: an earlier version began this search, so it goes on with times=${bounds.times}`),
+    );
+    return released;
+  };
+  return Promise.all(plans.map(resumed));
+}
+
+const stemOfPlan = ({ target, instance }: PlannedRun): string =>
+  stemOf({ target, bounds: instance.bounds, faults: instance.budgets });
+
 /** @returns the checkpoints of each run, in the order of the plans.  @throws UsageError */
 export async function planCheckpoints(
   plans: readonly PlannedRun[],
@@ -182,9 +207,8 @@ export async function planCheckpoints(
   const names = new UniqueNames();
   const found: RunCheckpoints[] = [];
   for (const plan of plans) {
-    const { target, instance } = plan;
-    const { bounds, budgets: faults } = instance;
-    const name = names.next(stemOf({ target, bounds, faults }), ".checkpoint");
+    const { target } = plan;
+    const name = names.next(stemOfPlan(plan), ".checkpoint");
     const to = checkpoint === undefined ? undefined : placeToWrite(checkpoint, name, plans.length);
     const from = resume === undefined ? undefined : placeToRead(resume, name, plans.length);
     const identity = await identityOf(plan);

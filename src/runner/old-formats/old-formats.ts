@@ -14,6 +14,7 @@ import { type Recognized, recognizeFormat4 } from "./checkpoint-4.ts";
 import { formerPlan } from "./former-model.ts";
 import { OLD_VERSION, oldDigest } from "./old-digests.ts";
 import { releasedPlan } from "./release-1-plan.ts";
+import { planWithReleasedTimes } from "./released-times.ts";
 
 export interface OldFormats {
   /** Compares a checkpoint with the run that wants to resume it, whose identity is `now`. */
@@ -26,6 +27,8 @@ export interface OldFormats {
   partKey(): Promise<{ readonly version: string; readonly digest: string }>;
   /** The run as an earlier version searched it, if that search had other steps or states. */
   earlierPlan(): PlannedRun | undefined;
+  /** The run with its theorem as the releases stated it, if that is a bundled one that has lost its `times` since. */
+  asReleased(): PlannedRun | undefined;
 }
 
 export interface OpenedCheckpoint extends Recognized {
@@ -44,5 +47,6 @@ export function oldFormatsOf(plan: PlannedRun): OldFormats {
     changeSince: (certificate) => changeSinceCertificate(plan, certificate),
     partKey: async () => ({ version: OLD_VERSION, digest: await oldDigest(plan) }),
     earlierPlan: () => releasedPlan(plan) ?? formerPlan(plan),
+    asReleased: () => planWithReleasedTimes(plan),
   };
 }

@@ -24,3 +24,6 @@ export const INFERENCE_SEED = 1;
 
 /** How many states are searched for a violation before inference ends without a proof. */
 export const LAST_SEARCH_STATES = 3_000_000;
+
+/** How long one step of a generated mutant may take. Mutants loop for ever far more often than models do. */
+export const MUTANT_STEP_SECONDS = 5;

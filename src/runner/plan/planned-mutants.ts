@@ -36,7 +36,7 @@ export function chosenMutants(catalog: readonly CatalogEntry[], names: readonly 
       didYouMean(name, known) ??
       (extname(name) === ""
         ? "`muchado list` shows the names"
-        : 'those that come with Muchado are tried; a mutant of your own is a model with `expected: "violated"`, for `check` and `ci`');
+        : "add --generate to plant mistakes in a file");
     throw new UsageError(
       `no mutant and no model with mutants is called ${JSON.stringify(name)}; ${suggestion}`,
     );

@@ -13,13 +13,16 @@ export async function finishInSlices<T>(
   spentSeconds: () => number,
 ): Promise<T> {
   for (;;) {
-    const { done, value } = unlessOverdue(limits, spentSeconds(), () => {
-      const end = realNow() + SLICE_MILLISECONDS;
-      let next = work.next();
-      while (!next.done && realNow() < end) next = work.next();
-      return next;
-    });
+    const { done, value } = unlessOverdue(limits, spentSeconds(), () => nextSlice(work));
     if (done) return value;
     await nextTurn();
   }
+}
+
+/** Does the work for one slice of time, or to its end. */
+export function nextSlice<T>(work: Interruptible<T>): ReturnType<Interruptible<T>["next"]> {
+  const end = realNow() + SLICE_MILLISECONDS;
+  let next = work.next();
+  while (!next.done && realNow() < end) next = work.next();
+  return next;
 }

@@ -15,6 +15,7 @@ import { witnessesOf } from "../../model/property.ts";
 import { nearest } from "../../model/stack.ts";
 import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { type PlannedLog, planConfiguredLogs } from "../logs/planned-logs.ts";
+import { type Generation, planGeneration } from "../mutants/plan-generation.ts";
 import { PROOF_STATES, SWEEP_SECONDS } from "../plan/defaults.ts";
 import { type PlannedRun, planRun, type RunOptions } from "../plan/plan.ts";
 import { chosenMutants, type PlannedMutant, planMutantRuns } from "../plan/planned-mutants.ts";
@@ -49,6 +50,8 @@ export interface Suite {
   readonly mutants: readonly SuiteMutant[];
   /** They are read on the main thread, after all runs. */
   readonly logs: readonly PlannedLog[];
+  /** The targets whose mutants are generated, last of all. */
+  readonly generations: readonly Generation[];
 }
 
 /** All searches of a suite in their order, those of mutants last. */
@@ -80,15 +83,24 @@ export async function planSuite(file: ConfigFile, loadCatalog: LoadCatalog): Pro
   const logs = await planEach("logs", config.logs, (log) =>
     planConfiguredLogs(log, { folder: file.folder, loadCatalog, runBudget }),
   );
-  if ((config.runs ?? config.proofs ?? config.sweeps ?? config.logs) === undefined)
+  const listed =
+    config.mutants === true
+      ? []
+      : config.mutants?.map((one) => (typeof one === "string" ? { target: one } : one));
+  const generations = await planEach("mutants", listed, async (entry: ConfiguredMutant) =>
+    entry.generate
+      ? [await planGeneration(entry.target, optionsOf(entry, {}), loadCatalog, file.folder)]
+      : [],
+  );
+  if ((config.runs ?? config.proofs ?? config.sweeps ?? config.logs ?? generations[0]) === undefined)
     runs.push(...(await planPinned(file, loadCatalog)));
   const mutants =
     config.mutants === true
       ? planAll(chosenMutants(await loadCatalog(), []), runBudget)
-      : await planEach("mutants", config.mutants, (mutant) =>
-          planMutant(typeof mutant === "string" ? { target: mutant } : mutant, file, loadCatalog),
+      : await planEach("mutants", listed, async (entry: ConfiguredMutant) =>
+          entry.generate ? [] : planMutant(entry, file, loadCatalog),
         );
-  return { runs, mutants, logs };
+  return { runs, mutants, logs, generations };
 }
 
 /** The runs of a configuration that names none. */

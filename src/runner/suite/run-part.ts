@@ -47,15 +47,18 @@ export async function mergeParts(
   settings: SuiteSettings,
   listener: SuiteListener,
 ): Promise<AsyncIterator<Run>> {
-  const merged = await readParts(settings.parts, await digestsOf(suite), () =>
-    digestsOf(suite, { isOld: true }),
-  );
+  const merged = await partsOf(suite, settings.parts);
   const due = runsIn(suite).filter((_, i) => merged[i] === null);
   const proofs = runWithinBudget(due, budgetOptions(settings, listener));
   async function* inOrder(): AsyncGenerator<Run> {
     for (const run of merged) yield run ?? (await proofs.next()).value!;
   }
   return inOrder();
+}
+
+/** The results that the parts in `folder` have for a suite.  @throws UsageError as `readParts` does */
+export async function partsOf(suite: Suite, folder: string): Promise<(Run | null)[]> {
+  return readParts(folder, await digestsOf(suite), () => digestsOf(suite, { isOld: true }));
 }
 
 /** A digest of each run of a suite, which covers the model, the expected verdict and the settings. Old ones cover the version too. */

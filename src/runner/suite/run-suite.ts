@@ -5,6 +5,7 @@ import type { Certificate } from "../../gate/certificate.ts";
 import { certify } from "../../gate/certificate.ts";
 import type { GateFailure } from "../../gate/gates.ts";
 import { applyGates } from "../../gate/gates.ts";
+import { type GeneratedMutants, generatedCode, objectionsTo } from "../../gate/generated-mutants.ts";
 import type { TriedMutant } from "../../gate/mutants.ts";
 import { unexpectedResults } from "../../gate/mutants.ts";
 import type { SuiteOutcome } from "../../gate/outcome.ts";
@@ -13,14 +14,17 @@ import { instanceAt } from "../../model/instance.ts";
 import type { RunSource } from "../../report/pipeline/pipeline-report.ts";
 import { documenting } from "../../trace/document-trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
-import { INTERRUPTED } from "../../verdict/exit-codes.ts";
+import { gravest, INTERRUPTED } from "../../verdict/exit-codes.ts";
 import type { Run } from "../../verdict/run.ts";
 import { tracesOf } from "../../verdict/run.ts";
 import { runLog } from "../logs/validate-files.ts";
+import { tryGenerated } from "../mutants/try-generated.ts";
 import { oldFormatsOf } from "../old-formats/old-formats.ts";
 import type { PlannedRun } from "../plan/plan.ts";
+import { callSeconds } from "../process/call-limit.ts";
 import { readTool } from "../process/tool.ts";
 import { startClock, withGrace } from "../run/clock.ts";
+import { BudgetTracker } from "./budget.ts";
 import type { Recalled } from "./certificate-gate.ts";
 import { recall, settle } from "./certificate-gate.ts";
 import { canBeSealed, sealed } from "./certified-runs.ts";
@@ -83,6 +87,7 @@ export async function runSuite(
     );
     listener.onMutant(tried);
   }
+  const generated = await generateMutants(suite, settings, listener, clock.signal);
   clock.stop();
 
   const known = gated.flatMap(({ certificate }) => certificate ?? []);
@@ -90,10 +95,43 @@ export async function runSuite(
   failures.push(...orphans.map((message): GateFailure => ({ gate: "certificate", run: null, message })));
   const parts = { runs: gated.map(({ run }) => run), mutants, failures };
   const isInterrupted = runsOf(parts).some(({ limit }) => limit === "interrupted");
-  const exitCode = isInterrupted ? INTERRUPTED : outcomeCode(parts);
+  const ofGenerated = generatedCode(generated);
+  const exitCode =
+    isInterrupted || ofGenerated === INTERRUPTED ? INTERRUPTED : gravest([outcomeCode(parts), ofGenerated]);
+  failures.push(
+    ...generated
+      .flatMap(objectionsTo)
+      .map((message): GateFailure => ({ gate: "mutants", run: null, message })),
+  );
   const certified = gated.flatMap(({ written }) => written ?? []);
   const outcome = { tool: readTool(), verdict: outcomeVerdict(parts), exitCode, ...parts, certified };
-  return { outcome, sources };
+  return { outcome: generated.length > 0 ? { ...outcome, generated } : outcome, sources };
+}
+
+/** A budget of states is for the suite's own searches. Those of mutants have their own limits. */
+async function generateMutants(
+  { generations }: Suite,
+  { file: { config }, workers }: SuiteSettings,
+  { signal, display, onGenerated }: SuiteListener,
+  timeUp: AbortSignal,
+): Promise<GeneratedMutants[]> {
+  const all: GeneratedMutants[] = [];
+  for (const generation of generations) {
+    const limits = {
+      ...new BudgetTracker(config.budget ?? {}).limits(config.runBudget ?? {}),
+      maxStates: undefined,
+    };
+    const own = {
+      workers,
+      limits,
+      stepSeconds: callSeconds(),
+      display,
+      signal: AbortSignal.any([signal, timeUp]),
+    };
+    all.push(await tryGenerated(generation, own));
+    onGenerated(all.at(-1)!);
+  }
+  return all;
 }
 
 /** A run that has been through its gates. */
@@ -125,16 +163,19 @@ async function gateSearch(
     return { run, failures: [...failures, ...more], certificate, written };
   };
   const gated = gate(searched.run);
-  // Pinned figures may be those of a version that searched more steps. Then they must hold for its search.
-  const earlier =
-    !isCertifying && hasOtherFigures(gated, settings) ? oldFormatsOf(plan).earlierPlan() : undefined;
-  if (earlier === undefined) return gated;
-  const { value } = await runWithinBudget(
-    [{ plan: earlier, budget }],
-    budgetOptions(settings, listener),
-  ).next();
-  const again = gate(value as Run);
-  return again.failures.length === 0 ? again : gated;
+  if (isCertifying || !hasOtherFigures(gated, settings)) return gated;
+  // Pinned figures may be those of a version that searched other steps. Then they must hold for its search.
+  const restated = oldFormatsOf(plan).asReleased();
+  for (const earlier of [restated, oldFormatsOf(restated ?? plan).earlierPlan()]) {
+    if (earlier === undefined) continue;
+    const { value } = await runWithinBudget(
+      [{ plan: earlier, budget }],
+      budgetOptions(settings, listener),
+    ).next();
+    const again = gate(value as Run);
+    if (again.failures.length === 0) return again;
+  }
+  return gated;
 }
 
 /** Whether a run misses its pinned counts, or differs from a certificate of the same model. */

@@ -1,6 +1,7 @@
 /** The settings of a suite's run, and how a caller follows it. */
 
 import type { GateFailure } from "../../gate/gates.ts";
+import type { GeneratedMutants } from "../../gate/generated-mutants.ts";
 import type { TriedMutant } from "../../gate/mutants.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
@@ -29,6 +30,7 @@ export interface SuiteListener {
   /** Hears of each run, with the gates that it fails. */
   onRun(run: Run, failures: readonly GateFailure[]): void;
   onMutant(tried: TriedMutant): void;
+  onGenerated(generated: GeneratedMutants): void;
 }
 
 /** The options for the searches of a suite. */

@@ -5,7 +5,7 @@
 
 import { readFileSync } from "node:fs";
 import { tsPlugin } from "@sveltejs/acorn-typescript";
-import { Parser } from "acorn";
+import { type AnyNode, Parser } from "acorn";
 import type { ModuleCode } from "./module-code.ts";
 
 /** The files in the order in which their imports name them. An import names a file by its place in that order. */
@@ -30,12 +30,13 @@ const TypeScriptParser = Parser.extend(tsPlugin());
 
 function canonicalFile(file: string, nameImport: NameImport): string {
   const bytes = readFileSync(file);
-  const tree = parse(file, bytes.toString());
+  const tree = parseScript(file, bytes.toString());
+  // A file without a tree counts byte by byte.
   return JSON.stringify(tree === undefined ? bytes.toString("base64") : canonical(tree, nameImport));
 }
 
-/** `undefined` for data, and for syntax that only the bundler knows. Such a file counts byte by byte. */
-function parse(file: string, text: string): object | undefined {
+/** The syntax tree of a script; `undefined` for other files, and for syntax that only the bundler knows. */
+export function parseScript(file: string, text: string): AnyNode | undefined {
   if (!/\.([cm]?[jt]s|json)$/.test(file)) return undefined;
   try {
     const parser = /ts$/.test(file) ? TypeScriptParser : Parser;

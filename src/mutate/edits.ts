@@ -1,0 +1,65 @@
+/** The mistakes that programs and scripts have in common. */
+
+import type { Edit, Stretch } from "./mutation.ts";
+
+/** For each comparison, the one that differs at equal operands, and its negation. */
+const TURNED = new Map([
+  ["<", ["<=", ">="]],
+  ["<=", ["<", ">"]],
+  [">", [">=", "<="]],
+  [">=", [">", "<"]],
+  ["==", ["!="]],
+  ["!=", ["=="]],
+  ["===", ["!=="]],
+  ["!==", ["==="]],
+]);
+
+/** An empty block stands wherever a statement may. */
+export const dropStatement = ({ start, end }: Stretch): Edit => ({
+  kind: "statement dropped",
+  start,
+  end,
+  replacement: "{}",
+});
+
+export const fixCondition = ({ start, end }: Stretch, value: boolean): Edit => ({
+  kind: "guard dropped",
+  start,
+  end,
+  replacement: String(value),
+});
+
+interface Branching {
+  readonly condition: Stretch;
+  /** Whether the branch ends by leaving its loop or function, so that the condition guards what follows. */
+  readonly leaves: boolean;
+  readonly hasElse: boolean;
+}
+
+/** Lets the code that a condition guards run always. */
+export function dropGuard({ condition, leaves, hasElse }: Branching): Edit[] {
+  return (hasElse ? [true, false] : [!leaves]).map((value) => fixCondition(condition, value));
+}
+
+/** The other comparisons in place of `operator`, which stands between the two operands in `text`. None for any other operator. */
+export function turnComparison(text: string, operator: string, left: Stretch, right: Stretch): Edit[] {
+  const between = text
+    .slice(left.end, right.start)
+    .replaceAll(COMMENT, (comment) => " ".repeat(comment.length));
+  const start = left.end + between.indexOf(operator);
+  return (TURNED.get(operator) ?? []).map((replacement) => ({
+    kind: "comparison turned",
+    start,
+    end: start + operator.length,
+    replacement,
+  }));
+}
+
+const COMMENT = /\/\*[\s\S]*?\*\/|\/\/.*/g;
+
+/** One more, and one less unless that is negative. */
+export function shiftNumber({ start, end }: Stretch, value: number): Edit[] {
+  return [value - 1, value + 1]
+    .filter((other) => other >= 0)
+    .map((other) => ({ kind: "number off by one", start, end, replacement: String(other) }));
+}

@@ -1,0 +1,52 @@
+/** Lists the settings that are one step beyond those of a run. */
+
+import type { Raised } from "../../gate/generated-mutants.ts";
+import { isBound } from "../../language/types/check-theorem.ts";
+import type { Assignments } from "../../model/assignments.ts";
+import { instantiate } from "../../model/instance.ts";
+import type { Run } from "../../verdict/run.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { isTheorem } from "../targets/model-digest.ts";
+
+export interface LargerBounds {
+  readonly bounds: Assignments;
+  readonly faults: Assignments;
+  readonly raised: Raised;
+}
+
+/** Each bound, fault budget and given constant plus one, if the model allows that. A bound that ran out comes first, and is also doubled. */
+export function largerBounds(plan: PlannedRun, { usedUp = [] }: Run): LargerBounds[] {
+  const { model, bounds, budgets: faults } = plan.instance;
+  const plusOne = (values: Assignments, isFault: boolean): Raised[] =>
+    Object.entries(values).map(([name, from]) => ({ name, isFault, from, to: from + 1 }));
+  const ofBounds = plusOne({ ...constantsOf(plan), ...bounds }, false);
+  const spent = ofBounds.filter(({ name }) => usedUp.includes(name));
+  const doubled = spent.flatMap((one) => (one.from > 1 ? { ...one, to: 2 * one.from } : []));
+  return [...new Set([...spent, ...plusOne(faults, true), ...ofBounds, ...doubled])].flatMap((raised) => {
+    const change = { [raised.name]: raised.to };
+    const larger = raised.isFault
+      ? { bounds, faults: { ...faults, ...change } }
+      : { bounds: { ...bounds, ...change }, faults };
+    try {
+      instantiate(model, larger.bounds, larger.faults);
+      return { ...larger, raised };
+    } catch {
+      // The model refuses these bounds.
+      return [];
+    }
+  });
+}
+
+/** The constants that a theorem gives as numbers. */
+function constantsOf({ reference: { argument } }: PlannedRun): Assignments {
+  if (!isTheorem(argument)) return {};
+  const given = argument.program.declarations.flatMap((one) =>
+    one.kind === "theorem" && one.name.text === argument.name ? one.given : [],
+  );
+  const constants = given.flatMap((item) =>
+    item.kind === "setting" && item.value.kind === "integer" && !isBound(item.name.text)
+      ? [[item.name.text, item.value.value] as const]
+      : [],
+  );
+  return Object.fromEntries(constants);
+}

@@ -1,0 +1,94 @@
+/** Checks one mutant on the calling thread, and builds no counterexample. */
+
+import { exploring } from "../../explore/explore.ts";
+import type { Interruptible } from "../../explore/paths/interruptible.ts";
+import { TimedOut, withinTime } from "../../explore/steps/within-time.ts";
+import type { Assignments } from "../../model/assignments.ts";
+import { guarded } from "../../model/audit/audit.ts";
+import { instantiate } from "../../model/instance.ts";
+import { loadModel, type ModelReference } from "../../model/load.ts";
+import type { Model } from "../../model/model.ts";
+import { isProgram } from "../../model/packed-steps.ts";
+import { judging } from "../../verdict/judge.ts";
+import { allowedReducers } from "../plan/reductions.ts";
+import { nextSlice } from "../run/in-slices.ts";
+import { isTheorem } from "../targets/model-digest.ts";
+
+/** One search of a model. */
+export interface TrialSearch {
+  readonly reference: ModelReference;
+  readonly bounds: Assignments;
+  readonly faults: Assignments;
+  readonly properties: readonly string[];
+  readonly maxStates: number;
+  /** Set beyond the target's bounds. There only a violation counts, and only if this model has none. */
+  readonly original?: ModelReference;
+}
+
+export interface TrialLimits {
+  readonly maxBytes: number;
+  /** How long a script may take for one step. */
+  readonly stepSeconds: number;
+}
+
+/** The first of a mutant's searches that fails, by its index; or whether all were complete. */
+export type TrialResult = { readonly search: number; readonly by: string } | { readonly isComplete: boolean };
+
+type Outcome =
+  | { readonly kind: "passed" | "stopped" }
+  | { readonly kind: "violated" | "failed"; readonly by: string };
+
+export async function tryMutant(searches: readonly TrialSearch[], limits: TrialLimits): Promise<TrialResult> {
+  let isComplete = true;
+  for (const [i, search] of searches.entries()) {
+    const { original } = search;
+    const outcome = await outcomeOf(search, limits);
+    isComplete &&= outcome.kind === "passed";
+    if (!("by" in outcome)) continue;
+    if (original === undefined) return { search: i, by: outcome.by };
+    if (
+      outcome.kind === "violated" &&
+      !("by" in (await outcomeOf({ ...search, reference: original }, limits)))
+    )
+      return { search: i, by: outcome.by };
+  }
+  return { isComplete };
+}
+
+async function outcomeOf(search: TrialSearch, { maxBytes, stepSeconds }: TrialLimits): Promise<Outcome> {
+  // The evaluator of programs limits its own steps.
+  const milliseconds = isTheorem(search.reference.argument) ? Infinity : 1000 * stepSeconds;
+  try {
+    const work = searching(await loadModel(search.reference), search, maxBytes);
+    for (;;) {
+      const { done, value } = guarded(() => withinTime(milliseconds, () => nextSlice(work)));
+      if (done) return value;
+    }
+  } catch (error) {
+    return { kind: "failed", by: error instanceof TimedOut ? "endless" : "error" };
+  }
+}
+
+function* searching(model: Model, search: TrialSearch, maxBytes: number): Interruptible<Outcome> {
+  const { bounds, faults, properties, maxStates } = search;
+  const instance = instantiate(model, bounds, faults);
+  // The compiler shows that a program's clients are interchangeable. In a script, a mutation may break the symmetry.
+  const reducers = allowedReducers(instance, properties, isProgram(instance) ? ["symmetry"] : []);
+  const exploration = yield* exploring(instance, { properties, maxStates, maxBytes, ...reducers });
+  const [violation] = exploration.violations;
+  if (violation !== undefined) return { kind: "violated", by: violation.property };
+  if (exploration.ending === "fault") return { kind: "failed", by: "error" };
+  if (exploration.ending !== "complete") return { kind: "stopped" };
+  const run = yield* judging(instance, exploration, {
+    target: "",
+    repeat: "",
+    workers: 1,
+    seconds: 0,
+    properties,
+  });
+  const violated = run.properties.find(({ verdict }) => verdict === "violated");
+  if (violated !== undefined) return { kind: "violated", by: violated.name };
+  if (run.failure !== null) return { kind: "failed", by: "error" };
+  if (run.vacuous.length > 0) return { kind: "failed", by: "vacuous" };
+  return { kind: run.verdict === "holds" ? "passed" : "stopped" };
+}
