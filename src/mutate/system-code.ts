@@ -61,8 +61,14 @@ export function systemCode(modules: readonly AnyNode[], steps: readonly string[]
 
   const allowed = new Set(candidates);
   const reached = new Set(candidates.filter(isRoot));
-  for (const node of reached)
-    for (const next of [...childrenOf(node), ...namedBy(node)]) if (allowed.has(next)) reached.add(next);
+  for (const node of reached) {
+    const named = namedBy(node);
+    // `rules.grants` needs one method, and not the others of its object.
+    const isOneMethod =
+      node.type === "MemberExpression" && node.object.type === "Identifier" && named.length > 0;
+    for (const next of isOneMethod ? named : [...childrenOf(node), ...named])
+      if (allowed.has(next)) reached.add(next);
+  }
   return reached;
 }
 

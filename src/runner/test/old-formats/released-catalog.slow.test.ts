@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { loadCatalog } from "../../../../models/catalog.ts";
 import { muchado } from "../../../cli/test/fixtures/command.ts";
 import { isFirstDigest } from "../../old-formats/old-digests.ts";
+import { withReleasedTimes } from "../../old-formats/released-times.ts";
 
 const cwd = fileURLToPath(new URL("../../../../../results/released/catalog/", import.meta.url));
 
@@ -45,7 +46,7 @@ test("every model of the release is known by the digest that it had, except the 
   const unknown: string[] = [];
   for (const [name, digest] of Object.entries(digests)) {
     const { reference } = catalog.find(({ model }) => model.name === name)!;
-    if (!(await isFirstDigest(reference, digest))) unknown.push(name);
+    if (!(await isFirstDigest(withReleasedTimes(reference), digest))) unknown.push(name);
     expect(await isFirstDigest(reference, "0".repeat(64))).toBe(false);
   }
   expect(unknown).toEqual(["KV_preempted"]);

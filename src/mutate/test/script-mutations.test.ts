@@ -1,0 +1,60 @@
+import { expect, test } from "vitest";
+import { parseScript } from "../../runner/targets/canonical-source.ts";
+import { showMutation } from "../mutation.ts";
+import { scriptMutations } from "../script-mutations.ts";
+
+function shownOf(files: { readonly [file: string]: string }, steps = ["go"]) {
+  const scripts = Object.entries(files).map(([file, text]) => ({
+    source: { file, text },
+    tree: parseScript(file, text)!,
+  }));
+  return scriptMutations(scripts, steps).map(showMutation);
+}
+
+test.each([
+  ["s.x++;", [""]],
+  ["if (s.a) s.x++;", ["if (true) s.x++;", "if (s.a) {}"]],
+  ["if (s.a || s.b) return false;", ["if (false || s.b) return false;", "if (s.a || false) return false;"]],
+  ["return s.x < 0;", ["return s.x <= 0;", "return s.x >= 0;", "return s.x < 1;"]],
+  ["return s.votes >= q;", ["return s.votes > q;", "return s.votes < q;", "return s.votes >= q - 1;"]],
+  ['if (s.x > 3) throw new Error("too large");', []],
+  ["return s.x as 1 | 2;", []],
+])("the mistakes in `%s`", (line, mistakes) => {
+  const shown = shownOf({ "m.ts": `const actions = { go: action({}, (s) => {\r\n${line}\r\n}) };` });
+  expect(shown.map(({ after }) => after)).toEqual(mistakes);
+  for (const one of shown) expect(one).toMatchObject({ line: 2, before: line });
+});
+
+test("only code that steps depend on is changed", () => {
+  const rules = `
+    export const majorityOf = (n: number) => (n >> 1) + n; // changed
+    export const rules = {
+      grants(s) { s.x++; }, // changed
+      shows(s) { s.x++; },
+    };`;
+  const model = `
+    import { majorityOf as half, rules } from "./rules.ts";
+    const view = (s) => s.x + 1;
+    export default model({
+      bounds: { nodes: { default: 3, min: 1, max: 5 } },
+      system({ nodes }) {
+        const term = range(0, 3);
+        const quorum = half(nodes) + 1; // changed
+        const quorums = subset(node(nodes), { atLeast: quorum }); // changed
+        const step = (s) => { s.x++; }; // changed
+        return system({ x: range(0, 9) }, (words) => ({
+          actions: {
+            go: words.action({ term, quorums }, (s) => (rules.grants(s), step(s))),
+            ...(nodes > 7 && { absent: action({}, (s) => { s.x++; }) }),
+          },
+          faults: { crash: fault({}, (s) => { s.x--; }, // changed
+            { budget: 2 }) },
+          properties: { small: always((s) => s.x < 5 && rules.shows(s)), view: refines(spec, view) },
+        }));
+      },
+    });`;
+  const files = { "rules.ts": rules, "model.ts": model };
+  const changed = new Set(shownOf(files, ["go", "crash"]).map(({ before }) => before));
+  const marked = `${rules}${model}`.split("\n").filter((line) => line.endsWith("// changed"));
+  expect([...changed]).toEqual(marked.map((line) => line.trim()));
+});
