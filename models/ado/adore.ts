@@ -132,7 +132,7 @@ function adoreSystem(
           support(s, at, { round, index });
         }),
       },
-      properties: { "refines-ado": refines(refinesAdo({ leastPush: 1 }), view) },
+      properties: { "refines-ado": refines(refinesAdo({ leastPush: 1, isAbstract: true }), view) },
       extraProperties: consequences(refines, view),
     };
   });

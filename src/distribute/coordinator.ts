@@ -132,6 +132,7 @@ function uniteOutcomes(
     events: addEvents(all.map(({ events }) => events)),
     ends: addEvents(all.map(({ ends }) => ends)),
     told: addEvents(all.map(({ told }) => told)),
+    hasCompared: all.some(({ hasCompared }) => hasCompared),
     violations: least("violations"),
     witnesses: least("witnesses"),
     fault,

@@ -79,6 +79,8 @@ export interface Exploration {
   readonly ends: { readonly [property: string]: number };
   /** How many steps reported each detail. The empty detail marks steps that were not counted. */
   readonly told: { readonly [what: string]: number };
+  /** Whether a checked property has compared a node's log or a client's answer with the view of a refinement. */
+  readonly hasCompared: boolean;
   readonly fault: Fault | undefined;
   /** The states seen, for rebuilding traces. */
   readonly memory: Memory;

@@ -146,6 +146,12 @@ export interface Refines<D, A> {
 }
 
 /**
+ * Set by code that compares a node's log or a client's answer with a view. Nothing else ties a view to the data of its
+ * model, so the search notes whether any of its properties has set it.
+ */
+export const viewComparison = { hasHappened: false };
+
+/**
  * The view of a state as its specification gets it: plain data, in which sets and lists of the state are arrays.
  * @throws TypeError naming the part of the view that is no JSON value
  */

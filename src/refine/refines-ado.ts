@@ -19,7 +19,7 @@ import {
   showRound,
 } from "../ado/ado-r.ts";
 import { drawTree } from "../ado/tree.ts";
-import type { Explanation, Specification } from "../model/property.ts";
+import { type Explanation, type Specification, viewComparison } from "../model/property.ts";
 import { ONE_OBJECT, requireNoMore, requireSpelling } from "../schema/arguments.ts";
 import { requireArity } from "../schema/drafts/callbacks.ts";
 import { firstDefined } from "../schema/plain/first-defined.ts";
@@ -34,6 +34,8 @@ export interface RefinesAdoOptions extends AdoROptions {
   readonly events?: readonly string[];
   /** See {@link Specification.outcomes}. */
   readonly outcomes?: { readonly [action: string]: string };
+  /** Whether the model has neither logs nor clients, so that a run need not warn that none was compared with the view. */
+  readonly isAbstract?: boolean;
 }
 
 /**
@@ -44,7 +46,7 @@ export interface RefinesAdoOptions extends AdoROptions {
  */
 export function adoSpecification(options: RefinesAdoOptions = {}, ...more: []): Specification<AdoView> {
   requireNoMore("adoSpecification(options)", more, ONE_OBJECT);
-  requireSpelling("adoSpecification", options, ["leastPush", "result", "events", "outcomes"]);
+  requireSpelling("adoSpecification", options, ["leastPush", "result", "events", "outcomes", "isAbstract"]);
   requireArity(options.result, 1, "result", "the methods", "result");
   const leastPush: unknown = options.leastPush ?? 0;
   if (Object(leastPush) === leastPush || Number.isNaN(Number(leastPush)))
@@ -120,6 +122,7 @@ function explain(before: AdoR, after: AdoR, options: AdoROptions): Explanation {
 }
 
 function wrongAnswer(rounds: AdoR, { at, result }: Answered, options: RefinesAdoOptions): string | undefined {
+  viewComparison.hasHappened = true;
   const isOnBranch = branchPositions(rounds, best(rounds)).some(
     (position) => comparePositions(position, at) === 0,
   );
@@ -148,6 +151,7 @@ export function matchesBranch(
   { where, at, content }: HeldLog,
   replay: (methods: readonly Method[]) => unknown,
 ): true | string {
+  viewComparison.hasHappened = true;
   if (!exists(rounds, at)) return `${where} holds position ${showPosition(at)}, which is not in the tree`;
   const expected = replay(branch(rounds, at));
   if (isSameData(content, expected)) return true;

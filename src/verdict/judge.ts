@@ -7,6 +7,7 @@ import { foreignAccountsIn } from "../model/foreign-code.ts";
 import { type Instance, propertiesNamed, systemOf } from "../model/instance.ts";
 import type { Account } from "../model/model.ts";
 import { witnessesOf } from "../model/property.ts";
+import { uncomparedViews } from "../refine/uncompared-views.ts";
 import { blankRun, type Circumstances, withShortfalls } from "./blank-run.ts";
 import { buildTraces } from "./build-traces.ts";
 import { checkLiveness } from "./check-liveness.ts";
@@ -54,8 +55,15 @@ export function verdictOn(
   const assumptions = assumptionsOf(instance, exploration, results, remarks);
   const growing = verdict === "inconclusive" ? growingFields(instance, memory) : [];
   const isCut = !isComplete && ending !== "violation" && ending !== "fault";
+  const blank = blankRun(instance, circumstances);
+  const isUncompared = verdict === "holds" && !exploration.hasCompared;
+  const warnings = [
+    ...(blank.warnings ?? []),
+    ...(isUncompared ? uncomparedViews(instance, circumstances.properties) : []),
+  ];
   const run: Run = {
-    ...blankRun(instance, circumstances),
+    ...blank,
+    ...(warnings.length > 0 && { warnings }),
     ...describeReductions(instance, exploration),
     ...(assumptions.length > 0 && failure === null && { assumptions }),
     verdict,

@@ -15,7 +15,7 @@ import { BLOCK, bytesUsed, Control, currentLevel, type Memory } from "../kernel/
 import { Representatives } from "../kernel/representatives.ts";
 import { WordsInFile } from "../kernel/state-file.ts";
 import { countTuples, growPlaces, refillTuples, wordsOfTuples } from "../kernel/tuples.ts";
-import { endsOf, type Finding, toldAs } from "../properties/finding.ts";
+import { COMPARED, endsOf, type Finding, toldAs } from "../properties/finding.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import type { SearchReport } from "../search/report.ts";
 
@@ -101,7 +101,8 @@ export function takeSnapshot(
     levelEnd: control[Control.levelEnd]!,
     unsettled: settled.unsettled,
     fired: settled.fired,
-    events: settled.events,
+    // The states that unsettled blocks have added are not checked again, so their comparisons count now.
+    events: { ...settled.events, [COMPARED]: findings.events[COMPARED] ?? 0 },
     violations: findings.violations.map(saved),
     witnesses: findings.witnesses.map(saved),
     tuples: memory.tuples.map(countTuples),
@@ -193,13 +194,14 @@ export function restore(
   representatives?.replaceStates(memory, statesOf(memory, header.blocks), roomMaker(memory, maxBytes));
   if (!(disk || indexStates(memory, maxBytes))) throw new NoRoom(bytesUsed(memory));
   const { fired, unsettled } = header;
-  // Older snapshots count neither terminal states nor what steps told, so assume that there were some.
+  // Older snapshots count no terminal states, told details or comparisons, so assume that there were some.
   const ends = instance.properties.flatMap(([name, { kind }]) =>
     kind === "atEnd" ? [[endsOf(name), 1]] : [],
   );
   const events = {
     ...Object.fromEntries(ends),
     ...(instance.account && { [toldAs("")]: 1 }),
+    [COMPARED]: 1,
     ...header.events,
   };
   const current = (finding: Finding): Finding => representatives?.of(finding) ?? finding;

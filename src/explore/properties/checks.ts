@@ -3,7 +3,7 @@
  * witnesses.
  */
 
-import type { Instance } from "../../model/instance.ts";
+import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import {
   type Always,
   type AtEnd,
@@ -14,13 +14,23 @@ import {
   type RunProperty,
   type Sometimes,
   type Step,
+  viewComparison,
 } from "../../model/property.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import type { Activity } from "../steps/activity.ts";
 import { PairMemo, StateMemo } from "../steps/memo.ts";
 import { type Ask, type PropertyCall, PropertyCalls } from "../steps/property-calls.ts";
 import { type View, viewsOf } from "../steps/view.ts";
-import { endsOf, type Finding, type Findings, type Found, keep, type Seen, toldAs } from "./finding.ts";
+import {
+  COMPARED,
+  endsOf,
+  type Finding,
+  type Findings,
+  type Found,
+  keep,
+  type Seen,
+  toldAs,
+} from "./finding.ts";
 import type { EdgeCheck, StateCheck } from "./property-check.ts";
 import { Refinement } from "./refinement.ts";
 
@@ -56,9 +66,13 @@ export class Checks {
     this.#masks = masks;
     this.#propertyCalls = new PropertyCalls(activity);
     if (instance.account !== undefined) this.#tally(toldAs(""));
+    const compared = this.#tally(COMPARED);
+    const hasView = propertiesNamed(instance, names).some(([, { kind }]) => kind === "refines");
     for (const [index, [name, property]] of instance.properties.entries()) {
       if (!names.includes(name)) continue;
-      const ask = this.#propertyCalls.to(name, index);
+      const call = this.#propertyCalls.to(name, index);
+      // A witness cannot be violated, so what it compares is not checked.
+      const ask = hasView && property.kind !== "sometimes" ? notingComparisons(call, compared) : call;
       this.#add(
         instance,
         name,
@@ -198,6 +212,16 @@ export class Checks {
         property satisfies never;
     }
   }
+}
+
+/** Sets `compared` to 1 when a call of a property compares a log or an answer with a view. */
+function notingComparisons(ask: Ask, compared: Tally): Ask {
+  return (answer, before, after) => {
+    viewComparison.hasHappened = false;
+    const given = ask(answer, before, after);
+    if (viewComparison.hasHappened) compared.times = 1;
+    return given;
+  };
 }
 
 /** Reports the views after each call of a property, even one that throws. */

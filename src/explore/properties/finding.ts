@@ -33,6 +33,9 @@ export const endsOf = (property: string): string => eventName(property, "");
  */
 export const toldAs = (what: string): string => eventName("", what);
 
+/** The key that is above 0 once a property has compared a log or an answer with a view. Unlike an event, it has no slash. */
+export const COMPARED = "compared";
+
 /** Receives a finding. */
 export type Found = (finding: Omit<Finding, "property">) => void;
 /** Adds `times` to the count of an event. `finding` is given if the step may be the event's first occurrence. */

@@ -4,7 +4,7 @@ import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { eventName } from "../../model/property.ts";
 import type { AccessPatterns } from "../../schema/drafts/replaced.ts";
 import type { Refutation } from "../dead/rules.ts";
-import { endsOf, type Findings, leastFindings, toldAs } from "../properties/finding.ts";
+import { COMPARED, endsOf, type Findings, leastFindings, toldAs } from "../properties/finding.ts";
 import { type Independence, uniteIndependence } from "../reduce/stubborn.ts";
 import type { Fault } from "../steps/fault.ts";
 
@@ -83,14 +83,14 @@ export function addCounts({ transitions }: Instance, counts: readonly (readonly 
 }
 
 /**
- * Splits the raw counts into three: events, including the outcomes of actions; the terminal states of each `atEnd`
- * property; and the details that steps have told.
+ * Splits the raw counts into four: events, including the outcomes of actions; the terminal states of each `atEnd`
+ * property; the details that steps have told; and whether anything was compared with a view.
  */
 export function withOutcomes(
   instance: Instance,
   asked: readonly string[],
   { fired, events }: Pick<SearchReport, "fired"> & { readonly events: Events },
-): { readonly events: Events; readonly ends: Events; readonly told: Events } {
+): { readonly events: Events; readonly ends: Events; readonly told: Events; readonly hasCompared: boolean } {
   const outcomes = propertiesNamed(instance, asked).flatMap(([name, property]): Events[] => {
     if (property.kind !== "refines") return [];
     return Object.entries(property.specification.outcomes ?? {}).map(([action, event]) => {
@@ -103,13 +103,14 @@ export function withOutcomes(
   );
   const isTold = ([event]: readonly [string, number]): boolean => event.startsWith(toldAs(""));
   // A snapshot also has counts for `atEnd` properties that are not being checked.
-  const allEnds = new Set(instance.properties.map(([name]) => endsOf(name)));
-  const counted = Object.entries(events).filter((entry) => !isTold(entry) && !allEnds.has(entry[0]));
+  const otherKeys = new Set([COMPARED, ...instance.properties.map(([name]) => endsOf(name))]);
+  const counted = Object.entries(events).filter((entry) => !isTold(entry) && !otherKeys.has(entry[0]));
   const told = Object.entries(events).filter(isTold);
   return {
     events: addEvents([Object.fromEntries(counted), ...outcomes]),
     ends: Object.fromEntries(ends),
     told: Object.fromEntries(told.map(([event, count]) => [event.slice(toldAs("").length), count])),
+    hasCompared: (events[COMPARED] ?? 0) > 0,
   };
 }
 

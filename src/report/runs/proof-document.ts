@@ -7,7 +7,18 @@ import type { PropertyResult, Run } from "../../verdict/run.ts";
 
 export interface ProofReport
   extends Proof,
-    Pick<Run, "target" | "theorem" | "limit" | "vacuous" | "failure" | "seconds" | "repeat" | "assumptions"> {
+    Pick<
+      Run,
+      | "target"
+      | "theorem"
+      | "limit"
+      | "vacuous"
+      | "failure"
+      | "seconds"
+      | "repeat"
+      | "assumptions"
+      | "warnings"
+    > {
   /** For the verdict `violated`: what is violated, and the bounds and budgets of its trace. */
   readonly violation: (PropertyResult & Pick<Run, "bounds" | "faults">) | null;
   /** Set if the model expects a violation, unless a run breaks only a conjunct. With the verdict `violated`, it is refuted. */
@@ -26,6 +37,7 @@ export function proofReport(run: Run): ProofReport {
     ...run.proof!,
     ...expectation,
     ...(run.assumptions && { assumptions: run.assumptions }),
+    ...(run.warnings && { warnings: run.warnings }),
     violation,
     limit,
     vacuous,
