@@ -10,6 +10,7 @@ test.each([
   "limits",
   "liveness",
   "modelling",
+  "mutants",
   "proofs",
   "reductions",
   "validation",
