@@ -95,6 +95,7 @@ export class ProgramClient {
 
   /**
    * What a call returns, null if that is nothing; `undefined` if it gives up (FAIL), and may take effect later or never.
+   * A call that aborts answers `undefined` too.
    * @throws Error where the program goes wrong, with the place in it
    */
   async call({ procedure, arguments: given }: ProgramCall): Promise<Recorded | undefined> {

@@ -14,6 +14,19 @@ describe("a program over a protocol", () => {
       expect(run(find("lock-taken-over"), over).violations).toHaveLength(1);
   });
 
+  test.each([
+    ["return;", "complete"],
+    ["abort;", "violation"],
+  ])("may give up a call that timed out, but not abort it: %s", (statement, ending) => {
+    const source = `ADO Cell { shared v : int := 0; method set() { this.v := 1; } method get() { return this.v; } }
+      DApp A(c: Cell) { proc set() { if (c.set()? == FAIL) { ${statement} } } proc get() { return c.get()?; } }
+      theorem t: A implements Cell over multi-paxos(nodes = 2, ballots = 2, entries = 1)
+        given clients = 1, each set() then get();`;
+    const read = theoremsOf("a.ado", source, overOf);
+    if ("errors" in read) throw new Error(read.errors[0]!.message);
+    expect(explore(instantiate(read.entries[0]!.model)).ending).toBe(ending);
+  });
+
   test("is told step by step: what the client asks, and what the nodes do", () => {
     const { model } = theoremOf(find("lock-taken-over"), small);
     const instance = instantiate(model);

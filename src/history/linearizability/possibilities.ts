@@ -86,6 +86,21 @@ export function abandoned<State>(
   return shortest(left, object);
 }
 
+/** After the call of `client` ends with the promise that it has had no effect and will have none. None are left exactly if the
+ *  history is not linearizable without that call. */
+export function withdrawn<State>(
+  possibilities: Possibilities<State>,
+  object: SequentialObject<State>,
+  client: number,
+): Possibilities<State> {
+  // An unlisted possibility in which the call waits follows from a listed one in which it waits, so the list is enough.
+  const left = possibilities.flatMap((possibility) => {
+    const waiting = possibility.waiting.filter(([other]) => other !== client);
+    return waiting.length < possibility.waiting.length ? [{ ...possibility, waiting }] : [];
+  });
+  return shortest(left, object);
+}
+
 /** The same where client c is called `nameOf(c)`. */
 export function renameClients<State>(
   possibilities: Possibilities<State>,

@@ -5,7 +5,7 @@ import { assignedNames } from "../syntax/visit.ts";
 import type { PathStep, Term } from "./code.ts";
 import { keep, lowerAll, lowerCall, lowerExpression, runsProcedure } from "./lower-expression.ts";
 import type { Lowering } from "./lowering.ts";
-import { fail, nothingValue, unset } from "./values.ts";
+import { aborted, fail, nothingValue, unset } from "./values.ts";
 
 /** The statements of a body whose parameters are in `lowering.locals` already. Locals begin without a value; in a
  *  procedure that is expanded (`isInner`), perhaps in a loop, they are emptied each time. */
@@ -75,6 +75,12 @@ function lowerStatement(lowering: Lowering, statement: Statement): void {
     case "return":
       lowerReturn(lowering, statement);
       break;
+    case "abort": {
+      // Unlike `return`, it also leaves the procedures into which this one is expanded.
+      const { span } = statement;
+      lowering.emit({ kind: "return", value: { kind: "literal", value: aborted, span }, span });
+      break;
+    }
   }
 }
 

@@ -6,10 +6,10 @@
 import { type Code, failTest, isOperation, type Operation, successorsOf, type Term } from "./code.ts";
 import { liveSlots } from "./liveness.ts";
 import { type Use, usesOf } from "./ownership.ts";
-import { isFail } from "./values.ts";
+import { isAborted, isFail } from "./values.ts";
 
 /** What is known of a slot that was set on the way: its value if that is a literal, that it is not FAIL, or nothing. */
-type Known = "failed" | "succeeded" | "unknown" | `literal ${string}`;
+type Known = "failed" | "aborted" | "succeeded" | "unknown" | `literal ${string}`;
 
 type Slots = ReadonlyMap<number, Known>;
 
@@ -182,6 +182,7 @@ const isOwned = ({ owned }: Code, { result }: Operation): boolean => result >= 0
 function knownOf(value: Term, set: Slots): Known {
   if (value.kind === "slot") return set.get(value.slot) ?? "unknown";
   if (value.kind !== "literal") return "unknown";
+  if (isAborted(value.value)) return "aborted";
   return isFail(value.value) ? "failed" : `literal ${JSON.stringify(value.value)}`;
 }
 

@@ -10,7 +10,7 @@ type Tagged =
   | MapValue
   | RecordValue
   | { readonly kind: "member"; readonly name: string }
-  | { readonly kind: "fail" }
+  | { readonly kind: "fail"; readonly isAborted?: true }
   | { readonly kind: "unset" };
 
 /** Entries in the order of their keys, each key once. */
@@ -27,12 +27,18 @@ export interface RecordValue {
 }
 
 export const fail: Value = Object.freeze({ kind: "fail" });
+/** The FAIL that ends a call at `abort;`. It is only ever the answer of a whole call, so no variable holds it. */
+export const aborted: Value = Object.freeze({ kind: "fail", isAborted: true });
 export const unset: Value = Object.freeze({ kind: "unset" });
 export const nothingValue: Value = Object.freeze([]);
 export const emptyMap: Value = Object.freeze({ kind: "map", entries: [] });
 
 export function isFail(value: Value): boolean {
   return isKind(value, "fail");
+}
+
+export function isAborted(value: Value): boolean {
+  return isKind(value, "fail") && value.isAborted === true;
 }
 
 /** Whether `value` is of the tagged kind. */

@@ -18,6 +18,7 @@ export interface Coloured {
 
 const TYPE_WORDS = ["ADO", "DApp", "enum", "record"];
 const THEOREM_WORDS = ["theorem", "counterexample"];
+const BEFORE_STATEMENT = ["{", "}", ";"];
 
 /** @param declarations a text that declares the types: the program with what it imports */
 export function coloursOf(source: string, declarations = source): Coloured[] {
@@ -32,6 +33,7 @@ export function coloursOf(source: string, declarations = source): Coloured[] {
     if (kind === "string" || kind === "number") return kind;
     if (words.has(kind) || (text === "import" && after === "string")) return "keyword";
     if (kind !== "name") return undefined;
+    if (text === "abort" && after === ";" && BEFORE_STATEMENT.includes(before)) return "keyword";
     if (before !== "." && (types.has(text) || basicTypes.has(text))) return "type";
     if (after === "(" || THEOREM_WORDS.includes(before)) return "function";
     return isInTheorem && before !== "." && WORDS_IN_PLACES.includes(text) ? "keyword" : "variable";

@@ -33,7 +33,9 @@ export function completionsAt(
 function completionsIn(source: string): string[] {
   const { tokens } = tokenize(source, () => {});
   const names = tokens.flatMap(({ kind, text }) => (kind === "name" ? [text] : []));
-  return [...new Set([...words, ...WORDS_IN_PLACES, ...builtIns, ...builtInStatuses, ...names])].sort();
+  return [
+    ...new Set([...words, "abort", ...WORDS_IN_PLACES, ...builtIns, ...builtInStatuses, ...names]),
+  ].sort();
 }
 
 /** Ordinary names elsewhere. */

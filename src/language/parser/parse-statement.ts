@@ -35,6 +35,12 @@ function skipStatement(reader: TokenReader): void {
 
 function parseStatement(reader: TokenReader): Statement {
   const { span, kind } = reader.next;
+  // `abort` is a keyword only as a whole statement, so that it can still name a method, a procedure or a variable.
+  if (reader.isWord("abort") && reader.at(1).kind === ";") {
+    reader.take();
+    reader.take();
+    return { kind: "abort", span: reader.since(span) };
+  }
   switch (kind) {
     case "{":
       return { kind: "block", body: parseBlock(reader), span: reader.since(span) };

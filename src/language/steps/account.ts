@@ -4,7 +4,7 @@ import type { Account } from "../../model/model.ts";
 import { count } from "../../schema/plain/count.ts";
 import { type Code, type Instruction, successorsOf } from "../compile/code.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import { fail, isFail, nothingValue, type Value } from "../compile/values.ts";
+import { fail, isAborted, isFail, nothingValue, type Value } from "../compile/values.ts";
 import { unchangedIn } from "./readings.ts";
 
 /** The name of the event that a call or an invocation ends with this answer. */
@@ -48,11 +48,12 @@ export function accountOf(
   const unanswered = calls
     .filter(({ answered }) => answered === 0)
     .flatMap(({ name }) => {
-      if (canAnswer(application.procedures.get(name)!)) return [`no call of ${name} ever succeeded`];
+      const code = application.procedures.get(name)!;
+      if (canAnswer(code)) return [`no call of ${name} ever succeeded`];
       // The history omits a procedure that the specification lacks, so that one need not succeed.
       const isCompared = claim.kind === "implements" && claim.specification.methods.has(name);
       return isCompared
-        ? [`no call of ${name} ever succeeded: each ends at \`return;\`, which answers FAIL`]
+        ? [`no call of ${name} ever succeeded: each ends at ${failingEndsOf(code)}, which answers FAIL`]
         : [];
     });
   const undecided = [...methods].filter(
@@ -95,6 +96,13 @@ function countsOf(what: "call" | "invocation", name: string, told: Told) {
 /** Whether a procedure can answer anything but FAIL. */
 const canAnswer = (code: Code): boolean =>
   returnsOf(code).some(({ value }) => !(value.kind === "literal" && isFail(value.value)));
+
+/** The statements that end a procedure that never answers. */
+function failingEndsOf(code: Code): string {
+  const aborts = returnsOf(code).map(({ value }) => value.kind === "literal" && isAborted(value.value));
+  if (!aborts.includes(true)) return "`return;`";
+  return aborts.includes(false) ? "`return;` or `abort;`" : "`abort;`";
+}
 
 /** Whether a method has both an explicit `return;` and a return with a value. The implicit return at its end does not count. */
 function isUndecided(code: Code): boolean {

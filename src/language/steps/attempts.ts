@@ -8,7 +8,7 @@ import type { CompiledCall, CompiledTheorem } from "../compile/compile-theorem.t
 import type { CompiledObject } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
 import { type Request, runRequest } from "../compile/run-procedure.ts";
-import { fail, isFail, printValue, type Value } from "../compile/values.ts";
+import { fail, isAborted, isFail, printValue, type Value } from "../compile/values.ts";
 import { answerEvent, methodLimitEvent, ranOut } from "./account.ts";
 import { type Client, type ClientState, callText, faultText, type Intent, type Progress } from "./client.ts";
 import { changesOf } from "./readings.ts";
@@ -188,7 +188,7 @@ export function attempt(
 }
 
 function endText(ended: Value): string {
-  if (isFail(ended)) return "gives up";
+  if (isFail(ended)) return isAborted(ended) ? "aborts" : "gives up";
   return Array.isArray(ended) && ended.length === 0 ? "returns" : `returns ${printValue(ended)}`;
 }
 

@@ -9,6 +9,7 @@ import {
   renameClients,
   responded,
   signOf,
+  withdrawn,
 } from "../../history/linearizability/possibilities.ts";
 import type { SequentialObject } from "../../history/operations/sequential-object.ts";
 import type { Value as HistoryValue } from "../../history/operations/value.ts";
@@ -16,7 +17,7 @@ import { entry } from "../../schema/plain/entry.ts";
 import type { CompiledAdo } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
 import { callOf, specificationOf } from "../compile/specification.ts";
-import { isFail, printValue, type Value } from "../compile/values.ts";
+import { isAborted, isFail, printValue, type Value } from "../compile/values.ts";
 import type { CallEvent } from "./attempts.ts";
 import type { ClientState } from "./client.ts";
 
@@ -114,6 +115,10 @@ export class Observer {
     let seen = before;
     if (began !== undefined) seen = invoked(seen, me, callOf(this.#ado, procedure, began, { me, call }));
     if (ended === undefined) return seen;
+    if (isAborted(ended)) {
+      const without = withdrawn(seen, this.#object, me);
+      return without.length > 0 ? without : `c${me}'s ${procedure} aborted, although its effect was seen`;
+    }
     if (isFail(ended)) return abandoned(seen, this.#object, me);
     const result = ended as unknown as HistoryValue;
     const after = responded(seen, this.#object, me, result);

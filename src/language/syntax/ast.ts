@@ -171,7 +171,9 @@ export type Statement =
     }
   | { readonly kind: "block"; readonly body: readonly Statement[]; readonly span: Span }
   | { readonly kind: "break" | "continue"; readonly span: Span }
-  | { readonly kind: "return"; readonly value?: Expression; readonly span: Span };
+  | { readonly kind: "return"; readonly value?: Expression; readonly span: Span }
+  /** Ends the client's whole call with FAIL, and claims that the call has had no effect. */
+  | { readonly kind: "abort"; readonly span: Span };
 
 /** How an operation on an object is called: as it stands (`""`), at most once (`?`), at least once (`+`), spinning on
  *  pull and then on push (`!`, as in the talk), or pulled and invoked anew under one request (`!!`, as in the paper). */

@@ -126,6 +126,7 @@ function printStatement(statement: Statement): string {
       return printBlock("", statement.body).trimStart();
     case "break":
     case "continue":
+    case "abort":
       return `${statement.kind};`;
     case "return":
       return statement.value === undefined ? "return;" : `return ${printExpression(statement.value)};`;

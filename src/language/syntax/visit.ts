@@ -62,6 +62,7 @@ const statementKinds = new Set<string>([
     "break",
     "continue",
     "return",
+    "abort",
   ] as const),
   ...(["range", "members"] as const),
 ]);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { isLong, sliced, sliceOf } from "../../test/fixtures/length.ts";
 import { agreeOn } from "./fixtures/agreement.ts";
-import { checkedProgram, formedProgram, program } from "./fixtures/programs.ts";
+import { abortingProgram, checkedProgram, formedProgram, program } from "./fixtures/programs.ts";
 
 const SEED = 5;
 /** Programs with more states than this are left out. A slice has a lower limit, at which all outcomes still come. */
@@ -24,3 +24,9 @@ it.each(
     }
   },
 );
+
+it("the models of theorems decide random programs that abort as whole trees and whole histories do", () => {
+  const seen = agreeOn(sliced(200, 4), MAX_STATES, abortingProgram, SEED);
+  expect(seen["implements holds"]).toBeGreaterThan(0);
+  expect(seen["implements violated"]).toBeGreaterThan(0);
+});

@@ -96,6 +96,12 @@ function checkStatement(body: Body, statement: Statement, isInLoop: boolean): vo
     case "return":
       checkReturn(body, statement);
       return;
+    case "abort":
+      if (scope.place !== "procedure") {
+        const hint = "answer a refusal, as in `return false;`, and let the procedure that calls it abort";
+        checking.error(statement.span, "a method cannot abort", hint);
+      }
+      return;
   }
 }
 

@@ -7,6 +7,7 @@ import {
   possibilitiesOf,
   possibleResults,
   responded,
+  withdrawn,
 } from "../../linearizability/possibilities.ts";
 import { register } from "../../objects/register.ts";
 import type { Value } from "../../operations/value.ts";
@@ -40,6 +41,12 @@ describe("possibilities", () => {
     const one = responded(invoked(two, 2, read), object, 2, 1);
     expect(results(invoked(two, 2, read), 2)).toEqual([1, 2]);
     expect(results(invoked(one, 2, read), 2)).toEqual([1]);
+  });
+
+  it("let a call be withdrawn only if nobody has seen its effect", () => {
+    const both = invoked(invoked(start, 1, write(1)), 2, read);
+    expect(withdrawn(responded(both, object, 2, 0), object, 1)).toEqual(start);
+    expect(withdrawn(responded(both, object, 2, 1), object, 1)).toEqual([]);
   });
 
   it("are none when a result cannot be explained", () => {

@@ -32,6 +32,11 @@ describe("a client can tell", () => {
   it.each([
     ["by what it read", "s := x.pull(); if (s == FAIL) { return; } return s.v;", { invocations: true }],
     ["by what it counts", "if (x.pull() != FAIL) { this.n := 1; }", { invocations: true }],
+    [
+      "by whether it aborts or gives up",
+      "if (x.pull() == FAIL) { return; } x.set(1); if (x.push() == FAIL) { abort; }",
+      { invocations: true },
+    ],
     ["by an answer", "if (x.pull() == FAIL) { return; } return x.set(1);", { invocations: false }],
     [
       "by what it did elsewhere",

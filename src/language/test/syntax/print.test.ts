@@ -119,7 +119,7 @@ const { statement } = fc.letrec<{ statement: Statement }>((tie) => {
       { depthSize: "small", withCrossShrink: true },
       fc.tuple(expression, expression).map(([target, value]) => node("assign", { target, value })),
       expression.map((value) => node("evaluate", { expression: value })),
-      fc.constantFrom("break" as const, "continue" as const).map((kind) => node(kind, {})),
+      fc.constantFrom("break" as const, "continue" as const, "abort" as const).map((kind) => node(kind, {})),
       optional("value", expression).map((value) => node("return", value)),
       body.map((inner) => node("block", { body: inner })),
       fc.tuple(expression, body).map(([condition, inner]) => node("while", { condition, body: inner })),
