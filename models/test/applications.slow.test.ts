@@ -33,6 +33,16 @@ const holding = {
   TM_transaction: { states: 87, steps: 126, depth: 11 },
   TM_repaired_agrees: { states: 80, steps: 120, depth: 13 },
   TM_repaired_commits_only_what_all_want: { states: 80, steps: 120, depth: 13 },
+  TM_linearizable: { states: 103_160, steps: 474_098, depth: 57 },
+  TM_in_sequence: { states: 8_883, steps: 17_278, depth: 77 },
+  TM_late_recovery: { states: 75_029, steps: 342_336, depth: 62 },
+  TM_two_recoveries: { states: 45_166, steps: 265_999, depth: 40 },
+  TM_conserves_money: { states: 17_984, steps: 77_788, depth: 47 },
+  TM_releases_locks: { states: 13_203, steps: 44_736, depth: 47 },
+  TM_forgets_commits: { states: 3_443, steps: 11_119, depth: 34 },
+  TM_can_empty_account: { states: 50, steps: 85, depth: 21 },
+  TM_recovers_commit: { states: 1_984, steps: 7_899, depth: 34 },
+  TM_recovers_abort: { states: 1_984, steps: 7_899, depth: 34 },
 };
 
 /** What is to turn out violated, with the length of the shortest way there. */
