@@ -1,7 +1,16 @@
 // Two-phase commit over replicated resource managers. The transaction manager is one client: it owns every resource
-// manager from the start, and so needs no pull. First comes the manager as the talk prints it: it never commits what somebody
-// refuses, but its last loop ends with any push, also with one that committed only the `prepare`, and then the decision is
-// lost on the way. The repaired one pushes until the answer is that of its own `decide`.
+// manager from the start, and so needs no pull. `TM` is the manager as the talk prints it, and has two defects:
+//
+// * Its last loop ends with any push, also with one that committed only the `prepare`. The decision is then lost (`TM_settles`).
+// * The next transaction's push may commit only that leftover `decide`. The manager takes its answer for a vote, and commits
+//   what a resource manager refuses (`TM_two_transactions`).
+//
+// Both depend on how `push` is read: here it may commit only a prefix of the client's methods, and it answers the result of the
+// last method that it committed. If a push that succeeds commits everything, neither arises. `TMRepaired` pushes until the answer
+// is that of the method that it has just invoked.
+//
+// `TM_transaction` and `TM_repaired_transaction` are weak: `Transaction` has nothing to read, so they hold even of a manager that
+// ignores a NO or never decides. transactions.ado has values, readers and crashes, and a specification that such managers violate.
 
 enum Decision { YES, NO, COMMIT, ABORT }
 record Tx { ts : int; decision : Decision; }
@@ -60,6 +69,7 @@ theorem TM_agrees: never TM
       a.txs[1] == Some(COMMIT) && b.txs[1] == Some(ABORT)
   given clients = 1, each init() then handle_request(1), n = 2, MAX_TRY = 2, times = 1;
 
+// This holds for one transaction only: see `TM_two_transactions`.
 theorem TM_commits_only_what_all_want: always TM
     forall a in [rm_1, ..., rm_n], b in [rm_1, ..., rm_n]: a.txs[1] == Some(COMMIT) ==> b.willing
   given clients = 1, each init() then handle_request(1), n = 2, MAX_TRY = 2, times = 1;
@@ -76,6 +86,11 @@ theorem TM_transaction: TM implements Transaction
 counterexample TM_settles: always TM
     forall c, rm in [rm_1, ..., rm_n]: c.finished == 1 ==> rm.txs[1] != Some(YES)
   given clients = 1, each init() then handle_request(1), n = 2, MAX_TRY = 2, times = 1;
+
+// The push after the second `prepare` answers with the first transaction's ABORT, which is neither NO nor FAIL.
+counterexample TM_two_transactions: always TM
+    forall a in [rm_1, ..., rm_n], b in [rm_1, ..., rm_n]: a.txs[2] == Some(COMMIT) ==> b.willing
+  given clients = 1, each init() then handle_request(1) then handle_request(2), n = 2, MAX_TRY = 2, times = 1;
 
 DApp TMRepaired(rm_1: RM, ..., rm_n: RM) {
   var finished : int := 0;
@@ -113,6 +128,10 @@ theorem TM_repaired_agrees: never TMRepaired
 theorem TM_repaired_commits_only_what_all_want: always TMRepaired
     forall a in [rm_1, ..., rm_n], b in [rm_1, ..., rm_n]: a.txs[1] == Some(COMMIT) ==> b.willing
   given clients = 1, each init() then handle_request(1), n = 2, MAX_TRY = 2, times = 1;
+
+theorem TM_repaired_two_transactions: always TMRepaired
+    forall a in [rm_1, ..., rm_n], b in [rm_1, ..., rm_n]: a.txs[2] == Some(COMMIT) ==> b.willing
+  given clients = 1, each init() then handle_request(1) then handle_request(2), n = 2, MAX_TRY = 2, times = 1;
 
 theorem TM_repaired_settles: always TMRepaired
     forall c, rm in [rm_1, ..., rm_n]: c.finished == 1 ==> rm.txs[1] != Some(YES)

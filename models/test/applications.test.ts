@@ -13,6 +13,7 @@ const holding = {
   TM_can_commit: { states: 91, steps: 126, depth: 13 },
   TM_repaired_settles: { states: 80, steps: 120, depth: 13 },
   TM_repaired_transaction: { states: 182, steps: 280, depth: 18 },
+  TM_repaired_two_transactions: { states: 211, steps: 323, depth: 23 },
   TM_repaired_returns: { states: 500, steps: 816, depth: 13 },
 };
 
@@ -20,6 +21,7 @@ const holding = {
 const violated = {
   KV_preempted: 4,
   TM_settles: 11,
+  TM_two_transactions: 18,
   "kv-lock-free-in-place": 8,
   "kv-lock-free-index-first:KV_free_no_dangling_index": 7,
   "kv-two-steps": 8,
