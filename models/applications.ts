@@ -2,21 +2,24 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
-import type { CatalogEntry } from "../src/index.ts";
+import type { CatalogEntry, PinnedRun } from "../src/index.ts";
 import { type FindProtocol, type TheoremEntry, theoremsOf } from "../src/language/load.ts";
 
 /** The programs stand beside the sources, not in the build. */
 const folder = new URL("../../models/applications/", import.meta.url);
 
 /** The theorems of the pinned suite: stores, a lock, transactions, and two counterexamples. The slow tests check all others. */
-const suite = [
-  "KV_correct",
-  "KV_free_correct",
-  "mutex",
-  "TM_repaired_transaction",
-  "TM_settles",
-  "KV_preempted",
-];
+const suite = new Map<string, PinnedRun>([
+  ["KV_correct", {}],
+  ["KV_free_correct", {}],
+  ["mutex", {}],
+  ["TM_linearizable", { isOnlyChecked: true }],
+  ["TM_repaired_commits_only_what_all_want", { isOnlyChecked: true }],
+  ["TM_repaired_settles", { isOnlyChecked: true }],
+  ["TM_repaired_transaction", {}],
+  ["TM_settles", {}],
+  ["KV_preempted", {}],
+]);
 
 interface Program {
   /** Of its file, without ending. */
@@ -48,7 +51,7 @@ export function applications(findProtocol: FindProtocol, sought = ""): CatalogEn
 /** The theorems of those programs that have one in the pinned suite. */
 export function pinnedApplications(findProtocol: FindProtocol): CatalogEntry[] {
   return programsIn(folder)
-    .filter(({ source }) => suite.some((name) => source.includes(name)))
+    .filter(({ source }) => [...suite.keys()].some((name) => source.includes(name)))
     .flatMap((program) => entriesOf(program, findProtocol));
 }
 
@@ -59,7 +62,7 @@ function entriesOf(program: Program, findProtocol: FindProtocol): CatalogEntry[]
     model,
     reference,
     source,
-    pinned: suite.includes(name) ? [{}] : [],
+    pinned: suite.has(name) ? [suite.get(name)!] : [],
   }));
 }
 

@@ -52,9 +52,16 @@ theorem KV_free_correct: KVLockFree implements KV
 theorem KV_free_correct_for_three: KVLockFree implements KV
   given clients = 3, each set("a", "x") | set("a", "yy") | get("a"), times = 3;
 
+// A set whose answer was lost must not be published again behind a later one.
+theorem KV_free_sets_once: KVLockFree implements KV
+  given clients = 2, client 1 set("a", "x"), client 2 get("a") then set("a", "yy") then get("a"), lost = 1;
+
 theorem KV_free_no_dangling_index: always KVLockFree
     meta.data[hash("a")] != None ==> the(meta.data[hash("a")])[1] < len(data.data)
   given clients = 2, each set("a", "x") | set("a", "yy"), crashes = 1, lost = 1;
+
+theorem KV_free_appends_once: always KVLockFree len(data.data) <= 1
+  given clients = 1, each set("a", "x"), lost = 1;
 
 // Two clients that try again can pre-empt each other for ever: then no call returns.
 counterexample KV_free_duel: some KVLockFree returns

@@ -35,3 +35,17 @@ export function choiceMaker(
   Object.setPrototypeOf(Choice.prototype, prototype);
   return (values = {}, shown = (value) => value) => new Choice(values, shown);
 }
+
+/**
+ * Expands a type structurally. A model's inferred type appears in its declaration file, which cannot name the types of
+ * this package or those local to `system`. Types can be recursive, so the depth is limited.
+ */
+export type Plain<V, Levels extends number = 5> = 0 extends Levels | (1 & V)
+  ? unknown
+  : V extends string
+    ? `${V}`
+    : V extends number
+      ? number
+      : V extends boolean | null | undefined
+        ? V
+        : { readonly [K in keyof V]: Plain<V[K], [0, 0, 1, 2, 3, 4][Levels]> };

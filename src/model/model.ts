@@ -10,6 +10,7 @@ import { asDomain, Chosen, Where } from "../schema/received.ts";
 import type { Fields, RecordDraft } from "../schema/schema.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { requireStateKept } from "./audit/reassigned-state.ts";
+import type { Plain } from "./choice.ts";
 import { declared, wrapped } from "./declared.ts";
 import type {
   Always,
@@ -311,20 +312,6 @@ type ChoicesOf<Actions> = {
     ? Plain<C>
     : never;
 };
-
-/**
- * Expands a type structurally. A model's inferred type appears in its declaration file, which cannot name the types of
- * this package or those local to `system`. Types can be recursive, so the depth is limited.
- */
-type Plain<V, Levels extends number = 5> = 0 extends Levels | (1 & V)
-  ? unknown
-  : V extends string
-    ? `${V}`
-    : V extends number
-      ? number
-      : V extends boolean | null | undefined
-        ? V
-        : { readonly [K in keyof V]: Plain<V[K], [0, 0, 1, 2, 3, 4][Levels]> };
 
 /** An integer parameter of a model, from `min` to `max`: `--bound name=number`. */
 export interface Bound {

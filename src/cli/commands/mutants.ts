@@ -1,5 +1,6 @@
-/** `muchado mutants`: tests the checker on models that have one known defect each. */
+/** `muchado mutants`: tests a check on models with one defect each, which are known or generated. */
 
+import { type GeneratedMutants, generatedCode } from "../../gate/generated-mutants.ts";
 import {
   type MutantResult,
   mutantResultOf,
@@ -8,11 +9,14 @@ import {
 } from "../../gate/mutants.ts";
 import { outcomeCode } from "../../gate/outcome.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
+import { generatedDocument, generatedText } from "../../report/runs/generated-mutants-text.ts";
 import { matrixDocument, matrixText } from "../../report/runs/kill-matrix.ts";
 import { plural } from "../../report/text/figures.ts";
 import { painter } from "../../report/text/paint.ts";
+import { type Generation, planGeneration } from "../../runner/mutants/plan-generation.ts";
+import { tryGenerated } from "../../runner/mutants/try-generated.ts";
 import { chosenMutants, planMutantRuns } from "../../runner/plan/planned-mutants.ts";
-import { watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { preparing, watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { carryOut } from "../../runner/run/carry-out.ts";
 import { type Job, schedule } from "../../runner/run/scheduler.ts";
@@ -21,13 +25,13 @@ import { jsonText } from "../../schema/plain/json-text.ts";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { checkOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
-import { hasColor, print } from "../output/streams.ts";
+import { seconds } from "../options/option-values.ts";
+import { hasColor, print, terminalWidth } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
 /** @returns the exit code: 3 if a mutant is not caught as its model says.  @throws UsageError */
 export async function mutants(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
-  if (typed.has("generate"))
-    return (await import("./generate-mutants.ts")).generateMutants(typed, loadCatalog);
+  if (typed.has("generate")) return generateMutants(typed, loadCatalog);
   const stray = ["bound", "faults", "property"].find((option) => typed.values(option).length > 0);
   if (stray !== undefined)
     throw new UsageError(`--${stray} needs --generate: a known mutant has its own settings`);
@@ -80,4 +84,26 @@ function summary(tried: readonly TriedMutant[], planned: number): string {
         : "all as expected";
   const end = tried.length < planned ? `interrupted, ${planned - tried.length} not tried` : rest;
   return `\n${plural(tried.length, "mutant")}: ${killed} killed, ${tried.length - killed} not; ${end}\n`;
+}
+
+/** @returns the exit code: 1 if only larger bounds catch a mutant.  @throws UsageError */
+async function generateMutants(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  const options = checkOptions(typed);
+  if (options.targets.length === 0)
+    throw new UsageError("--generate needs a target: a model file, a program, or a name from `muchado list`");
+  const planned: Generation[] = [];
+  for (const name of new Set(options.targets))
+    planned.push(await preparing(() => planGeneration(name, options, loadCatalog)));
+  const { signal } = watchForInterrupts();
+  const display = new TerminalProgress(process.stderr, options.isQuiet);
+  const text = { width: terminalWidth(), paint: painter(hasColor(options.isPlain)), hasCoverage: false };
+  const mutantStepSeconds = seconds(typed, "step-seconds");
+  const all: GeneratedMutants[] = [];
+  for (const generation of planned) {
+    all.push(await tryGenerated(generation, { ...options, mutantStepSeconds, display, signal }));
+    if (!options.isJson) print((all.length > 1 ? "\n" : "") + generatedText(all.at(-1)!, text));
+    if (signal.aborted) break;
+  }
+  if (options.isJson) print(jsonText(generatedDocument(all)));
+  return generatedCode(all);
 }

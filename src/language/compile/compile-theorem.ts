@@ -1,6 +1,7 @@
 /** Compiles the claim, workloads and bounds of a theorem. */
 
-import type { Assignments } from "../../model/assignments.ts";
+import { type Assignments, assignmentsText } from "../../model/assignments.ts";
+import { BoundsError } from "../../model/model.ts";
 import {
   type CheckItem,
   type Expression,
@@ -16,6 +17,7 @@ import { printExpression } from "../syntax/print-expression.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
 import { isBound, wrongCount } from "../types/check-theorem.ts";
 import { type TypedDapp, type TypedProgram, withUsesOf } from "../types/typed.ts";
+import { withNumbers } from "../types/with-numbers.ts";
 import { type ClientNames, clientNames } from "./client-names.ts";
 import type { Term } from "./code.ts";
 import { EvaluationError, evaluateTruth, type PredicateView } from "./evaluate.ts";
@@ -37,7 +39,6 @@ import { Lowering, type Owner } from "./lowering.ts";
 import { hidesLateInvocations, hidesLatePulls } from "./pre-empted.ts";
 import type { Fault } from "./run-procedure.ts";
 import { unset, type Value } from "./values.ts";
-import { withNumbers } from "./with-numbers.ts";
 
 /** The aspects of logical time that a search must cover; see {@link timesThatMatter}. */
 interface TimesThatMatter {
@@ -138,7 +139,7 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
       "methods",
       ...[...constants].flatMap(([name, value]) => (typeof value === "number" ? name : [])),
     ],
-    restated: (numbers) => withNumbers(program, theorem, numbers, compileTheorem),
+    restated: (numbers) => compileWith(program, theorem, numbers),
     warnings: typed.warnings
       .filter((warning) => (warning.theorem ?? theorem.name.text) === theorem.name.text)
       .map(formatWarning),
@@ -151,6 +152,19 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
       ? {}
       : { protocol: { name: protocol.name.text, bounds: numbersOf(owner, protocol.bounds) } }),
   };
+}
+
+/** @throws BoundsError with the first error that these numbers cause */
+function compileWith(program: TypedProgram, stated: Theorem, numbers: Assignments): CompiledTheorem {
+  const refusal = ({ message }: { readonly message: string }): BoundsError =>
+    new BoundsError(`${stated.name.text}: with ${assignmentsText(numbers)}, ${message}`);
+  const { typed, theorem, errors } = withNumbers(program, stated, numbers);
+  if (errors[0] !== undefined) throw refusal(errors[0]);
+  try {
+    return compileTheorem(typed, theorem);
+  } catch (error) {
+    throw error instanceof EvaluationError ? refusal(error) : error;
+  }
 }
 
 /** Why the calls of clients tell them apart, if they do. */

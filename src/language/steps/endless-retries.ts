@@ -1,75 +1,108 @@
 /**
- * Finds out whether retries lead to ever new states, as those of `counter.add()+` do. From the scenes of random runs, it lets
- * clients go round their loops until a scene repeats. Growth that it misses makes a search endless, but no verdict wrong.
+ * Finds out whether retries lead to ever new states, as those of `counter.add()+` do. It visits a few scenes for each combination
+ * of places in the code, and from each lets the clients go round their loops until a scene repeats. Growth that it misses makes
+ * a search endless, but no verdict wrong.
  */
 
 import { Random } from "../../explore/steps/random.ts";
-import type { ClientState } from "./client.ts";
+import { type Code, successorsOf } from "../compile/code.ts";
+import type { ClientState, Intent } from "./client.ts";
 import { pulledBy, type Rehearsal, type Scene, sceneKey } from "./rehearsal.ts";
 
-const RUNS = 40;
-/** The longest run, in attempts. An attempt is a client's steps up to its next pull. */
-const RUN_ATTEMPTS = 100;
+/** How many scenes are visited with the clients at the same places, and how many in all. */
+const VISITS = 3;
+const MAX_SCENES = 1000;
 /** The steps of a client that pulls no more, before another client has its turn. */
-const ATTEMPT_STEPS = 20;
-/** How often the loops are tried from one place in the code. */
-const VISITS = 8;
+const ATTEMPT_STEPS = 10;
 /** Loops that repeat no scene in so many rounds count as endless. */
 const ROUNDS = 60;
 
+/** Whether an invocation lies on a cycle of the code. Without one, no retry adds to an object. */
+export function invokesInLoop({ instructions }: Code): boolean {
+  return instructions.some((instruction, start) => {
+    if (instruction.kind !== "invoke") return false;
+    const reachable = new Set(successorsOf(instruction, start));
+    for (const at of reachable) for (const next of successorsOf(instructions[at]!, at)) reachable.add(next);
+    return reachable.has(start);
+  });
+}
+
 export function hasEndlessRetries(rehearsal: Rehearsal, firsts: readonly Scene[]): boolean {
   const random = new Random(0);
-
-  /** The scene after an attempt of client `i`. An error of the program leaves the client where it is. */
-  const attempt = (from: Scene, i: number, losesAnswers: boolean): Scene => {
-    let scene = from;
-    for (let steps = 0; steps < ATTEMPT_STEPS; steps++) {
-      const intents = rehearsal.intentsOf(scene, i);
-      if (intents.length === 0) break;
-      const intent = random.pick(intents);
-      if (steps > 0 && (intent.began !== undefined || pulledBy(intent) !== undefined)) break;
-      scene = rehearsal.step(scene, i, intent, losesAnswers)?.after ?? scene;
-    }
-    return scene;
-  };
-
-  /** Whether these clients never repeat a scene while they stay in their current or next calls. */
-  const grows = (from: Scene, clients: readonly number[], losesAnswers: boolean): boolean => {
-    const seen = new Set<string>();
-    let scene = from;
-    while (seen.size < ROUNDS) {
-      const key = sceneKey(scene);
-      if (seen.has(key)) return false;
-      seen.add(key);
-      for (const i of clients)
-        if (callOf(scene.clients[i]!) === callOf(from.clients[i]!)) scene = attempt(scene, i, losesAnswers);
-    }
-    return true;
-  };
-
-  const visits = new Map<string, number>();
-  for (let run = 0; run < RUNS; run++) {
-    let scene = random.pick(firsts);
+  const visited = new Visits();
+  const tried = new Visits();
+  const waiting = firsts.filter((scene) => visited.admits(scene, [...scene.clients.keys()]));
+  for (let scenes = 0; scenes < MAX_SCENES && waiting.length > 0; scenes++) {
+    // The latest scene leads deep into the calls, and a random one to other orders.
+    const [scene] = waiting.splice(random.oneIn(2) ? -1 : random.below(waiting.length), 1) as [Scene];
     const all = [...scene.clients.keys()];
-    for (let attempts = 0; attempts < RUN_ATTEMPTS; attempts++) {
-      const active = all.filter((i) => rehearsal.intentsOf(scene, i).length > 0);
-      if (active.length === 0) break;
-      const i = random.pick(active);
-      const next = attempt(scene, i, random.oneIn(8));
-      const place = placeOf(next.clients[i]!);
-      visits.set(place, (visits.get(place) ?? 0) + 1);
-      // A lost answer stands for any failure: the retry may adopt what the failed attempt has left.
-      const growsHere = (clients: readonly number[]): boolean =>
-        grows(scene, clients, true) || grows(scene, clients, false);
-      if (visits.get(place)! <= VISITS && (growsHere([i]) || growsHere(all))) return true;
-      scene = next;
-    }
+    const calling = all.filter((i) => scene.clients[i]!.kind === "calling");
+    // A lost answer stands for any failure: the retry may adopt what the failed attempt has left.
+    for (const clients of [...calling.map((i) => [i]), calling].filter((some) => tried.admits(scene, some)))
+      if ([true, false].some((losesAnswers) => grows(rehearsal, scene, clients, losesAnswers))) return true;
+    const successors = all.flatMap((i) =>
+      rehearsal
+        .intentsOf(scene, i)
+        .flatMap((intent) =>
+          [true, false].map((losesAnswers) => attempt(rehearsal, scene, { i, intent, losesAnswers })),
+        ),
+    );
+    waiting.push(...successors.filter((next) => visited.admits(next, all)));
   }
   return false;
 }
 
-const callOf = (state: ClientState): number | undefined =>
-  state.kind === "crashed" ? undefined : state.call;
+/** Admits the first few distinct scenes in which some clients are at the same places. */
+class Visits {
+  readonly #scenes = new Map<string, Set<string>>();
+
+  admits(scene: Scene, clients: readonly number[]): boolean {
+    const places = clients.map((i) => `${i} ${placeOf(scene.clients[i]!)}`).join();
+    const keys = this.#scenes.get(places) ?? new Set();
+    this.#scenes.set(places, keys);
+    const { size } = keys;
+    return size < VISITS && keys.add(sceneKey(scene)).size > size;
+  }
+}
+
+/** Whether these clients never repeat a scene while they stay in their calls. */
+function grows(
+  rehearsal: Rehearsal,
+  from: Scene,
+  clients: readonly number[],
+  losesAnswers: boolean,
+): boolean {
+  const seen = new Set<string>();
+  for (let scene = from; seen.size < ROUNDS; ) {
+    const key = sceneKey(scene);
+    if (seen.has(key)) return false;
+    seen.add(key);
+    for (const i of clients)
+      if (scene.clients[i]!.kind === "calling")
+        scene = attempt(rehearsal, scene, { i, intent: rehearsal.intentsOf(scene, i)[0]!, losesAnswers });
+  }
+  return true;
+}
+
+/** The scene after the steps of client `i` up to its next pull, or to the end of its call. An error leaves the client where it is. */
+function attempt(
+  rehearsal: Rehearsal,
+  from: Scene,
+  { i, intent: first, losesAnswers }: { i: number; intent: Intent; losesAnswers: boolean },
+): Scene {
+  let scene = from;
+  for (let intent = first, steps = 0; steps < ATTEMPT_STEPS; steps++) {
+    scene = rehearsal.step(scene, i, intent, losesAnswers)?.after ?? scene;
+    if (scene.clients[i]!.kind !== "calling") break;
+    intent = rehearsal.intentsOf(scene, i)[0]!;
+    if (pulledBy(intent) !== undefined) break;
+  }
+  return scene;
+}
 
 const placeOf = (state: ClientState): string =>
-  state.kind === "calling" ? `${state.procedure} ${state.at}` : `${callOf(state)}`;
+  state.kind === "calling"
+    ? `${state.call} ${state.procedure} ${state.at}`
+    : state.kind === "idle"
+      ? `${state.call}`
+      : "";

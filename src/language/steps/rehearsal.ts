@@ -2,10 +2,11 @@
 
 import type { Method } from "../../ado/ado-r.ts";
 import { ANY_TIMES, type Condensed, untouched } from "../../ado/condensed.ts";
+import { entry } from "../../schema/plain/entry.ts";
 import { type CompiledTheorem, withoutOpenTimes } from "../compile/compile-theorem.ts";
-import type { Kind } from "./attempts.ts";
 import { type ClientState, clientsOf, type Intent } from "./client.ts";
-import { Moves, type Option } from "./moves.ts";
+import { Memo } from "./memo.ts";
+import { Moves, type ProgramStep } from "./moves.ts";
 
 /** The objects and clients at a point of a rehearsal. */
 export interface Scene {
@@ -29,7 +30,8 @@ export const sceneKey = ({ objects, clients }: Scene): string =>
 
 export class Rehearsal {
   readonly #moves: Moves;
-  readonly #intents: readonly Map<ClientState, readonly Intent[]>[];
+  readonly #chosen = new Memo<ProgramStep>();
+  readonly #intents: readonly Map<ClientState | string, readonly Intent[]>[];
 
   constructor(theorem: CompiledTheorem) {
     const clients = clientsOf(theorem);
@@ -47,9 +49,11 @@ export class Rehearsal {
 
   /** What client `i` can do next: one intent within a call, one for each alternative between calls, and none after the last. */
   intentsOf({ clients }: Scene, i: number): readonly Intent[] {
-    const intents = this.#intents[i]!.get(clients[i]!) ?? this.#moves.clients[i]!.intents(clients[i]!);
-    this.#intents[i]!.set(clients[i]!, intents);
-    return intents;
+    const state = clients[i]!;
+    // Equal states get the same intents, by which steps are cached.
+    const intentsOfEqual = () =>
+      entry(this.#intents[i]!, JSON.stringify(state), () => this.#moves.clients[i]!.intents(state));
+    return entry(this.#intents[i]!, state, intentsOfEqual);
   }
 
   /**
@@ -59,12 +63,11 @@ export class Rehearsal {
   step(scene: Scene, i: number, intent: Intent, losesAnswer = false): RehearsedStep | undefined {
     const request = intent.kind === "operation" ? intent.request : undefined;
     const object = request && scene.objects[request.object];
-    const options = this.#moves.optionsOf(i, scene.clients[i]!, intent, object);
-    const last = (kind: Kind): Option | undefined => options(kind).at(-1);
-    const { move } =
-      request?.kind === "push"
-        ? ((losesAnswer ? last("lost") : undefined) ?? last("push")!)
-        : options(request?.kind ?? "call")[0]!;
+    const move = this.#chosen.of(intent, object ?? intent, String(losesAnswer), () => {
+      const options = this.#moves.optionsOf(i, scene.clients[i]!, intent, object);
+      if (request?.kind !== "push") return options(request?.kind ?? "call")[0]!.move;
+      return [...options("push"), ...(losesAnswer ? options("lost") : [])].at(-1)!.move;
+    });
     if (move.broken !== undefined) return undefined;
     const [changed] = move.objects;
     const objects = changed ? scene.objects.with(...changed) : scene.objects;

@@ -6,7 +6,7 @@ import type { Assignments } from "../../model/assignments.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { ConsumableBound } from "../steps/account.ts";
 import { type CallSequence, callSequences, type NextTime } from "../steps/calls-in-turn.ts";
-import { hasEndlessRetries } from "../steps/endless-retries.ts";
+import { hasEndlessRetries, invokesInLoop } from "../steps/endless-retries.ts";
 import { Rehearsal, type Scene } from "../steps/rehearsal.ts";
 import { MAX_TIMES } from "../syntax/ast.ts";
 import { isOfRuns } from "./calls-return.ts";
@@ -28,7 +28,8 @@ export function enoughTimes(theorem: CompiledTheorem, budgets: Assignments = {})
   // A pull may skip any number of times. If a client can tell, each number leads to other states.
   const leavesTimesOpen =
     claim.kind === "returns" || (bounds.fails === undefined ? showsLatePulls : fails !== 0);
-  if (!leavesTimesOpen && !hasEndlessRetries(rehearsal, firsts)) return ANY_TIMES;
+  const mayRetry = [...theorem.application.procedures.values()].some(invokesInLoop);
+  if (!leavesTimesOpen && !(mayRetry && hasEndlessRetries(rehearsal, firsts))) return ANY_TIMES;
   const { sequences } = callSequences(rehearsal, firsts, (latest) => latest + 1);
   // Calls that wait for each other are in no sequence, and may each take a time.
   const isStuck = sequences.every(({ calls }) => calls.length < callCount(theorem));

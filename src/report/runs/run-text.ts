@@ -7,7 +7,6 @@ import type { Composed } from "../../verdict/compose.ts";
 import type { Document } from "../../verdict/document.ts";
 import type { ProofVerdict } from "../../verdict/proof.ts";
 import {
-  type Coverage,
   endAt,
   type Limit,
   type LogFigures,
@@ -22,6 +21,7 @@ import { printable, printableLines } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
 import { wrap } from "../text/wrap.ts";
 import { sequelLines, traceLines } from "../traces/trace-text.ts";
+import { coverageLines } from "./coverage-lines.ts";
 import { inferredLines } from "./inference-text.ts";
 import { proofFigures, proofLines, scopeText } from "./proof-text.ts";
 import { reductionLines } from "./reduction-lines.ts";
@@ -384,19 +384,4 @@ function fileLines(file: string | undefined, paint: Painter, indent = ""): strin
   return [`trace: ${printable(file)}`, `show: muchado show ${printable(shellWord(file))}`].map((line) =>
     paint.faint(indent + line),
   );
-}
-
-function coverageLines({ actions, faults, events }: Coverage): string[] {
-  const table = (title: string, counts: { readonly [name: string]: number }): string[] => {
-    const rows = Object.entries(counts).map(([name, number]) => [printable(name), count(number)] as const);
-    const width = Math.max(...rows.map(([, number]) => number.length));
-    return rows.length === 0
-      ? []
-      : [`  ${title}:`, ...rows.map(([name, number]) => `    ${number.padStart(width)}  ${name}`)];
-  };
-  return [
-    ...table("steps by action", actions),
-    ...table("steps by fault", faults),
-    ...table("steps by abstract event", events),
-  ];
 }

@@ -8,7 +8,7 @@ import { packageFolder } from "../../model/stack.ts";
 test.runIf(process.platform === "linux").each([
   [["paxos", "two-phase-commit", "--max-memory", "7G"], /2 runs in .*: 2 hold/],
   [["paxos", "--disk", "states"], /^holds/],
-  [[`${packageFolder}models/applications/kv-lock.ado`], /5 hold, 2 refuted/],
+  [[`${packageFolder}models/applications/kv-lock.ado`], /8 hold, 2 refuted/],
 ])("under ulimit -v, a check reserves what is allowed: %j", async (words, answer) => {
   const script = 'ulimit -v 8000000 && exec "$@"';
   const command = ["-c", script, "sh", process.execPath, launcher, "check", ...words];

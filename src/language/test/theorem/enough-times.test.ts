@@ -72,6 +72,12 @@ describe("a theorem without times", () => {
       3,
     ],
     [
+      "retries that only grow in turn, late in a call",
+      "proc p() { lock.take()+; counter.get()+; if (me == 1) { cell.left()+; } else { lock.free()+; cell.right()+; } }",
+      TWO,
+      4,
+    ],
+    [
       "a wait that is counted",
       "proc p() { while (!lock.take()!) { counter.add()!; } lock.free()!; }",
       TWO,
