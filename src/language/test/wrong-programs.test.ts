@@ -246,10 +246,7 @@ const wrongPrograms: readonly (readonly [string, string, readonly Expected[]])[]
   [
     "a theorem lacks its bounds",
     withTheorem('theorem t: always A true given each p(1, "x");'),
-    [
-      [16, 9, "add `clients = 2`"],
-      [16, 9, "add `times = 3`"],
-    ],
+    [[16, 9, "add `clients = 2`"]],
   ],
   [
     "a bound is unknown",

@@ -44,8 +44,8 @@ describe("JUnit XML", () => {
     ];
     expect(suites.map((suite) => suite.slice(1).join(" "))).toEqual([
       ...["3 1 0 0", "2 1 0 0", "2 0 0 1", "2 0 1 0", "2 0 0 0"],
-      // The mutant that survives, and the certificate that is of no run.
-      ...["1 1 0 0", "1 1 0 0"],
+      // The mutant that survives, and the two gates that are of no run: a generated mutant and a certificate.
+      ...["1 1 0 0", "2 2 0 0"],
     ]);
     expect(xml).toContain('<testsuites name="muchado" tests="13" failures="4" errors="1" time="9.000">');
   });

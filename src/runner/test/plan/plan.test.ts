@@ -88,7 +88,7 @@ theorem t: always C n == 0 given clients = 1, each get(), times = 1;\n`;
       `${file}:other: --reduce symmetry is not possible: its clients make different calls; check it without the reduction`,
     );
     await expect(plan(file, "--bound", "clients=3")).rejects.toThrow(
-      `${file}:same: clients can only be 2, not 3: change it in theorem \`same\`, ${file}:2:36`,
+      `${file}:other: with clients=3, client 3 has no calls`,
     );
     rmSync(dirname(file), { recursive: true });
   });
