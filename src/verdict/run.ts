@@ -42,6 +42,8 @@ export interface PropertyResult {
   readonly verdict: Verdict | "vacuous";
   /** What is wrong, in a sentence; `null` where nothing is. */
   readonly why: string | null;
+  /** For a violation of a built-in rule: what happened, with its values, and then what the rule demands. A line is a sentence or two. */
+  readonly explanation?: readonly string[];
   /** The counterexample or witness. It is a shortest one, except with `order` and in simulations. */
   readonly trace: Trace | null;
   /** A caveat on the verdict, for example that the property applied to no state. */

@@ -3,8 +3,8 @@
 import { proofDocument } from "../../report/runs/proof-document.ts";
 import { runLine } from "../../report/runs/run-line.ts";
 import { runText, summaryText } from "../../report/runs/run-text.ts";
-import type { Painter } from "../../report/text/paint.ts";
 import { painter } from "../../report/text/paint.ts";
+import type { TextOptions } from "../../report/text/text-options.ts";
 import { noAnswer } from "../../runner/process/notices.ts";
 import type { TraceFiles } from "../../runner/run/result-files.ts";
 import type { Results, RunListener } from "../../runner/run/run-jobs.ts";
@@ -17,13 +17,12 @@ import { hasColor, print, printPieces, terminalWidth } from "./streams.ts";
 import { TerminalProgress } from "./terminal-progress.ts";
 
 /** How runs are laid out as text. */
-export interface TextStyle extends Pick<CheckOptions, "isVerbose" | "hasCoverage"> {
-  readonly width: number | undefined;
-  readonly paint: Painter;
+export interface TextStyle extends Omit<TextOptions, "traceFiles"> {
+  readonly isVerbose: boolean;
 }
 
-export function terminalStyle({ isVerbose, hasCoverage, isPlain }: CheckOptions): TextStyle {
-  return { isVerbose, hasCoverage, width: terminalWidth(), paint: painter(hasColor(isPlain)) };
+export function terminalStyle({ isVerbose, isQuiet, hasCoverage, isPlain }: CheckOptions): TextStyle {
+  return { isVerbose, isQuiet, hasCoverage, width: terminalWidth(), paint: painter(hasColor(isPlain)) };
 }
 
 /** Prints each run as it ends, and then a summary.  @returns the exit code */

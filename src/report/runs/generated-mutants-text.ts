@@ -11,9 +11,10 @@ import { runToJson } from "../../verdict/document.ts";
 import { endAt, holdsFully } from "../../verdict/run.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
+import type { TextOptions } from "../text/text-options.ts";
 import { wrap } from "../text/wrap.ts";
 import { runLine } from "./run-line.ts";
-import { runText, type TextOptions } from "./run-text.ts";
+import { runText } from "./run-text.ts";
 
 /** The mutants that are listed, from the least to the most telling, and what each group means. */
 const GROUPS: readonly (readonly [MutantFate, string])[] = [

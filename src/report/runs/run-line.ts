@@ -4,7 +4,8 @@ import { ASSUMED } from "../../model/foreign-code.ts";
 import type { Run } from "../../verdict/run.ts";
 import { duration, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
-import { configuration, STATUS_COLOURS, statusOf, type TextOptions } from "./run-text.ts";
+import type { TextOptions } from "../text/text-options.ts";
+import { configuration, STATUS_COLOURS, statusOf } from "./run-text.ts";
 
 /**
  * The verdict, the target, the figures, and every caveat that weakens the verdict. `undefined` if the run needs a full

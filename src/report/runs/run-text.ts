@@ -2,40 +2,21 @@
 
 import type { Growing } from "../../explore/search/growing.ts";
 import { assignmentsText } from "../../model/assignments.ts";
-import { reasonParts } from "../../trace/reason-parts.ts";
 import type { Composed } from "../../verdict/compose.ts";
 import type { Document } from "../../verdict/document.ts";
 import type { ProofVerdict } from "../../verdict/proof.ts";
-import {
-  endAt,
-  type Limit,
-  type LogFigures,
-  lacksAnswer,
-  type PropertyResult,
-  type Run,
-  undecided,
-} from "../../verdict/run.ts";
+import { type LogFigures, lacksAnswer, type PropertyResult, type Run, undecided } from "../../verdict/run.ts";
 import { bytes, count, duration, plural, rounded } from "../text/figures.ts";
-import type { Painter } from "../text/paint.ts";
+import { cutBy } from "../text/limit-text.ts";
 import { printable, printableLines } from "../text/printable.ts";
-import { shellWord } from "../text/shell-word.ts";
+import type { TextOptions } from "../text/text-options.ts";
 import { wrap } from "../text/wrap.ts";
-import { sequelLines, traceLines } from "../traces/trace-text.ts";
+import { fileLines, violationLines } from "../traces/violation-text.ts";
 import { coverageLines } from "./coverage-lines.ts";
 import { inferredLines } from "./inference-text.ts";
 import { proofFigures, proofLines, scopeText } from "./proof-text.ts";
 import { reductionLines } from "./reduction-lines.ts";
 import { sweepFigures, sweepLines, sweepWithoutViolation } from "./sweep-text.ts";
-
-export interface TextOptions {
-  /** The terminal width; `undefined` disables wrapping. */
-  readonly width: number | undefined;
-  readonly paint: Painter;
-  /** Whether to tell how often each action, fault and event happened. */
-  readonly hasCoverage: boolean;
-  /** Where traces are written, by the names of their properties. */
-  readonly traceFiles?: ReadonlyMap<string, string>;
-}
 
 /**
  * The word that heads a run's report. It refines the verdict: `failed` if an error left no verdict, `vacuous` if the run
@@ -104,7 +85,7 @@ export function runText(run: Run, options: TextOptions): string {
     ...reductionLines(run).flatMap((line) =>
       wrap(printable(line), (options.width ?? Infinity) - 2, 2).map((part) => `  ${part}`),
     ),
-    ...violations(run.properties, run.limit, options),
+    ...violationLines(run, options),
     ...(run.simulation ? simulationLines(run.simulation, run).map((line) => `  ${line}`) : []),
     ...(options.hasCoverage ? coverageLines(run.coverage) : []),
     paint.faint(`  repeat: ${printable(run.repeat)}`),
@@ -318,12 +299,6 @@ function growingText({ field, unit, least, most, levels }: Growing): string {
   return `${printable(field)} (${sizes.join(", ")}${most === null ? "" : declared})`;
 }
 
-/** Says which limit ended a run, and names its option. */
-function cutBy(limit: Limit | null): string {
-  if (limit === null || limit === "interrupted") return endAt(limit);
-  return `${endAt(limit)} (--${limit === "runs" ? limit : `max-${limit === "time" ? "seconds" : limit}`})`;
-}
-
 /** The findings of a simulation other than violations. */
 function simulationLines(
   { failingRun, stepsBeforeShrinking, unseen }: NonNullable<Run["simulation"]>,
@@ -351,37 +326,4 @@ function failureLines({ message, step, fields, way }: NonNullable<Run["failure"]
           ...way.map((label, i) => `  ${i + 1}  ${printable(label)}`),
         ]),
   ];
-}
-
-function violations(
-  properties: readonly PropertyResult[],
-  limit: Limit | null,
-  { paint, width, traceFiles }: TextOptions,
-): string[] {
-  return properties.flatMap(({ name, kind, verdict, why, trace, missingSteps }) => {
-    if (verdict !== "violated") return [];
-    const { sentence, details, sequel } = reasonParts(name, why ?? "");
-    const reason = printable(sentence);
-    const file = traceFiles?.get(name);
-    const broken = kind === "refines" ? reason : undefined;
-    return [
-      `  ${paint.bad(printable(name))}: ${reason}`,
-      ...details.map((line) => `    ${printable(line)}`),
-      ...(trace === null ? [] : traceLines(trace, { paint, width }, broken).map((line) => `  ${line}`)),
-      ...sequelLines(sequel, { paint, width }).map((line) => `  ${line}`),
-      ...(missingSteps === undefined
-        ? []
-        : [
-            `  ${cutBy(limit)}: the counterexample has ${plural(missingSteps, "step")}, but was not reconstructed`,
-          ]),
-      ...fileLines(file, paint, "  "),
-    ];
-  });
-}
-
-function fileLines(file: string | undefined, paint: Painter, indent = ""): string[] {
-  if (file === undefined) return [];
-  return [`trace: ${printable(file)}`, `show: muchado show ${printable(shellWord(file))}`].map((line) =>
-    paint.faint(indent + line),
-  );
 }
