@@ -12,6 +12,7 @@ const BENCHMARKS: readonly (readonly [usage: string, about: string, run: () => P
   ["implementations", "compiled C, beside its model", () => import("./implementations.ts")],
   ["libraries", "etcd's raft, beside a model", () => import("./libraries.ts")],
   ["reductions", "what each reduction saves", () => import("./reductions.ts")],
+  ["race", "--reduce all, beside no reduction", () => import("./race.ts")],
   ["simulations", "how soon random runs find a defect", () => import("./simulations.ts")],
   ["liveness [PARTICIPANTS…]", "what a liveness property costs", () => import("./liveness.ts")],
   ["composition", "programs on the ADO and over protocols", () => import("./composition.ts")],

@@ -28,6 +28,7 @@ import { finish, type Interruptible } from "./paths/interruptible.ts";
 import type { Finding } from "./properties/finding.ts";
 import type { Independence } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
+import { hold } from "./search/barrier.ts";
 import { GrowthWatch } from "./search/growing.ts";
 import { type Progress, progressOf } from "./search/progress.ts";
 import { type SearchReport, unite, withOutcomes } from "./search/report.ts";
@@ -234,10 +235,12 @@ export async function exploreOnce(
         ...progressOf(instance, memory, earlier, growth.look()),
         restarts: setting.dead?.restarts,
       });
-      options.onLook?.(memory);
+      hold(memory, !signal?.aborted && options.isHeld?.() === true);
       schedule?.look();
       if (!workerGroup.hasLoaded && ++looks > MAX_LOADING_SECONDS * LOOKS_PER_SECOND)
         reject(new Error(`some thread did not load the model within ${MAX_LOADING_SECONDS} s`));
+      // Workers that are held make no progress, and are not to be blamed for that.
+      if (control[Control.held] === 1) return;
       endless.look();
       onDead.look(Math.min(PATIENCE_MILLISECONDS, 500 * stepSeconds) / PROGRESS_MILLISECONDS);
     }, PROGRESS_MILLISECONDS);
@@ -270,6 +273,7 @@ export async function exploreOnce(
     );
   } finally {
     clearInterval(watch);
+    hold(memory, false);
     signal?.removeEventListener("abort", onAbort);
     await endless.end();
     await workerGroup.end(bytesUsed(memory, internedTypes(instance)));

@@ -50,8 +50,8 @@ export interface ParallelOptions extends ExploreOptions {
   readonly reference: ModelReference;
   /** Called now and then while the search runs. */
   readonly onProgress?: (progress: Progress) => void;
-  /** @internal Called as often, with the memory of the running search. */
-  readonly onLook?: ((memory: Memory) => void) | undefined;
+  /** @internal Asked after each call of `onProgress`: whether the workers should sleep until the next one. */
+  readonly isHeld?: (() => boolean) | undefined;
   /** Its abort ends the search; a reason of `"time"` is the time limit, anything else an interrupt. */
   readonly signal?: AbortSignal;
   /** How long a step or a property may take. A model that takes longer is at fault. */

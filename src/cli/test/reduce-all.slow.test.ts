@@ -95,11 +95,13 @@ describe("--reduce all", () => {
   });
 
   test("takes partial order only where it pays", async () => {
-    expect((await resultOf("two-phase-commit --bound participants=9 --reduce all")).reductions).toEqual([
+    // The limit ends the plain search, which a fast machine might finish within its head start.
+    const options = "--reduce all --max-states 100000";
+    expect((await resultOf(`two-phase-commit --bound participants=9 ${options}`)).reductions).toEqual([
       "symmetry",
       "dead",
     ]);
-    expect(await resultOf("apart.ts --reduce all")).toMatchObject({
+    expect(await resultOf(`apart.ts ${options}`)).toMatchObject({
       verdict: "holds",
       reductions: ["order"],
     });
@@ -127,9 +129,16 @@ describe("--reduce all", () => {
     });
   });
 
-  test("prepares within the time limit", async () => {
+  test("reduces a search that would not end otherwise", async () => {
+    expect(await resultOf("two-phase-commit --bound participants=14 --reduce all")).toMatchObject({
+      verdict: "holds",
+      reductions: ["symmetry", "dead"],
+    });
+  });
+
+  test.each(["", " --disk states"])("keeps the time limit%s", async (more) => {
     const { stdout, exitCode } = await run(
-      "check multi-paxos --bound ballots=4 --bound entries=2 --reduce all --max-seconds 2",
+      `check multi-paxos --bound ballots=4 --bound entries=2 --reduce all --max-seconds 2${more}`,
     );
     expect([exitCode, stdout]).toEqual([2, expect.stringContaining("stopped at the limit of time")]);
   });

@@ -89,6 +89,8 @@ export const Control = {
   tableHalf: 15,
   /** Set once a rule for dead values has failed; the level is still finished, so that every run learns the same. */
   refuted: 16,
+  /** Set while the workers leave the processor to another search. */
+  held: 17,
   /** States found; in a search on disk, with the pending ones. */
   states: LINE,
   /** Blocks handed out for new states. */

@@ -37,6 +37,12 @@ const ROOM_MILLISECONDS = 0.1;
 /** The timeout after which a waiting worker checks its condition again. */
 const PATIENCE_MILLISECONDS = 1000;
 
+/** Makes the workers of a search sleep after their current batch, or lets them go on. */
+export function hold({ control }: Memory, isHeld: boolean): void {
+  Atomics.store(control, Control.held, Number(isHeld));
+  if (!isHeld) Atomics.notify(control, Control.held);
+}
+
 /** One worker's side of the barrier. */
 export class Barrier {
   readonly #options: BarrierOptions;
@@ -128,9 +134,21 @@ export class Barrier {
     return all.filter((share) => share === worker || share >= memory.control[Control.awake]!);
   }
 
+  /** Sleeps while the search is held. */
+  waitWhileHeld(): void {
+    const { memory, activity } = this.#options;
+    const { control } = memory;
+    if (control[Control.held] === 0) return;
+    activity.suspend();
+    while (Atomics.load(control, Control.held) === 1 && Atomics.load(control, Control.stop) === Stop.none)
+      Atomics.wait(control, Control.held, 1, PATIENCE_MILLISECONDS);
+    activity.resume();
+  }
+
   /** Waits briefly for another worker to process the parcels sent to it. */
   waitForRoom(): void {
     const { memory, activity } = this.#options;
+    this.waitWhileHeld();
     // A worker at the barrier processes no parcels until all have arrived.
     if (Atomics.load(memory.control, Control.arrived) > 0) {
       this.wait(true);

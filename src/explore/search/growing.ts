@@ -7,7 +7,6 @@ import type { Instance } from "../../model/instance.ts";
 import { gaugeOf, type Measure } from "../../schema/sizes.ts";
 import { BLOCK, Control, type Memory } from "../kernel/memory.ts";
 import { readState } from "../kernel/read-state.ts";
-import { widthOf } from "./forecast.ts";
 
 /** A part of the state whose size kept rising, or a number that kept falling, up to the newest level. */
 export interface Growing extends Measure {
@@ -53,6 +52,10 @@ export function growingFields(instance: Instance, memory: Memory, samples = SAMP
     .filter(({ field }) => !ranked.some((other) => isWithin(field, other.field)))
     .slice(0, MAX_NAMED);
 }
+
+/** How many states a level has. It must be complete. */
+const widthOf = ({ levels, fill }: Memory, depth: number): number =>
+  fill.subarray(levels[depth]!, levels[depth + 1]!).reduce((sum, states) => sum + states, 0);
 
 /** Describes the growth of a measure, or its decline if `way` is −1. The result is empty unless the trend is steady. */
 function growthOf(

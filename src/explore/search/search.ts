@@ -263,6 +263,7 @@ export class Search implements Listener {
     if (disk && bytesUsed(this.#memory, this.#interned) > this.#limits.maxBytes) this.#stop(Stop.memory);
     if (this.#barrier.isDue) this.#barrier.wait(true);
     this.#barrier.admitOthers();
+    this.#barrier.waitWhileHeld();
   }
 
   makeRoom(): boolean {

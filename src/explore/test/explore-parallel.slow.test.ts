@@ -17,6 +17,25 @@ test("Any number of workers finds the same states, steps and witnesses", async (
   expect(found.witnesses).toMatchObject([{ property: "even", depth: 6 }]);
 });
 
+test("Workers that are held stand still, and then go on where they were", async () => {
+  const counts: number[] = [];
+  let heldAt: number | undefined;
+  const found = await run(
+    crowd,
+    { counters: 6 },
+    {
+      workers: 2,
+      onProgress({ states }) {
+        counts.push(states);
+        if (states > 0 && states === counts.at(-5)) heldAt ??= states;
+      },
+      isHeld: () => heldAt === undefined,
+    },
+  );
+  expect(heldAt).toBeLessThan(1_000_000);
+  expect(found).toMatchObject({ ending: "complete", states: 1_000_000, depth: 54 });
+});
+
 test("Workers that come later end the run where they cannot load the model", async () => {
   const forTwo = paced("slowCrowdForTwo", gateFor(0));
   const running = run(forTwo, { counters: 8 }, { others: Promise.resolve() });

@@ -44,7 +44,7 @@ export interface Plan extends Reducers {
   readonly isChosen?: boolean;
   /** Set if it has yet to, when the run begins.  @throws TimedOut at the deadline, on the clock of `performance.now()` */
   readonly choose?: ((deadline: number) => Reducers) | undefined;
-  /** Whether the run does without reductions if it turns out small. */
+  /** Whether the run may do without reductions if a search without them ends sooner. */
   readonly isPlainFirst?: boolean;
   /** Whether to add symmetry unasked: the catalog says so, or there are enough clients for it to pay. */
   readonly canReduce: boolean;

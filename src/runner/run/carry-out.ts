@@ -7,6 +7,7 @@ import { TimedOut } from "../../explore/steps/within-time.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
 import { chosenProperties } from "../../model/chosen-properties.ts";
 import { instanceAt, isPlainOnly } from "../../model/instance.ts";
+import { isConfined } from "../../schema/plain/address-space.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { withTheorem } from "../../verdict/blank-run.ts";
 import { brokenRun, unbegunRun } from "../../verdict/broken-run.ts";
@@ -25,6 +26,7 @@ import type { Reducers } from "../plan/reductions.ts";
 import { allowedReducers, NO_REDUCERS } from "../plan/reductions.ts";
 import { releaseReservations } from "../process/release-memory.ts";
 import { UsageError } from "../process/usage-error.ts";
+import { startWorkClock } from "./clock.ts";
 import { Overdue } from "./overdue.ts";
 import { plainFirst } from "./plain-first.ts";
 import type { Resources, RunSettings } from "./run-context.ts";
@@ -70,7 +72,7 @@ function withAdvice(run: Run, { instance, properties, isChosen, dead, order }: P
 
 async function runStages(context: RunContext): Promise<Run> {
   const { proof, instance } = context.plan;
-  if (proof === undefined) return (await unreducedIfSmall(context)) ?? searchAndJudge(context);
+  if (proof === undefined) return mayRace(context) ? plainOrReduced(context) : searchAndJudge(context);
   const refuted = await refutationAt(instance.bounds, context);
   if (refuted !== undefined) return refuted;
   const searched = await searchAndJudge(context);
@@ -97,23 +99,39 @@ async function strengthened(run: Run, context: RunContext): Promise<Run> {
 }
 
 /** Carries out another plan as a stage of a run, which ends it when its own time is up. */
-function carryOutWithin(
-  context: RunContext,
-  plan: Plan,
-  maxStates = context.settings.limits.maxStates,
-): Promise<Run> {
-  const { settings, resources, ending, deadline } = context;
-  const maxSeconds = deadline === Infinity ? undefined : Math.max(0, deadline - performance.now()) / 1000;
-  const limits = { ...settings.limits, maxStates, maxSeconds };
-  return carryOut(plan, { ...settings, limits }, { ...resources, signal: ending });
+function carryOutWithin(context: RunContext, plan: Plan, maxStates?: number): Promise<Run> {
+  return carryOut(plan, settingsWithin(context, maxStates), { ...context.resources, signal: context.ending });
 }
 
-async function unreducedIfSmall({ plan, settings, resources }: RunContext): Promise<Run | undefined> {
-  if (!plan.isPlainFirst) return undefined;
-  const plain = { ...plan, isPlainFirst: false, choose: undefined };
-  const run = await plainFirst(resources, (own) => carryOut(plain, settings, own));
-  if (run === undefined) await releaseReservations();
-  return run;
+/** The settings for a stage that begins now: it has the time that the run has left. */
+function settingsWithin(
+  { settings, deadline }: RunContext,
+  maxStates = settings.limits.maxStates,
+): RunSettings {
+  const maxSeconds = deadline === Infinity ? undefined : Math.max(0, deadline - performance.now()) / 1000;
+  return { ...settings, limits: { ...settings.limits, maxStates, maxSeconds } };
+}
+
+/** Whether the run may make two searches at once. They could not share the file of `--disk`, or the room that `ulimit -v` leaves. */
+const mayRace = ({ plan, settings }: RunContext): boolean =>
+  plan.isPlainFirst === true && settings.limits.disk === undefined && !isConfined();
+
+/** The stages of `--reduce all`: a search without reductions, and beside it their preparation and a search with them. */
+async function plainOrReduced(context: RunContext): Promise<Run> {
+  const { settings, resources, ending } = context;
+  const plan = { ...context.plan, isPlainFirst: false, choose: undefined };
+  const run = await plainFirst({
+    searchPlainly: (own) => carryOut(plan, settings, own),
+    async searchReduced(own) {
+      const reduced = await (await import("./reduced-plan.ts")).reducedPlan(plan, own.signal);
+      return reduced && carryOut(reduced, settingsWithin(context), own);
+    },
+    resources: { ...resources, signal: ending },
+    maxBytes: Math.min(settings.limits.maxBytes, resources.maxBytes),
+    spentSeconds: startWorkClock(settings.workers, resources.others),
+    onProgress: (progress) => context.showProgress(progress),
+  });
+  return { ...run, seconds: context.seconds };
 }
 
 /** If the model of a proof expects a violation, searches as a check does: with all kinds of properties, and without the conjuncts. */

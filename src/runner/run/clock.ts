@@ -1,4 +1,4 @@
-/** The time limit of a run, as a signal. */
+/** The clocks of a run: its time limit, as a signal, and the processor time that it has had. */
 
 export interface Clock {
   /** Aborted with the reason `"time"` when time is up. */
@@ -11,6 +11,26 @@ export function startClock({ maxSeconds }: { readonly maxSeconds: number | undef
   const ring = (): void => controller.abort("time");
   const timer = maxSeconds === undefined ? undefined : setTimeout(ring, Math.ceil(maxSeconds * 1000));
   return { signal: controller.signal, stop: () => clearTimeout(timer) };
+}
+
+/**
+ * Returns a function that gives the processor seconds of a run since this call. The system counts only those of the process,
+ * which other runs may share, so the result is at most what the run's own workers can have used.
+ * @param others resolves when the workers after the first may start
+ */
+export function startWorkClock(workers: number, others: Promise<void> | undefined): () => number {
+  const usage = process.cpuUsage();
+  const start = performance.now();
+  let othersStart = others === undefined ? start : Infinity;
+  void others?.then(() => {
+    othersStart = performance.now();
+  });
+  return () => {
+    const { user, system } = process.cpuUsage(usage);
+    const now = performance.now();
+    const mostMilliseconds = now - start + (workers - 1) * Math.max(0, now - othersStart);
+    return Math.min((user + system) / 1e6, mostMilliseconds / 1000);
+  };
 }
 
 /** How long a stopped run may go on to build its traces. Most need less. */

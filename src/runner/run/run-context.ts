@@ -3,7 +3,6 @@
 import type { CoordinatorOptions } from "../../distribute/coordinator.ts";
 import type { Exploration, Progress } from "../../explore/explore.ts";
 import { BRIEF_SECONDS } from "../../explore/explore-briefly.ts";
-import type { Memory } from "../../explore/kernel/memory.ts";
 import type { Interruptible } from "../../explore/paths/interruptible.ts";
 import { finishUnless } from "../../explore/paths/interruptible.ts";
 import type { IdGroup } from "../../explore/reduce/symmetry.ts";
@@ -39,8 +38,8 @@ export interface Resources {
   /** The run's share of the memory. A run that exhausts its share is repeated alone. */
   readonly maxBytes: number;
   readonly line: ProgressLine;
-  /** Called now and then while a search runs on this machine's threads. */
-  readonly onLook?: (memory: Memory) => void;
+  /** Asked now and then by a search on this machine's threads: whether to leave them to another search until it asks again. */
+  readonly isHeld?: () => boolean;
   /** Threads that earlier runs have left. */
   readonly spare?: SpareThreads;
 }

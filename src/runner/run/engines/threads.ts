@@ -15,7 +15,7 @@ export const searchOnThreads: Engine = async (context, options) => {
   const { instance, reference, file, proof } = context.plan;
   if (reference === undefined) return undefined;
   const { workers, stepSeconds, canBeBrief = true, checkpoints } = context.settings;
-  const { others, spare, onLook } = context.resources;
+  const { others, spare, isHeld } = context.resources;
   const { snapshots, resume } = checkpoints?.options ?? {};
   const isLibrary = blackBoxOf(instance) !== undefined;
   const beginsAlone = canBeBrief && (isProgram(instance) || isLibrary);
@@ -36,7 +36,7 @@ export const searchOnThreads: Engine = async (context, options) => {
     ...(resume && !options.isRepeated && { resume }),
     signal: context.ending,
     onProgress: (progress) => context.showProgress(progress),
-    onLook,
+    isHeld,
   });
   return { instance, exploration };
 };
