@@ -46,12 +46,7 @@ export const catalog: readonly CatalogEntry[] = [
     "protocol",
     multiPaxos,
     "protocols/multi-paxos",
-    [
-      {},
-      // The longest run begins early, so that the others end beside it.
-      { bounds: { ballots: 3, entries: 2 }, reduce: "all", isOnlyChecked: true },
-      { bounds: { inherited: 1 }, faults: { crash: 0 } },
-    ],
+    [{}, { bounds: { inherited: 1 }, faults: { crash: 0 }, isDeep: true }],
     over(multiPaxos, "over/paxos-family", { overMultiPaxos }),
   ),
   entry(
@@ -72,7 +67,7 @@ export const catalog: readonly CatalogEntry[] = [
     "protocol",
     chainReplication,
     "protocols/chain-replication",
-    [{}, { bounds: { servers: 5, epochs: 2 }, isOnlyChecked: true }],
+    [{}],
     refused(
       "a round is an epoch, which the master begins and whose head takes the updates of all clients, so a client cannot become its owner by pulling; it refines a replicated log (refines-smr) that clients share",
     ),
@@ -85,13 +80,16 @@ export const catalog: readonly CatalogEntry[] = [
     [],
     refused("clients have no say in who the servers are; programs run over raft"),
   ),
-  entry("reference", twoPhaseCommit, "protocols/two-phase-commit", [{}, { bounds: { participants: 7 } }]),
-  entry("reference", paxos, "protocols/paxos", [{}, { bounds: { ballots: 3 } }]),
+  entry("reference", twoPhaseCommit, "protocols/two-phase-commit", [
+    {},
+    { bounds: { participants: 7 }, isDeep: true },
+  ]),
+  entry("reference", paxos, "protocols/paxos", [{}, { bounds: { ballots: 3 }, isDeep: true }]),
   entry("reference", alternatingBit, "liveness/alternating-bit", []),
   entry("reference", peterson, "liveness/peterson", []),
   entry("reference", duellingProposers, "liveness/duelling-proposers", []),
   entry("reference", unopposedProposer, "liveness/unopposed-proposer", []),
-  entry("ado", ado, "ado/ado-21", [{}, { bounds: { methods: 2 } }]),
+  entry("ado", ado, "ado/ado-21", [{}, { bounds: { methods: 2 }, isDeep: true }]),
   entry("ado", adoR, "ado/ado-r", [{}]),
   entry("ado", adore, "ado/adore", []),
   ...mutantsOf(singlePaxosMutants, "mutants/single-paxos"),

@@ -34,6 +34,8 @@ export interface PinnedRun {
   readonly reduce?: "symmetry" | "all";
   /** Whether the default suite of `ci` leaves it out: stored budgets, certificates and shards know only the released runs. */
   readonly isOnlyChecked?: true;
+  /** Whether a command without a target leaves it to `ci`, so that the first run stays quick. */
+  readonly isDeep?: true;
 }
 
 /** A variation of a model with one defect: it shows whether the checker would notice, and at which bounds. */

@@ -1,10 +1,11 @@
 /** `muchado ci`: runs the suite of a configuration through its gates, and writes the reports that a pipeline wants. */
 
 import type { LoadCatalog } from "../../model/catalog.ts";
-import { gateText, outcomeText } from "../../report/pipeline/ci-text.ts";
+import { gatesText, outcomeText } from "../../report/pipeline/ci-text.ts";
 import { generatedText } from "../../report/runs/generated-mutants-text.ts";
 import { matrixText } from "../../report/runs/kill-matrix.ts";
 import { runText } from "../../report/runs/run-text.ts";
+import { isToldByRow } from "../../report/suites/suite-table.ts";
 import { painter } from "../../report/text/paint.ts";
 import { preparing, watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { noAnswer } from "../../runner/process/notices.ts";
@@ -35,18 +36,23 @@ export async function ci(typed: Typed, loadCatalog: LoadCatalog): Promise<number
   const say = (text: string): void => {
     if (reporters.isText) print(text);
   };
-  const text = () => ({ width: terminalWidth(), paint, hasCoverage: false });
+  const text = () => ({ width: terminalWidth(), paint, hasCoverage: false, isVerbose: typed.has("verbose") });
   const listener: SuiteListener = {
     display: new TerminalProgress(process.stderr, options.isQuiet),
     signal: watchForInterrupts().signal,
-    onRun: (run, failures) => say(runText(run, text()) + gateText(failures, paint)),
+    onRun(run, failures) {
+      // A shard has no table and no result: those come with `--merge`.
+      const gates = failures.map((failure) => ({ ...failure, run: null }));
+      if (part !== undefined) say(runText(run, text()) + gatesText({ runs: [], failures: gates }, text()));
+      else if (typed.has("verbose") || !isToldByRow(run)) say(runText(run, text()));
+    },
     onGenerated: (generated) => say(generatedText(generated, text())),
     onMutant: (tried) => say(matrixText(tried, paint)),
   };
   if (part !== undefined) return runPart(suite, part, options, listener);
   const start = performance.now();
   const { outcome, sources } = await runSuite(suite, options, listener);
-  say(outcomeText(outcome, (performance.now() - start) / 1000, paint));
+  say(outcomeText(outcome, (performance.now() - start) / 1000, text()));
   try {
     await reporters.write({ outcome, sources, startedAt, configuration: fromRoot(file.path) ?? file.path });
   } catch (error) {

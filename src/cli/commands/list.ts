@@ -1,14 +1,24 @@
-/** `muchado list`: prints the models of the catalog. */
+/** `muchado list`: prints the models of the catalog, or what can be chosen about some targets. */
 
 import type { LoadCatalog } from "../../model/catalog.ts";
-import { listDocument, listText } from "../../report/runs/listing.ts";
+import * as listing from "../../report/runs/listing.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import type { Typed } from "../options/command-line.ts";
 import { print, terminalWidth } from "../output/streams.ts";
 
-/** @returns the exit code. */
+const WIDEST = 100;
+
+/** @returns the exit code.  @throws UsageError */
 export async function list(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  const width = Math.min(WIDEST, terminalWidth() ?? WIDEST);
+  if (typed.targets.length > 0) {
+    const targets = await (await import("../../runner/list.ts")).listTargets(typed.targets, loadCatalog);
+    const text = targets.map((target) => listing.targetText(target, width)).join("\n");
+    print(typed.has("json") ? jsonText(listing.targetsDocument(targets)) : text);
+    return 0;
+  }
   const catalog = await loadCatalog();
-  print(typed.has("json") ? jsonText(listDocument(catalog)) : listText(catalog, terminalWidth()));
+  const textOf = typed.has("verbose") ? listing.catalogText : listing.overviewText;
+  print(typed.has("json") ? jsonText(listing.listDocument(catalog)) : textOf(catalog, width));
   return 0;
 }

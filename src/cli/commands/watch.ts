@@ -21,7 +21,7 @@ import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { CheckOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
-import { terminalStyle, textOfRun } from "../output/print-runs.ts";
+import { terminalStyle } from "../output/print-runs.ts";
 import { print } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
@@ -106,7 +106,7 @@ async function* answersTo(
       // A property that is violated at the smallest bounds may hold at the requested ones.
       const run = await search(asked);
       if (least === undefined || violatedIn(least) !== violatedIn(run))
-        yield () => print(textOfRun(run, [], targets.length, style));
+        yield () => print(runText(run, { ...style, isQuiet: options.isQuiet || targets.length > 1 }));
     }
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;

@@ -36,7 +36,7 @@ export const search = {
     "N",
     `fail if a step, or any other call of the model's code, takes more seconds than this; by default ${STEP_SECONDS}`,
   ),
-  quiet: flag("print no progress"),
+  quiet: flag("print no progress, and a pass in one line"),
 };
 
 export const bounds = {
@@ -55,5 +55,5 @@ export const runs = {
   "trace-format": text("FORMAT", "msgpack or json: how traces are written, by default msgpack"),
   coverage: flag("print how often each action, fault and event happened"),
   "no-types": flag("do not type-check a model file, even if TypeScript is installed"),
-  verbose: flag("with several runs, print the theorem, the figures and the witnesses of each"),
+  verbose: flag("print a report of each run, with every assumption and every field of a trace"),
 };

@@ -39,7 +39,7 @@ const traceFile: Operand = {
 
 export const commands = {
   check: {
-    about: "check models exhaustively; without a target, the pinned suite",
+    about: "check models exhaustively; without a target, a quick tour of the bundled ones",
     operand: targets(
       "a name from `muchado list`, or a file (.ts, .js, .mjs, .ado), optionally with :export or :theorem",
     ),
@@ -308,13 +308,18 @@ export const commands = {
       parts: text("DIR", `the folder for the results of --shard; by default ${STANDARD_PARTS}`),
       merge: text("DIR", "run nothing, and combine the results of the shards in this folder"),
       fresh: flag("repeat the searches of certified models, even if they have not changed"),
+      verbose: runs.verbose,
       "step-seconds": search["step-seconds"],
       workers: search.workers,
       quiet: search.quiet,
       ...output,
     },
   },
-  list: { about: "list the models that can be checked by name", options: output },
+  list: {
+    about: "list the bundled models, or the bounds, faults and properties of a target",
+    operand: targets("as for `check`"),
+    options: { verbose: flag("without a target, describe every model and mutant"), ...output },
+  },
   mcp: {
     about: "run a Model Context Protocol server for assistants, on standard input and output",
     options: {},

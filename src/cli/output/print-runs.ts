@@ -1,8 +1,9 @@
 /** Shows the runs of a check or a simulation, as text or as one JSON document. */
 
 import { proofDocument } from "../../report/runs/proof-document.ts";
-import { runLine } from "../../report/runs/run-line.ts";
-import { runText, summaryText } from "../../report/runs/run-text.ts";
+import { runText } from "../../report/runs/run-text.ts";
+import { isToldByRow } from "../../report/suites/suite-table.ts";
+import { suiteText } from "../../report/suites/suite-text.ts";
 import { painter } from "../../report/text/paint.ts";
 import type { TextOptions } from "../../report/text/text-options.ts";
 import { noAnswer } from "../../runner/process/notices.ts";
@@ -42,19 +43,15 @@ export async function printRuns(
   return unwritten === undefined ? document.exitCode : noAnswer(FAULT, unwritten);
 }
 
-/** One line for a run among several that ended as expected, and the full report otherwise. */
+/** The report of a run; empty for one among several that its row in their table tells well enough. */
 export function textOfRun(run: Run, traceFiles: TraceFiles, plannedRuns: number, style: TextStyle): string {
-  const options = { ...style, traceFiles: new Map(traceFiles) };
-  return (isInFull(plannedRuns, style) ? undefined : runLine(run, options)) ?? runText(run, options);
+  const isInFull = style.isVerbose || style.hasCoverage || plannedRuns === 1 || !isToldByRow(run);
+  return isInFull ? runText(run, { ...style, traceFiles: new Map(traceFiles) }) : "";
 }
 
+/** The table and the result of several runs; empty for a single one. */
 export function textOfSummary({ document, traceFiles, seconds }: Results, style: TextStyle): string {
-  const { runs } = document;
-  const begun = runs.slice(0, traceFiles.length);
-  return summaryText({ ...document, runs: begun }, runs.length, seconds, isInFull(runs.length, style));
-}
-
-/** The full report of a single run fits a screen. */
-function isInFull(plannedRuns: number, { isVerbose, hasCoverage }: TextStyle): boolean {
-  return isVerbose || hasCoverage || plannedRuns === 1;
+  const runs = document.runs.slice(0, traceFiles.length);
+  const missing = document.runs.length - runs.length;
+  return document.runs.length === 1 ? "" : suiteText({ ...document, runs, missing, seconds }, style);
 }

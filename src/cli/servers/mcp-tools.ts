@@ -154,8 +154,7 @@ export const TOOLS: readonly Tool[] = [
     description: "Lists the models that can be checked by name, with their bounds.",
     inputSchema: fields({}),
     async call(_, { signal }) {
-      const answer = await command(signal, ["list"]);
-      return { ...answer, text: answer.text.replace(/ {2,}/g, "  "), isWhole: true };
+      return { ...(await command(signal, ["list", "--verbose"])), isWhole: true };
     },
   },
 ];

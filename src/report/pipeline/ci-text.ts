@@ -1,31 +1,47 @@
-/** Formats the failed gates and the summary of `muchado ci` for a terminal. */
+/** Formats the end of `muchado ci` for a terminal: the table of its runs, the result, and the gates that have failed. */
 
-import type { GateFailure } from "../../gate/gates.ts";
+import type { Gate, GateFailure } from "../../gate/gates.ts";
 import type { SuiteOutcome } from "../../gate/outcome.ts";
-import { summaryText } from "../runs/run-text.ts";
+import { boundsOf } from "../suites/suite-table.ts";
+import { suiteText } from "../suites/suite-text.ts";
 import { plural } from "../text/figures.ts";
-import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
+import type { TextOptions } from "../text/text-options.ts";
+import { wrap } from "../text/wrap.ts";
 
-/** The failures of gates, one line each. */
-export function gateText(failures: readonly GateFailure[], paint: Painter): string {
-  return failures
-    .map(({ gate, message }) => `  ${paint.bad("gate")} ${gate}: ${printable(message)}\n`)
-    .join("");
-}
+const REMEDIES: { readonly [G in Gate]: string } = {
+  vacuity: "raise the run's bounds, or correct its list `absent` in the configuration",
+  coverage: "raise the run's bounds, or lower `coverage` in the configuration",
+  counts: "if the model was meant to change, put the new `counts` into the configuration",
+  certificate: "if the change was meant, run `muchado ci --certify` and commit the certificates' folder",
+  mutants: "raise the bounds, or add a property, so that the check catches the mistake",
+};
 
-/** The summary: the numbers of runs, mutants and failed gates, the time, and the exit code. */
-export function outcomeText(outcome: SuiteOutcome, seconds: number, paint: Painter): string {
-  const { runs, generated = [], failures, certified, exitCode } = outcome;
+export function outcomeText(outcome: SuiteOutcome, seconds: number, options: TextOptions): string {
+  const { runs, generated = [], failures, certified } = outcome;
   const mutants = [...outcome.mutants, ...generated.flatMap((one) => one.mutants)];
-  const general = gateText(
-    failures.filter(({ run }) => run === null),
-    paint,
-  );
-  const parts = [
+  const gated = failures.flatMap(({ run }) => (run === null ? [] : runs[run]!));
+  const more = [
     ...(mutants.length > 0 ? [plural(mutants.length, "mutant")] : []),
     failures.length > 0 ? `${plural(failures.length, "gate")} failed` : "no gate failed",
     ...(certified.length > 0 ? [`${plural(certified.length, "certificate")} written`] : []),
   ];
-  return `${runs.length > 0 ? summaryText(outcome, runs.length, seconds) : ""}${general}${parts.join(", ")}: exit code ${exitCode}\n`;
+  return suiteText({ ...outcome, seconds, gated }, options, more) + gatesText(outcome, options);
+}
+
+/** The failures, gate by gate. The remedy of a gate follows its last failure. */
+export function gatesText(
+  { runs, failures }: Pick<SuiteOutcome, "runs" | "failures">,
+  options: TextOptions,
+): string {
+  const { width = Infinity, paint } = options;
+  const cause = ({ gate, run, message }: GateFailure): string[] => {
+    const where = run === null ? "" : ` (in ${`${runs[run]!.target} ${boundsOf(runs[run]!)}`.trim()})`;
+    return wrap(printable(`gate ${gate}: ${message}${where}`), width, 4).map(paint.bad);
+  };
+  const lines = [...new Set(failures.map(({ gate }) => gate))].flatMap((gate) => [
+    ...failures.filter((failure) => failure.gate === gate).flatMap(cause),
+    ...wrap(`  ${REMEDIES[gate]}`, width, 4),
+  ]);
+  return lines.map((line) => `${line}\n`).join("");
 }

@@ -13,7 +13,6 @@ import { count, duration, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import type { TextOptions } from "../text/text-options.ts";
 import { wrap } from "../text/wrap.ts";
-import { runLine } from "./run-line.ts";
 import { runText } from "./run-text.ts";
 
 /** The mutants that are listed, from the least to the most telling, and what each group means. */
@@ -33,9 +32,7 @@ const GROUPS: readonly (readonly [MutantFate, string])[] = [
 export function generatedText(generated: GeneratedMutants, options: TextOptions): string {
   const { runs, mutants } = generated;
   const { paint, width = Infinity } = options;
-  const checks = runs.map(
-    (run) => (holdsFully(run) ? runLine(run, options) : undefined) ?? runText(run, options),
-  );
+  const checks = runs.map((run) => runText(run, { ...options, isQuiet: true }));
   const groups = GROUPS.flatMap(([fate, heading]) => {
     const own = mutants.filter((mutant) => mutant.fate === fate);
     const title = wrap(heading, width).map(fate === "caught beyond" ? paint.bad : paint.strong);

@@ -1,53 +1,127 @@
-/** Formats the catalog for `muchado list`, as text and as JSON. */
+/** Formats the catalog and single targets for `muchado list`, as text and as JSON. */
 
 import type { CatalogEntry } from "../../model/catalog.ts";
-import type { Bound } from "../../model/model.ts";
+import type { Instance } from "../../model/instance.ts";
+import type { Bound, Model } from "../../model/model.ts";
+import { plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";
 
-/** A table with one line for each target. If it is wider than `width`, each target gets a paragraph instead. */
-export function listText(catalog: readonly CatalogEntry[], width = Infinity): string {
-  const rows = catalog.map(({ kind, model, mutant }) =>
-    [
-      model.name,
-      mutant === undefined ? kind : `mutant of ${mutant.of}`,
-      Object.entries<Bound>(model.bounds)
-        .map(([name, bound]) => `${name}=${bound.default} (${bound.min}..${bound.max})`)
-        .join(" "),
-      model.about,
-    ].map(printable),
-  );
-  const widths = [0, 1, 2].map((column) => Math.max(...rows.map((row) => row[column]!.length)));
-  const lines = rows.map((row) =>
-    row
-      .map((cell, i) => cell.padEnd(widths[i] ?? 0))
-      .join("  ")
-      .trimEnd(),
-  );
-  if (lines.every((line) => line.length <= width)) return `${lines.join("\n")}\n`;
-  const passages = rows.map(([name, kind, bounds, about]) => [
-    ...wrap(`${name} (${kind})`, width),
-    ...[about!, bounds!].flatMap((text) => wrap(text, width - INDENT.length)).map((line) => INDENT + line),
-  ]);
-  return `${passages.map((passage) => passage.join("\n").trimEnd()).join("\n")}\n`;
+/** A target at its default bounds. */
+export interface ListedTarget {
+  readonly name: string;
+  readonly instance: Instance;
+  /** Its entry, if it is bundled. */
+  readonly entry: CatalogEntry | undefined;
+  /** The names of its mutants, and of the variants that show a finding. */
+  readonly variants: readonly string[];
 }
 
-const INDENT = "    ";
+const TITLES = {
+  protocol: "Protocols and libraries",
+  reference: "Reference models",
+  ado: "The ADO itself",
+  application: "Applications",
+  theorem: "Theorems about applications",
+};
+const INDENT = "  ";
+
+/** The names of the targets, kind by kind. Mutants and findings are only counted. */
+export function overviewText(catalog: readonly CatalogEntry[], width: number): string {
+  const others = catalog.filter(({ kind }) => kind !== "mutant");
+  const main = others.filter(({ model }) => !model.name.includes("/"));
+  const kinds = Object.entries(TITLES).flatMap(([kind, title]) => {
+    const names = main.flatMap((entry) => (entry.kind === kind ? entry.model.name : []));
+    return names.length === 0 ? [] : [title, ...indented(names.join(", "), width)];
+  });
+  const counts = [
+    plural(catalog.length - others.length, "mutant"),
+    plural(others.length - main.length, "variant"),
+  ];
+  const more = [
+    `There are also ${counts[0]}, and ${counts[1]} of libraries that show a finding or avoid it.`,
+    "`muchado list TARGET` has the bounds, faults, properties and variants of a target or a file.",
+  ];
+  return [...kinds, "", ...more.flatMap((line) => wrap(line, width)), ""].join("\n");
+}
+
+/** A paragraph for each target, with its bounds. */
+export function catalogText(catalog: readonly CatalogEntry[], width: number): string {
+  const lines = catalog.flatMap(({ kind, model, mutant }) => [
+    ...wrap(printable(`${model.name} (${mutant === undefined ? kind : `mutant of ${mutant.of}`})`), width),
+    ...indented(model.about, width),
+    ...indented(Object.entries<Bound>(model.bounds).map(boundText).join(" "), width),
+  ]);
+  return `${lines.join("\n")}\n`;
+}
+
+/** What a user can choose about one target. */
+export function targetText({ name, instance, variants }: ListedTarget, width: number): string {
+  const { model, budgets, properties, defaultProperties } = instance;
+  const others = properties.map(([one]) => one).filter((one) => !defaultProperties.includes(one));
+  const faults = Object.entries(budgets).map(([fault, budget]) => `${fault}=${budget}`);
+  const sections: readonly (readonly [string, readonly string[]])[] = [
+    [
+      "Bounds (--bound NAME=N)",
+      Object.entries<Bound>(model.bounds).map((one) => `${boundText(one)}: ${one[1].about}`),
+    ],
+    ["Faults (--faults NAME=N)", [faults.join(", ")]],
+    ["Properties", [defaultProperties.join(", ")]],
+    ["Properties that only --property NAME checks", [others.join(", ")]],
+    ["Mutants and variants", [variants.join(", ")]],
+  ];
+  const lines = sections.flatMap(([title, texts]) => {
+    const body = texts.flatMap((text) => indented(text, width));
+    return body.length === 0 ? [] : [...wrap(title, width), ...body];
+  });
+  const head = wrap(printable([name, model.about].filter(Boolean).join(": ")), width, 2 * INDENT.length);
+  return [...head, ...lines, ""].join("\n");
+}
+
+const boundText = ([name, bound]: readonly [string, Bound]): string =>
+  `${name}=${bound.default} (${bound.min}..${bound.max})`;
+
+const indented = (text: string, width: number): string[] =>
+  text === "" ? [] : wrap(printable(text), width - INDENT.length).map((line) => INDENT + line);
 
 /** One JSON document. */
-export function listDocument(catalog: readonly CatalogEntry[]) {
-  const targets = catalog.map(({ kind, model, mutant }) => ({
-    name: model.name,
-    kind,
-    bounds: Object.fromEntries(
-      Object.entries<Bound>(model.bounds).map(([name, { default: standard, min, max, about }]) => [
-        name,
-        { default: standard, min, max, about },
-      ]),
-    ),
-    about: model.about,
-    /** The model that a mutant varies. */
-    of: mutant?.of ?? null,
-  }));
-  return { targets };
+export interface ListDocument {
+  readonly targets: readonly TargetJson[];
+}
+
+interface TargetJson {
+  readonly name: string;
+  /** `file` for a model that is not bundled. */
+  readonly kind: CatalogEntry["kind"] | "file";
+  readonly bounds: { readonly [name: string]: Pick<Bound, "default" | "min" | "max" | "about"> };
+  readonly about: string;
+  /** The model that a mutant varies. */
+  readonly of: string | null;
+  /** The default budget of each fault. This and the next two fields are present only for a target that was named. */
+  readonly faults?: { readonly [name: string]: number };
+  readonly properties?: readonly string[];
+  /** Those that a check takes unless it is asked for others. */
+  readonly defaultProperties?: readonly string[];
+}
+
+export const listDocument = (catalog: readonly CatalogEntry[]): ListDocument => ({
+  targets: catalog.map((entry) => targetJson(entry.model.name, entry.model, entry)),
+});
+
+export const targetsDocument = (targets: readonly ListedTarget[]): ListDocument => ({
+  targets: targets.map(({ name, instance, entry }) => ({
+    ...targetJson(name, instance.model, entry),
+    faults: instance.budgets,
+    properties: instance.properties.map(([one]) => one),
+    defaultProperties: instance.defaultProperties,
+  })),
+});
+
+function targetJson(name: string, model: Model, entry: CatalogEntry | undefined): TargetJson {
+  const bounds = Object.entries<Bound>(model.bounds).map(
+    ([bound, { default: standard, min, max, about }]) =>
+      [bound, { default: standard, min, max, about }] as const,
+  );
+  const of = entry?.mutant?.of ?? null;
+  return { name, kind: entry?.kind ?? "file", bounds: Object.fromEntries(bounds), about: model.about, of };
 }

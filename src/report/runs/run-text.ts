@@ -2,8 +2,6 @@
 
 import type { Growing } from "../../explore/search/growing.ts";
 import { assignmentsText } from "../../model/assignments.ts";
-import type { Composed } from "../../verdict/compose.ts";
-import type { Document } from "../../verdict/document.ts";
 import type { ProofVerdict } from "../../verdict/proof.ts";
 import { type LogFigures, lacksAnswer, type PropertyResult, type Run, undecided } from "../../verdict/run.ts";
 import { bytes, count, duration, plural, rounded } from "../text/figures.ts";
@@ -91,55 +89,6 @@ export function runText(run: Run, options: TextOptions): string {
     paint.faint(`  repeat: ${printable(run.repeat)}`),
   ];
   return `${lines.join("\n")}\n`;
-}
-
-/**
- * The summary of several runs: how many had each status, how many never began, and the theorems that follow from them, in
- * full only if `isVerbose` or if there are few. Empty if only one run was planned.
- */
-export function summaryText(
-  { runs, exitCode, composed = [] }: Document,
-  planned: number,
-  seconds: number,
-  isVerbose = true,
-): string {
-  const missing = planned - runs.length;
-  if (planned === 1) return "";
-  const statuses = runs.map(statusOf);
-  const parts = (Object.keys(STATUS_COLOURS) as RunStatus[]).flatMap((status) => {
-    const number = statuses.filter((other) => other === status).length;
-    if (number === 0) return [];
-    return [`${count(number)} ${status === "holds" && number > 1 ? "hold" : status}`];
-  });
-  const notRun = missing > 0 ? `; interrupted, ${plural(missing, "run")} not begun` : "";
-  const total = `${plural(runs.length, "run")} in ${duration(seconds)}: ${parts.join(", ")}${notRun} (exit code ${exitCode})`;
-  const follows = isVerbose || composed.length <= MAX_IN_FULL ? composedLines : composedBriefly;
-  return ["", total, ...follows(composed), ""].join("\n");
-}
-
-/** Without `--verbose`, at most this many composed theorems are printed in full. */
-const MAX_IN_FULL = 2;
-
-/** Summarizes the composed theorems in one line. */
-function composedBriefly(composed: readonly Composed[]): string[] {
-  const named = (names: readonly string[]): string => [...new Set(names)].map(printable).join(", ");
-  const programs = plural(new Set(composed.map(({ program }) => program)).size, "program");
-  const protocols = named(composed.map(({ protocol }) => protocol));
-  return [
-    `it follows that ${programs} keep what they promise over clusters of ${protocols} (--verbose says which)`,
-  ];
-}
-
-/** Lists the theorems that follow from a run of a program and a run of a protocol. */
-function composedLines(composed: readonly Composed[]): string[] {
-  if (composed.length === 0) return [];
-  return [
-    "",
-    "it follows, with each object on a cluster of its own, for every run within the bounds of both:",
-    ...composed.map(({ theorem, bounds, clusterBounds }) => {
-      return `  ${printable(theorem)} (${printable(assignmentsText(bounds))}; each cluster: ${printable(assignmentsText(clusterBounds))})`;
-    }),
-  ];
 }
 
 /** Whether the verdict is that of a proof, and not that of its search. */

@@ -106,10 +106,7 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
     }
   };
   const isChosen = options.reductions.includes("all");
-  const isPinned = subject.pinned?.reduce === "all";
-  const isPlainFirst = isChosen && !isPinned && mayStayPlain(instance, options);
-  // The pinned suite cannot be wrong, so its analyses need not keep the first searches waiting.
-  const choosesLater = isPlainFirst || (isChosen && isPinned && !options.hasCheckpoints);
+  const isPlainFirst = isChosen && mayStayPlain(instance, options);
   const paying = (run: RunAnalysis): Reducers => payingReducers(instance, properties, { ...options, run });
   const choose = (deadline: number): Reducers =>
     paying((goal, analysis) =>
@@ -118,7 +115,7 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
       ),
     );
   const reducers = allowedReducers(instance, properties, options.reductions, {
-    earlier: isChosen && !choosesLater ? paying(run) : NO_REDUCERS,
+    earlier: isChosen && !isPlainFirst ? paying(run) : NO_REDUCERS,
     run,
     onRefusal(reduction, cause) {
       throw new ReductionRefused(reduction, renamed(subject, cause), cause);
@@ -131,7 +128,7 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
     properties,
     reductions: reductionsOf(reducers),
     isChosen,
-    choose: choosesLater ? choose : undefined,
+    choose: isPlainFirst ? choose : undefined,
     isPlainFirst,
     ...reducers,
     canReduce: (options.mayReduce ?? false) && pays,

@@ -94,7 +94,8 @@ export async function planRuns(
   if (given !== undefined) {
     throw new UsageError(`--${given} needs a target: the runs of the pinned suite have their own settings`);
   }
-  return planAll(await (proving ? provedSuite : pinnedSuite)(loadCatalog));
+  const suite = await (proving ? provedSuite : pinnedSuite)(loadCatalog);
+  return planAll(suite.filter(({ pinned }) => !pinned?.isDeep));
 }
 
 /** Plans a run with as much of the reductions as its model allows; what it refuses is added to `refusals`. */

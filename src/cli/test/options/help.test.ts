@@ -22,7 +22,7 @@ describe("the help", () => {
   test.each(Object.entries<CommandInfo>(commands))(
     "tells of %s, however narrow the terminal",
     (name, { options }) => {
-      expect(helpText("all", 100)).toContain(`\n  muchado ${name}`);
+      expect(helpText("all", 100)).toContain(`\n  ${name} `);
       for (const width of [30, 60, 100]) {
         const text = helpText(name as Command, width);
         for (const option of Object.keys(options)) expect(text).toContain(`\n  --${option}`);

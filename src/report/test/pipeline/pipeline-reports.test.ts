@@ -47,7 +47,7 @@ describe("JUnit XML", () => {
       // The mutant that survives, and the two gates that are of no run: a generated mutant and a certificate.
       ...["1 1 0 0", "2 2 0 0"],
     ]);
-    expect(xml).toContain('<testsuites name="muchado" tests="13" failures="4" errors="1" time="9.000">');
+    expect(xml).toContain('<testsuites name="muchado" tests="14" failures="5" errors="1" time="9.000">');
   });
 });
 

@@ -2,8 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { Trace } from "../../../trace/trace.ts";
 import type { Run } from "../../../verdict/run.ts";
 import { bareRun } from "../../../verdict/test/fixtures/run.ts";
-import { runLine } from "../../runs/run-line.ts";
-import { runText, summaryText } from "../../runs/run-text.ts";
+import { runText } from "../../runs/run-text.ts";
 import { bytes, count, duration, roughly, rounded } from "../../text/figures.ts";
 import { painter } from "../../text/paint.ts";
 import { printable } from "../../text/printable.ts";
@@ -156,81 +155,6 @@ describe("the text of a run", () => {
     ["## Title", "## Title"],
   ])("that would command a pipeline does so no longer: %s", (text, shown) => {
     expect(printable(text)).toBe(shown);
-  });
-});
-
-describe("a run in one line", () => {
-  const line = (some: Partial<Run>): string | undefined => runLine({ ...run, ...some }, options);
-
-  test("is enough where it came out as it should", () => {
-    expect(line({})).toBe("holds lamp (uses=3; faults: crash=1): 1,234,567 states, 1.50 s\n");
-    expect(line({ verdict: "violated", expected: "violated" })).toMatch(/^refuted lamp /);
-  });
-
-  test("is not enough for a library, whose remarks say what its verdict leaves out", () => {
-    expect(line({ remarks: ["off, unless --bound raises them: snapshot", "assumed: all"] })).toBeUndefined();
-  });
-
-  test("has everything that makes the verdict say less", () => {
-    const [late] = run.properties;
-    const properties = [{ ...late!, remark: "nothing ever ends here" }];
-    expect(line({ reductions: ["symmetry"], properties })).toBe(
-      "holds lamp (uses=3; faults: crash=1): 1,234,567 states, 1.50 s, reduced by symmetry, late: nothing ever ends here\n",
-    );
-    expect(line({ properties: [] })).toContain("no property was checked");
-    expect(line({ usedUp: ["times"] })).toMatch(/ 1\.50 s, times ran out\n$/);
-    expect(line({ unchanged: ["inside"] })).toMatch(/ 1\.50 s, inside never changes\n$/);
-  });
-
-  test("is not enough for anything else", () => {
-    const others: Partial<Run>[] = [
-      { verdict: "violated" },
-      { verdict: "inconclusive" },
-      { vacuous: ["action flip never happened"] },
-    ];
-    for (const other of others) expect(line(other)).toBeUndefined();
-  });
-});
-
-describe("the summary of several runs", () => {
-  const document = { tool: { name: "muchado", version: "1" }, verdict: "holds", exitCode: 0 } as const;
-
-  test("counts verdicts and says what was not begun", () => {
-    const runs = [run, run, { ...run, verdict: "violated" as const }];
-    expect(summaryText({ ...document, exitCode: 1, runs }, 3, 4.5)).toBe(
-      "\n3 runs in 4.50 s: 2 hold, 1 violated (exit code 1)\n",
-    );
-    expect(summaryText({ ...document, exitCode: 130, runs }, 5, 1)).toContain(
-      "interrupted, 2 runs not begun",
-    );
-  });
-
-  test("ends with what follows from them", () => {
-    const bounds = { bounds: { times: 2, lost: 1 }, clusterBounds: { nodes: 3 } };
-    const composed = [{ program: "a", protocol: "b", theorem: "all is well over b", ...bounds }];
-    const text = summaryText({ ...document, runs: [run, run], composed }, 2, 3);
-    expect(text).toBe(`
-2 runs in 3.00 s: 2 hold (exit code 0)
-
-it follows, with each object on a cluster of its own, for every run within the bounds of both:
-  all is well over b (times=2, lost=1; each cluster: nodes=3)
-`);
-  });
-
-  test("counts what follows where that would fill the screen", () => {
-    const bounds = { theorem: "all is well", bounds: {}, clusterBounds: {} };
-    const composed = ["a", "b"].flatMap((program) =>
-      ["paxos", "raft"].map((protocol) => ({ program, protocol, ...bounds })),
-    );
-    const text = summaryText({ ...document, runs: [run, run], composed }, 2, 3, false);
-    expect(text.split("\n").slice(2)).toEqual([
-      "it follows that 2 programs keep what they promise over clusters of paxos, raft (--verbose says which)",
-      "",
-    ]);
-  });
-
-  test("is left out for a single run", () => {
-    expect(summaryText({ ...document, runs: [run] }, 1, 1)).toBe("");
   });
 });
 
