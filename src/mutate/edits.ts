@@ -63,3 +63,28 @@ export function shiftNumber({ start, end }: Stretch, value: number): Edit[] {
     .filter((other) => other >= 0)
     .map((other) => ({ kind: "number off by one", start, end, replacement: String(other) }));
 }
+
+export interface Operand extends Stretch {
+  /** Whether it needs no parentheses within a sum. */
+  readonly isAtom: boolean;
+}
+
+/** What a comparison with the size of a quorum looks like. */
+const COUNTING = /quorum|majority|count|size|length|votes|acks/i;
+
+/** Turning `<` into `<=` moves a threshold up by one. This moves it down, or the other way round. */
+export function shiftThreshold(
+  text: string,
+  operator: string,
+  comparison: Stretch,
+  threshold: Operand,
+): Edit[] {
+  const isOrder = ["<", "<=", ">", ">="].includes(operator);
+  if (!isOrder || !COUNTING.test(text.slice(comparison.start, comparison.end))) return [];
+  return [shifted(text, threshold, operator === "<" || operator === ">=" ? "-" : "+")];
+}
+
+export function shifted(text: string, { isAtom, start, end }: Operand, sign: "+" | "-"): Edit {
+  const own = text.slice(start, end);
+  return { kind: "number off by one", start, end, replacement: `${isAtom ? own : `(${own})`} ${sign} 1` };
+}

@@ -10,7 +10,14 @@ import type {
   Theorem,
 } from "../language/syntax/ast.ts";
 import { expressionsIn, statementsIn } from "../language/syntax/visit.ts";
-import { dropGuard, dropStatement, fixCondition, shiftNumber, turnComparison } from "./edits.ts";
+import {
+  dropGuard,
+  dropStatement,
+  fixCondition,
+  shiftNumber,
+  shiftThreshold,
+  turnComparison,
+} from "./edits.ts";
 import { type Edit, inTextOrder, type Mutation, type SourceFile, type Stretch } from "./mutation.ts";
 
 export interface ProgramMutation extends Mutation {
@@ -110,7 +117,7 @@ function editsOfStatement(text: string, statement: Statement): Edit[] {
       return statement.branches.flatMap(({ condition, body }, i, { length }) => {
         const edits = dropGuard({
           condition: stretchOf(text, condition),
-          leaves: ["return", "break", "continue"].includes(body.at(-1)?.kind ?? ""),
+          leaves: ["return", "abort", "break", "continue"].includes(body.at(-1)?.kind ?? ""),
           hasElse: statement.otherwise !== undefined || i < length - 1,
         });
         return edits.map((edit) => keepingOperations(text, condition, edit));
@@ -142,7 +149,13 @@ function editsOfExpression(text: string, expression: Expression): Edit[] {
   if (expression.kind === "integer") return shiftNumber(expression.span, expression.value);
   if (expression.kind !== "binary") return [];
   const { operator, left, right } = expression;
-  if (operator !== "&&" && operator !== "||") return turnComparison(text, operator, left.span, right.span);
+  if (operator !== "&&" && operator !== "||") {
+    const threshold = { ...stretchOf(text, right), isAtom: right.kind !== "binary" };
+    return [
+      ...turnComparison(text, operator, left.span, right.span),
+      ...(right.kind === "integer" ? [] : shiftThreshold(text, operator, expression.span, threshold)),
+    ];
+  }
   return [left, right]
     .filter((operand) => operand.kind !== "binary" || operand.operator !== operator)
     .map((operand) => fixCondition(stretchOf(text, operand), operator === "&&"));

@@ -1,8 +1,17 @@
 /** Finds the mutations of a model in TypeScript or JavaScript. */
 
-import type { AnyNode, BinaryExpression, IfStatement } from "acorn";
+import type { AnyNode, IfStatement } from "acorn";
 import { nodesIn } from "../schema/plain/function-source.ts";
-import { dropGuard, dropStatement, fixCondition, shiftNumber, turnComparison } from "./edits.ts";
+import {
+  dropGuard,
+  dropStatement,
+  fixCondition,
+  type Operand,
+  shifted,
+  shiftNumber,
+  shiftThreshold,
+  turnComparison,
+} from "./edits.ts";
 import { type Edit, inTextOrder, type Mutation, type SourceFile } from "./mutation.ts";
 import { keyOf, systemCode } from "./system-code.ts";
 
@@ -50,14 +59,19 @@ function editsOf(text: string, node: AnyNode): Edit[] {
         .filter((operand) => operand.type !== "LogicalExpression" || operand.operator !== node.operator)
         .map((operand) => fixCondition(operand, node.operator === "&&"));
     case "BinaryExpression":
-      return [...turnComparison(text, node.operator, node.left, node.right), ...shiftThreshold(text, node)];
+      return [
+        ...turnComparison(text, node.operator, node.left, node.right),
+        ...(node.right.type === "Literal"
+          ? []
+          : shiftThreshold(text, node.operator, node, operandOf(node.right))),
+      ];
     case "Literal":
       return Number.isSafeInteger(node.value) ? shiftNumber(node, node.value as number) : [];
     case "Property":
       return keyOf(node) === "atLeast" && node.value.type !== "Literal"
         ? [
             {
-              ...shifted(text, node.value, "-"),
+              ...shifted(text, operandOf(node.value), "-"),
               ...(node.shorthand && { replacement: "atLeast: atLeast - 1" }),
             },
           ]
@@ -67,18 +81,8 @@ function editsOf(text: string, node: AnyNode): Edit[] {
   }
 }
 
-/** What a comparison with the size of a quorum looks like. */
-const COUNTING = /quorum|majority|count|size|length|votes|acks/i;
-
-/** Turning `<` into `<=` moves a threshold up by one. This moves it down, or the other way round. */
-function shiftThreshold(text: string, { operator, right, start, end }: BinaryExpression): Edit[] {
-  const isOrder = ["<", "<=", ">", ">="].includes(operator);
-  if (!isOrder || right.type === "Literal" || !COUNTING.test(text.slice(start, end))) return [];
-  return [shifted(text, right, operator === "<" || operator === ">=" ? "-" : "+")];
-}
-
-function shifted(text: string, { type, start, end }: AnyNode, sign: "+" | "-"): Edit {
-  const own = text.slice(start, end);
-  const isAtom = ["Identifier", "MemberExpression", "CallExpression"].includes(type);
-  return { kind: "number off by one", start, end, replacement: `${isAtom ? own : `(${own})`} ${sign} 1` };
-}
+const operandOf = ({ type, start, end }: AnyNode): Operand => ({
+  start,
+  end,
+  isAtom: ["Identifier", "MemberExpression", "CallExpression"].includes(type),
+});

@@ -42,17 +42,24 @@ export function systemCode(modules: readonly AnyNode[], steps: readonly string[]
 
   const methods = candidates.filter((node) => isMember(node) && isFunction(node.value));
   const exported = (name: string): AnyNode[] => modules.flatMap((module) => declaredIn(module, name));
+  const imported = (node: AnyNode): AnyNode[] => {
+    if (node.type === "ImportSpecifier") return exported(nameOf(node.imported)!);
+    return node.type === "ImportDefaultSpecifier" ? modules.flatMap(defaultFunctionOf) : [node];
+  };
+  const isNamespace = (node: AnyNode): boolean =>
+    node.type === "Identifier" && declarationsOf(node.name, node)[0]?.type === "ImportNamespaceSpecifier";
   const declarationsOf = (name: string, from: AnyNode): AnyNode[] => {
     for (let scope = parents.get(from); scope !== undefined; scope = parents.get(scope)) {
       const found = declaredIn(scope, name);
-      if (found.length === 0) continue;
-      return found.flatMap((one) => (one.type === "ImportSpecifier" ? exported(nameOf(one.imported)!) : one));
+      if (found.length > 0) return found.flatMap(imported);
     }
     return [];
   };
   const namedBy = (node: AnyNode): AnyNode[] => {
-    if (node.type === "MemberExpression" && !node.computed)
-      return methods.filter((method) => keyOf(method) === nameOf(node.property));
+    if (node.type === "MemberExpression" && !node.computed) {
+      const name = nameOf(node.property) ?? "";
+      return isNamespace(node.object) ? exported(name) : methods.filter((method) => keyOf(method) === name);
+    }
     if (isMember(node) && parents.get(node)!.type === "ObjectPattern")
       return methods.filter((method) => keyOf(method) === keyOf(node));
     const isVariable = node.type === "Identifier" && !isKey(node, parents.get(node)!);
@@ -129,6 +136,15 @@ function functionsIn(module: AnyNode): string[] {
   });
 }
 
+/** The function that a module exports by default. A model's own default export is a call, so it is not taken for one. */
+const defaultFunctionOf = (module: AnyNode): AnyNode[] =>
+  childrenOf(module).flatMap((node) => {
+    if (node.type !== "ExportDefaultDeclaration") return [];
+    const { declaration } = node;
+    if (declaration.type === "Identifier") return declaredIn(module, declaration.name);
+    return declaration.type.includes("Function") ? [declaration] : [];
+  });
+
 /** The declarations of a name that belong to a function, a block or a module itself. */
 function declaredIn(scope: AnyNode, name: string): AnyNode[] {
   if ("params" in scope) return scope.params.filter((parameter) => namesIn(parameter).includes(name));
@@ -142,6 +158,8 @@ function declaredIn(scope: AnyNode, name: string): AnyNode[] {
       case "FunctionDeclaration":
         return namesIn(node.id).includes(name) ? [node] : [];
       case "ImportSpecifier":
+      case "ImportDefaultSpecifier":
+      case "ImportNamespaceSpecifier":
         return node.local.name === name ? [node] : [];
       default:
         return [];

@@ -64,13 +64,24 @@ export function blankRun(instance: Instance, circumstances: Circumstances): Run 
   };
 }
 
-/** Adds the model's warnings about bounds that are too small to a run that holds. A witness is one at any bounds. */
-export function withShortfalls(run: Run, { transitions }: Instance): Run {
-  const isWitnessed = run.properties.every(
-    ({ kind, verdict }) => kind === "sometimes" && verdict === "holds",
-  );
-  const shortfalls = run.verdict === "holds" && !isWitnessed ? systemOf.get(transitions)?.shortfalls?.() : [];
-  return shortfalls?.length ? { ...run, warnings: [...(run.warnings ?? []), ...shortfalls] } : run;
+/** Adds a warning to a run that holds within bounds that are too small, or that is stopped and lacks a bound. */
+export function withShortfalls(run: Run, instance: Instance): Run {
+  const shortfalls = shortfallsOf(run, instance);
+  return shortfalls.length > 0 ? { ...run, warnings: [...(run.warnings ?? []), ...shortfalls] } : run;
+}
+
+function shortfallsOf(
+  { verdict, limit, properties, unbounded = [] }: Run,
+  { transitions }: Instance,
+): readonly string[] {
+  if (verdict === "inconclusive" && limit !== null)
+    return unbounded.map(
+      (name) =>
+        `with ${name}=any, a search never ends if retries lead to ever new states; --bound ${name}=N limits them`,
+    );
+  // A witness is one at any bounds.
+  const isWitnessed = properties.every((one) => one.kind === "sometimes" && one.verdict === "holds");
+  return verdict === "holds" && !isWitnessed ? (systemOf.get(transitions)?.shortfalls?.() ?? []) : [];
 }
 
 /** Attaches the theorem to a run only if the run checked all of the model's default properties. */

@@ -16,6 +16,8 @@ export interface CallSequence {
 
 interface Reached extends CallSequence {
   readonly scene: Scene;
+  /** The latest call of each client. */
+  readonly begun: readonly Intent["began"][];
 }
 
 /** The time that a client's pull takes when `latest` is the latest so far. */
@@ -27,30 +29,40 @@ const MAX_CALL_STEPS = 300;
 const MAX_STEPS = 50_000;
 
 /** A sequence for each way in which calls can end up, and whether these are all. */
+export interface CallSequences {
+  readonly sequences: readonly CallSequence[];
+  readonly isComplete: boolean;
+}
+
+/** @param mayWait whether a call that waits for another client lets that one run, and goes on later */
 export function callSequences(
   rehearsal: Rehearsal,
   firsts: readonly Scene[],
   nextTime: NextTime,
-): { readonly sequences: readonly CallSequence[]; readonly isComplete: boolean } {
+  mayWait = false,
+): CallSequences {
   let steps = 0;
   const afterCall = (from: Reached, i: number, first: Intent): Reached | undefined => {
-    const { procedure, arguments: given } = first.began!;
-    const times = [...from.times];
-    let { scene } = from;
+    const call = first.began ?? from.begun[i]!;
+    const begun = from.begun.with(i, call);
+    const passed = new Map<string, Reached>();
+    let { scene, times } = from;
     for (let intent = first, own = 0; own < MAX_CALL_STEPS; own++, steps++) {
       const step = rehearsal.step(scene, i, intent);
       if (step === undefined) return undefined;
       const pulled = pulledBy(intent);
-      if (pulled !== undefined) times[pulled] = nextTime(times[pulled]!, i);
+      if (pulled !== undefined && mayWait) {
+        // The client could have waited where its loop begins, so the loop takes no times.
+        const key = sceneKey(scene);
+        if (passed.has(key)) return passed.get(key);
+        passed.set(key, { ...from, scene, times, begun });
+      }
+      if (pulled !== undefined) times = times.with(pulled, nextTime(times[pulled]!, i));
       scene = step.after;
       if (scene.clients[i]!.kind !== "calling") {
-        const succeeded = from.succeeded + Number(step.told.includes(answerEvent("call", procedure, null)));
-        return {
-          scene,
-          times,
-          succeeded,
-          calls: [...from.calls, `c${i + 1}'s ${callText(procedure, given)}`],
-        };
+        const hasSucceeded = step.told.includes(answerEvent("call", call.procedure, null));
+        const calls = [...from.calls, `c${i + 1}'s ${callText(call.procedure, call.arguments)}`];
+        return { scene, times, begun, calls, succeeded: from.succeeded + Number(hasSucceeded) };
       }
       intent = rehearsal.intentsOf(scene, i)[0]!;
     }
@@ -68,6 +80,9 @@ export function callSequences(
         if (next !== undefined) visit(next);
       }
   };
-  for (const scene of firsts) visit({ scene, calls: [], succeeded: 0, times: scene.objects.map(() => 0) });
+  for (const scene of firsts) {
+    const [times, begun] = [scene.objects.map(() => 0), scene.clients.map(() => undefined)];
+    visit({ scene, times, begun, calls: [], succeeded: 0 });
+  }
   return { sequences: [...reached.values()], isComplete: steps < MAX_STEPS };
 }

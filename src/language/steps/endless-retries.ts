@@ -5,6 +5,7 @@
  */
 
 import { Random } from "../../explore/steps/random.ts";
+import { isSameData } from "../../schema/plain/same.ts";
 import { type Code, successorsOf } from "../compile/code.ts";
 import type { ClientState, Intent } from "./client.ts";
 import { pulledBy, type Rehearsal, type Scene, sceneKey } from "./rehearsal.ts";
@@ -16,6 +17,23 @@ const MAX_SCENES = 1000;
 const ATTEMPT_STEPS = 10;
 /** Loops that repeat no scene in so many rounds count as endless. */
 const ROUNDS = 60;
+
+/** Which pushes answer FAIL although they commit. With `changes`, a client reads what it needs, and never hears of its writes. */
+type Losses = "all" | "changes" | "none";
+const LOSSES: readonly Losses[] = ["all", "changes", "none"];
+
+/** How clients go round their loops. It depends on nothing but the scene, so a scene that repeats closes a cycle. */
+interface Schedule {
+  readonly clients: readonly number[];
+  readonly losses: Losses;
+  /** The attempts of a client in one turn. With two, it can learn of a rival and outbid it. */
+  readonly attempts: number;
+}
+
+const schedulesOf = (clients: readonly number[]): Schedule[] => [
+  ...LOSSES.map((losses) => ({ clients, losses, attempts: 1 })),
+  ...(clients.length > 1 ? [{ clients, losses: "none", attempts: 2 } as const] : []),
+];
 
 /** Whether an invocation lies on a cycle of the code. Without one, no retry adds to an object. */
 export function invokesInLoop({ instructions }: Code): boolean {
@@ -39,12 +57,12 @@ export function hasEndlessRetries(rehearsal: Rehearsal, firsts: readonly Scene[]
     const calling = all.filter((i) => scene.clients[i]!.kind === "calling");
     // A lost answer stands for any failure: the retry may adopt what the failed attempt has left.
     for (const clients of [...calling.map((i) => [i]), calling].filter((some) => tried.admits(scene, some)))
-      if ([true, false].some((losesAnswers) => grows(rehearsal, scene, clients, losesAnswers))) return true;
+      if (schedulesOf(clients).some((schedule) => grows(rehearsal, scene, schedule))) return true;
     const successors = all.flatMap((i) =>
       rehearsal
         .intentsOf(scene, i)
         .flatMap((intent) =>
-          [true, false].map((losesAnswers) => attempt(rehearsal, scene, { i, intent, losesAnswers })),
+          (["all", "none"] as const).map((losses) => attempt(rehearsal, scene, { i, intent, losses })),
         ),
     );
     waiting.push(...successors.filter((next) => visited.admits(next, all)));
@@ -66,20 +84,15 @@ class Visits {
 }
 
 /** Whether these clients never repeat a scene while they stay in their calls. */
-function grows(
-  rehearsal: Rehearsal,
-  from: Scene,
-  clients: readonly number[],
-  losesAnswers: boolean,
-): boolean {
+function grows(rehearsal: Rehearsal, from: Scene, { clients, losses, attempts }: Schedule): boolean {
   const seen = new Set<string>();
   for (let scene = from; seen.size < ROUNDS; ) {
     const key = sceneKey(scene);
     if (seen.has(key)) return false;
     seen.add(key);
     for (const i of clients)
-      if (scene.clients[i]!.kind === "calling")
-        scene = attempt(rehearsal, scene, { i, intent: rehearsal.intentsOf(scene, i)[0]!, losesAnswers });
+      for (let made = 0; made < attempts && scene.clients[i]!.kind === "calling"; made++)
+        scene = attempt(rehearsal, scene, { i, intent: rehearsal.intentsOf(scene, i)[0]!, losses });
   }
   return true;
 }
@@ -88,17 +101,22 @@ function grows(
 function attempt(
   rehearsal: Rehearsal,
   from: Scene,
-  { i, intent: first, losesAnswers }: { i: number; intent: Intent; losesAnswers: boolean },
+  { i, intent: first, losses }: { i: number; intent: Intent; losses: Losses },
 ): Scene {
   let scene = from;
   for (let intent = first, steps = 0; steps < ATTEMPT_STEPS; steps++) {
-    scene = rehearsal.step(scene, i, intent, losesAnswers)?.after ?? scene;
+    const answered = rehearsal.step(scene, i, intent)?.after ?? scene;
+    const isLost = losses === "all" || (losses === "changes" && !hasSameObjects(scene, answered));
+    scene = isLost ? (rehearsal.step(scene, i, intent, true)?.after ?? scene) : answered;
     if (scene.clients[i]!.kind !== "calling") break;
     intent = rehearsal.intentsOf(scene, i)[0]!;
     if (pulledBy(intent) !== undefined) break;
   }
   return scene;
 }
+
+const hasSameObjects = (a: Scene, b: Scene): boolean =>
+  a.objects.every(({ committed }, i) => isSameData(committed, b.objects[i]!.committed));
 
 const placeOf = (state: ClientState): string =>
   state.kind === "calling"

@@ -5,7 +5,12 @@ import { ANY_TIMES } from "../../ado/condensed.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { ConsumableBound } from "../steps/account.ts";
-import { type CallSequence, callSequences, type NextTime } from "../steps/calls-in-turn.ts";
+import {
+  type CallSequence,
+  type CallSequences,
+  callSequences,
+  type NextTime,
+} from "../steps/calls-in-turn.ts";
 import { hasEndlessRetries, invokesInLoop } from "../steps/endless-retries.ts";
 import { Rehearsal, type Scene } from "../steps/rehearsal.ts";
 import { MAX_TIMES } from "../syntax/ast.ts";
@@ -30,15 +35,27 @@ export function enoughTimes(theorem: CompiledTheorem, budgets: Assignments = {})
     claim.kind === "returns" || (bounds.fails === undefined ? showsLatePulls : fails !== 0);
   const mayRetry = [...theorem.application.procedures.values()].some(invokesInLoop);
   if (!leavesTimesOpen && !(mayRetry && hasEndlessRetries(rehearsal, firsts))) return ANY_TIMES;
-  const { sequences } = callSequences(rehearsal, firsts, (latest) => latest + 1);
-  // Calls that wait for each other are in no sequence, and may each take a time.
-  const isStuck = sequences.every(({ calls }) => calls.length < callCount(theorem));
+  const { sequences } = sequencesOf(theorem, rehearsal, (latest) => latest + 1);
+  // Calls that never end are in no sequence, and may each take a time.
+  const isStuck = !hasAllCalls(theorem, sequences);
   const needed = sequences.reduce(
     (most, one) => Math.max(most, timesOf(one)),
     isStuck ? callCount(theorem) : 1,
   );
   return Math.min(MAX_TIMES, needed + 1 + lost);
 }
+
+/** Calls overlap only if they cannot all end otherwise, as at a barrier. */
+function sequencesOf(theorem: CompiledTheorem, rehearsal: Rehearsal, nextTime: NextTime): CallSequences {
+  const firsts = firstScenes(theorem, rehearsal);
+  const inTurn = callSequences(rehearsal, firsts, nextTime);
+  if (hasAllCalls(theorem, inTurn.sequences)) return inTurn;
+  const waiting = callSequences(rehearsal, firsts, nextTime, true);
+  return hasAllCalls(theorem, waiting.sequences) ? waiting : inTurn;
+}
+
+const hasAllCalls = (theorem: CompiledTheorem, sequences: readonly CallSequence[]): boolean =>
+  sequences.some(({ calls }) => calls.length === callCount(theorem));
 
 /** A bound on the times or rounds of each object, and the client that may take a round, if only one may. */
 interface Supply extends ConsumableBound {
@@ -50,8 +67,7 @@ export function shortfalls(theorem: CompiledTheorem, supply: Supply): string[] {
   const { bound, value, ownerOf } = supply;
   const nextTime: NextTime = (latest, client) =>
     ownerOf === undefined || ownerOf(latest + 1) === client ? latest + 1 : nextTime(latest + 1, client);
-  const rehearsal = new Rehearsal(theorem);
-  const { sequences, isComplete } = callSequences(rehearsal, firstScenes(theorem, rehearsal), nextTime);
+  const { sequences, isComplete } = sequencesOf(theorem, new Rehearsal(theorem), nextTime);
   const [within, best] = [mostSuccessful(sequences, value), mostSuccessful(sequences, Infinity)];
   const tooFew = `since ${bound}=${value} is too few`;
   if (isComplete && within.succeeded < best.succeeded) {
@@ -63,8 +79,12 @@ export function shortfalls(theorem: CompiledTheorem, supply: Supply): string[] {
     const need = all === 1 ? "It needs" : `For ${best.succeeded}, they need`;
     return [`${limit}, ${tooFew}. ${need} ${bound}=${needed}. ${remedy(theorem, supply, needed)}`];
   }
-  // With rounds that are dealt out, some order of the clients always wastes rounds.
-  if (ownerOf !== undefined) return [];
+  if (theorem.claim.kind === "returns" && timesOf(best) === value)
+    return [
+      `the last call is not judged, ${tooFew}: \`returns\` needs one to spare. ${remedy(theorem, supply, value + 1)}`,
+    ];
+  // With rounds that are dealt out, some order of the clients wastes rounds. Among alike clients, another order stands in for it.
+  if (ownerOf !== undefined && areClientsAlike(theorem)) return [];
   const [missed] = sequences
     .filter((one) => one.succeeded === one.calls.length && timesOf(one) > value)
     .sort((a, b) => a.calls.length - b.calls.length);
@@ -91,6 +111,10 @@ function mostSuccessful(sequences: readonly CallSequence[], times: number): Call
 }
 
 const timesOf = ({ times }: CallSequence): number => Math.max(0, ...times);
+
+const areClientsAlike = ({ workloads }: CompiledTheorem): boolean =>
+  new Set(workloads.map((calls) => JSON.stringify(calls.map((one) => one.map(({ procedure }) => procedure)))))
+    .size === 1;
 
 const callCount = ({ workloads }: CompiledTheorem): number => workloads.flat().length;
 

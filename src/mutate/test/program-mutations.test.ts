@@ -36,6 +36,8 @@ test.each([
     ["if (c.push() == FAIL && false) { return; }", "if (c.push() != FAIL) { return; }"],
   ],
   ["if ((v + v) /* != */ != v) {}", ["if (true) {}", "if ((v + v) /* != */ == v) {}"]],
+  ["if (a) { abort; }", ["if (false) { abort; }"]],
+  ["return votes >= Q;", ["return votes > Q;", "return votes < Q;", "return votes >= Q - 1;"]],
   ["if (a) {} else {}", ["if (true) {} else {}", "if (false) {} else {}"]],
   ["return a && b;", ["return true && b;", "return a && true;"]],
 ])("the mistakes in `%s`", (line, mistakes) => {

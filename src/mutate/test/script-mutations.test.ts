@@ -58,3 +58,15 @@ test("only code that steps depend on is changed", () => {
   const marked = `${rules}${model}`.split("\n").filter((line) => line.endsWith("// changed"));
   expect([...changed]).toEqual(marked.map((line) => line.trim()));
 });
+
+test.each([
+  ['import * as rules from "./rules.ts"', "rules.grant(s)", "export function grant(s) { s.x++; }"],
+  ['import grant from "./rules.ts"', "grant(s)", "export default function (s) { s.x++; }"],
+  ['import grant from "./rules.ts"', "grant(s)", "const own = (s) => { s.x++; }; export default own;"],
+])("`%s` leads to the code of another file", (declaration, call, rule) => {
+  const shown = shownOf({
+    "rules.ts": `${rule}\nexport function other(s) { s.x--; }`,
+    "model.ts": `${declaration}; const actions = { go: action({}, (s) => ${call}) };`,
+  });
+  expect(shown.map(({ before }) => before)).toEqual([rule]);
+});

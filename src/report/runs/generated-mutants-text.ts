@@ -21,7 +21,10 @@ const GROUPS: readonly (readonly [MutantFate, string])[] = [
     "undecided",
     "Undecided: these have far more states than the original. --max-states searches more of them.",
   ],
-  ["not called", "Not called: no theorem's calls lead to this code. Add a call."],
+  [
+    "not called",
+    "Not called: no call or fault of the check leads to this code. Add a call, or allow the fault.",
+  ],
   [
     "survives",
     "Survivors: each change is harmless, or no property notices it. Add the property where one is missing.",

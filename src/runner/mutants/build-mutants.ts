@@ -21,6 +21,8 @@ export interface BuiltMutant {
   readonly shown: ShownMutation;
   /** For each plan, its mutated model; `undefined` if that run cannot reach the change. */
   readonly references: readonly (ModelReference | undefined)[];
+  /** Set if only a fault with budget 0 leads to the change. A larger budget may still catch it. */
+  readonly isDormant?: boolean;
 }
 
 /** The mutants of the models of one file, in the order of the source. Those that do not compile are left out. */
@@ -53,13 +55,15 @@ function* programMutants(sources: readonly TheoremSource[]): Iterable<BuiltMutan
 
 async function* scriptMutants(plans: readonly PlannedRun[]): AsyncIterable<BuiltMutant> {
   const file = plans[0]!.file!;
-  const steps = plans.flatMap(({ instance }) => [
-    ...instance.transitions.map(({ name }) => name),
-    ...Object.keys(instance.budgets),
-  ]);
-  for (const mutation of scriptMutations(scriptsOf(file), steps)) {
+  const scripts = scriptsOf(file);
+  const steps = plans.flatMap(({ instance }) => instance.transitions.map(({ name }) => name));
+  const faults = plans.flatMap(({ instance }) => Object.keys(instance.budgets));
+  const placeOf = ({ source, start }: Mutation): string => `${source.file}:${start}`;
+  const active = new Set(scriptMutations(scripts, steps).map(placeOf));
+  for (const mutation of scriptMutations(scripts, [...steps, ...faults])) {
     const shown = { ...showMutation(mutation), file: nearest(mutation.source.file) };
-    yield { shown, references: await scriptReferences(plans, mutation) };
+    const isDormant = !active.has(placeOf(mutation));
+    yield { shown, references: await scriptReferences(plans, mutation), isDormant };
   }
 }
 

@@ -22,19 +22,27 @@ export function largerBounds(plan: PlannedRun, { usedUp = [] }: Run): LargerBoun
   const ofBounds = plusOne({ ...constantsOf(plan), ...bounds }, false);
   const spent = ofBounds.filter(({ name }) => usedUp.includes(name));
   const doubled = spent.flatMap((one) => (one.from > 1 ? { ...one, to: 2 * one.from } : []));
+  const kept = hasChosenTimes(plan) ? withoutTimes(bounds) : bounds;
   return [...new Set([...spent, ...plusOne(faults, true), ...ofBounds, ...doubled])].flatMap((raised) => {
     const change = { [raised.name]: raised.to };
-    const larger = raised.isFault
-      ? { bounds, faults: { ...faults, ...change } }
-      : { bounds: { ...bounds, ...change }, faults };
     try {
-      instantiate(model, larger.bounds, larger.faults);
-      return { ...larger, raised };
+      const larger = raised.isFault
+        ? instantiate(model, kept, { ...faults, ...change })
+        : instantiate(model, { ...kept, ...change }, faults);
+      return { bounds: larger.bounds, faults: larger.budgets, raised };
     } catch {
       // The model refuses these bounds.
       return [];
     }
   });
+}
+
+const withoutTimes = ({ times: _, ...others }: Assignments): Assignments => others;
+
+/** Whether the run has the times that its theorem takes unasked. If Muchado has chosen them, it chooses again for more calls. */
+function hasChosenTimes({ reference, instance: { model, bounds, budgets } }: PlannedRun): boolean {
+  if (!isTheorem(reference.argument) || bounds.times === undefined) return false;
+  return instantiate(model, withoutTimes(bounds), budgets).bounds.times === bounds.times;
 }
 
 /** The constants that a theorem gives as numbers. */

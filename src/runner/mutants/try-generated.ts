@@ -116,7 +116,9 @@ class Trials {
     const beyond = survivors.map((i) => this.#beyond(built[i]!.references, larger));
     for (const [k, result] of (await this.#run(beyond, "survivors tried at larger bounds")).entries()) {
       const caught = catchOf(beyond[k]!, result);
-      if (caught) mutants[survivors[k]!] = { ...mutants[survivors[k]!]!, fate: "caught beyond", caught };
+      const i = survivors[k]!;
+      if (caught) mutants[i] = { ...mutants[i]!, fate: "caught beyond", caught };
+      else if (built[i]!.isDormant) mutants[i] = { ...mutants[i]!, fate: "not called" };
     }
     return mutants;
   }

@@ -12,6 +12,7 @@ ADO Cell {
   shared x : int := 0; shared y : int := 0; shared served : [bool] := [];
   method write(v) { this.x := v; }
   method read() { return this.x; }
+  method bid(b) { if (b > this.x) { this.x := b; } return this.x == b; }
   method left() { this.x := this.y + 1; }
   method right() { this.y := this.x + 1; }
   method once() { if (!this.served[request]) { this.served[request] := true; this.x := this.x + 1; } }
@@ -34,7 +35,7 @@ function instanceOf(
   return instantiate(read.entries[0]!.model, bounds, faults);
 }
 
-function runOf(instance: Instance) {
+function runOf(instance: Instance, maxStates = 500_000) {
   const circumstances = {
     target: "t",
     workers: 1,
@@ -42,10 +43,11 @@ function runOf(instance: Instance) {
     repeat: "",
     properties: instance.defaultProperties,
   };
-  return judge(instance, explore(instance, { maxStates: 500_000 }), circumstances);
+  return judge(instance, explore(instance, { maxStates }), circumstances);
 }
 
 const TWO = "always App true given clients = 2, each p()";
+const BARRIER = "proc p() { counter.add()!; while (counter.get()! < 2) {} }";
 const LOCKED = "proc p() { if (!lock.take()+) { return; } cell.write(cell.read()+ + 1)+; lock.free()!; }";
 
 describe("a theorem without times", () => {
@@ -77,6 +79,19 @@ describe("a theorem without times", () => {
       TWO,
       4,
     ],
+    [
+      "a loop that reads, and retries its write",
+      "proc p() { while (true) { x := cell.read()+; if (cell.write(x + 1)? != FAIL) { break; } } }",
+      TWO,
+      5,
+    ],
+    [
+      "rivals that outbid each other",
+      "proc p() { b := me; while (!(cell.bid(b)! && cell.read()! == b)) { b := b + 2; } }",
+      TWO,
+      6,
+    ],
+    ["calls that wait for each other", BARRIER, `${TWO}, fails = 1`, 5],
     [
       "a wait that is counted",
       "proc p() { while (!lock.take()!) { counter.add()!; } lock.free()!; }",
@@ -132,8 +147,32 @@ describe("a warning", () => {
     ]);
   });
 
+  test("counts calls that wait for each other", () => {
+    expect(warningsOf(BARRIER, `${TWO}, times = 3`)).toEqual([expect.stringContaining("they need times=4")]);
+    expect(warningsOf(BARRIER, `${TWO}, times = 4`)).toBeUndefined();
+  });
+
+  test("asks for the time that a claim `returns` needs to spare", () => {
+    const warnings = (times: number) =>
+      warningsOf("proc p() { cell.write(1)+; }", `App returns given clients = 1, each p(), times = ${times}`);
+    expect([warnings(1), warnings(2)]).toEqual([[expect.stringContaining("is not judged")], undefined]);
+  });
+
+  test("names an order of unlike clients that the ballots leave out", () => {
+    const theorem =
+      "always App true over multi-paxos(nodes = 2, ballots = 2) given clients = 2, client 1 r(), client 2 w(), fails = 0";
+    expect(warningsOf("proc r() { cell.read()!; } proc w() { cell.write(1)!; }", theorem)).toEqual([
+      expect.stringMatching(/^no run has c2's w\(\) and then c1's r\(\) succeed.* ballots=3\.$/),
+    ]);
+  });
+
   test("does not blame the times for calls that are refused anyway", () => {
     expect(warningsOf("proc p() { if (!lock.take()!) { return; } }", `${TWO}, times = 2`)).toBeUndefined();
+  });
+
+  test("suggests a bound if a search with any times is stopped", () => {
+    const { warnings } = runOf(instanceOf("proc p() { cell.write(me)+; }", TWO), 5);
+    expect(warnings).toEqual([expect.stringContaining("--bound times=N")]);
   });
 
   test("is not given with a witness or a violation", () => {
