@@ -133,6 +133,10 @@ theorem TM_repaired_two_transactions: always TMRepaired
     forall a in [rm_1, ..., rm_n], b in [rm_1, ..., rm_n]: a.txs[2] == Some(COMMIT) ==> b.willing
   given clients = 1, each init() then handle_request(1) then handle_request(2), n = 2, MAX_TRY = 2, times = 1;
 
+theorem TM_repaired_can_commit: sometimes TMRepaired
+    forall c, rm in [rm_1, ..., rm_n]: c.finished == 1 && rm.txs[1] == Some(COMMIT)
+  given clients = 1, each init() then handle_request(1), n = 2, MAX_TRY = 2, times = 1;
+
 theorem TM_repaired_settles: always TMRepaired
     forall c, rm in [rm_1, ..., rm_n]: c.finished == 1 ==> rm.txs[1] != Some(YES)
   given clients = 1, each init() then handle_request(1), n = 2, MAX_TRY = 2, times = 1;

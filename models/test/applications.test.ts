@@ -11,6 +11,7 @@ const holding = {
   Speculator_can_show: { states: 190, steps: 344, depth: 10 },
   TM_agrees: { states: 91, steps: 126, depth: 13 },
   TM_can_commit: { states: 91, steps: 126, depth: 13 },
+  TM_repaired_can_commit: { states: 80, steps: 120, depth: 13 },
   TM_repaired_settles: { states: 80, steps: 120, depth: 13 },
   TM_repaired_transaction: { states: 182, steps: 280, depth: 18 },
   TM_repaired_two_transactions: { states: 211, steps: 323, depth: 23 },

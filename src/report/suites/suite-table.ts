@@ -102,6 +102,7 @@ function notesOn(run: Run): string[] {
   if (!holdsFully(run) || run.proof) return [];
   const { properties, reductions, usedUp = [], unchanged = [] } = run;
   return [
+    ...(run.warnings === undefined ? [] : ["with a warning above"]),
     ...(run.isRecalled ? ["as certified"] : []),
     ...(reductions.length === 0 ? [] : [`reduced by ${reductions.join(" and ")}`]),
     ...(properties.length === 0 && !run.log ? ["no property was checked"] : []),
