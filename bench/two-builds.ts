@@ -14,7 +14,7 @@ export const ROWS: readonly string[] = [
   "multi-paxos --bound ballots=3",
   "chain-replication --bound epochs=4",
   "KV_correct_for_three --bound times=3 --reduce none",
-  "KV_consistent --bound times=4",
+  "KV_consistent --bound times=3",
   "two-phase-commit --bound participants=7",
   "paxos --bound ballots=3",
   "ado-r",
