@@ -10,6 +10,7 @@ import {
 } from "../model/foreign-code.ts";
 import { BoundsError, type Model, type System, system, type Vocabulary, vocabulary } from "../model/model.ts";
 import { packedSteps } from "../model/packed-steps.ts";
+import { summarizers } from "../model/plain.ts";
 import { isOfProgress } from "../model/property.ts";
 import { majorityOf } from "../refine/members.ts";
 import type { Observation } from "../refine/observation.ts";
@@ -197,6 +198,7 @@ function register(made: System<Draft>, nodes: RunningNodes, world: ClusterRules,
   noteForeignAccount(field, (wrapper) => original.accountWithin(wrapper, accountWith));
   blackBoxesOfFields.set(field, nodes);
   blackBoxes.set(made, nodes);
+  summarizers.set(made, (before, step) => ({ summary: nodes.summaryOf(before, step) }));
   faultNames.set(made, Object.keys(nodes.actions.faults));
   packedSteps.set(made, (instance) => {
     original.requireSameSteps();

@@ -4,7 +4,14 @@ import { Disagreement, type Path } from "../explore/paths/find-paths.ts";
 import type { BlackBox, NodeInput, SkimmedStep, Stepper } from "../model/black-box.ts";
 import type { Instance } from "../model/instance.ts";
 import type { PackedSteps } from "../model/packed-steps.ts";
-import { draftOf, initialStates, type PlainStep, type StepLabel, stepsOf } from "../model/plain.ts";
+import {
+  draftOf,
+  initialStates,
+  type PlainStep,
+  type StepLabel,
+  type StepSummary,
+  stepsOf,
+} from "../model/plain.ts";
 import { entry } from "../schema/plain/entry.ts";
 import { isSame } from "../schema/plain/same.ts";
 import { RecordPlace } from "../schema/types/record.ts";
@@ -23,6 +30,7 @@ import { generateSteps } from "./steps/packed-steps.ts";
 import { SiteSteps } from "./steps/site-steps.ts";
 import { type Draft, fieldsOf } from "./steps/state.ts";
 import { notesOn } from "./steps/step-notes.ts";
+import { summaryOfMove, summaryOfNetwork } from "./steps/step-summary.ts";
 import { findAsymmetry, type SymmetryRules } from "./verify/find-asymmetry.ts";
 import { verifyCalls } from "./verify/verify-calls.ts";
 import { verifyDrops } from "./verify/verify-drops.ts";
@@ -257,6 +265,14 @@ export class RunningNodes implements BlackBox {
     if (!this.#world.canCrash) return [];
     const { nodes } = before as { readonly nodes: readonly Local[] };
     return this.#movesOf(before, step).flatMap(({ at, move }) => notesOn(this.#nodes, nodes[at]!, move));
+  }
+
+  summaryOf(before: object, { label, after }: PlainStep): StepSummary {
+    const [moved] = this.#movesOf(before, label);
+    if (moved === undefined) return summaryOfNetwork(label);
+    const nodeIn = (state: object): Local => (state as { readonly nodes: readonly Local[] }).nodes[moved.at]!;
+    const node = { ...moved, before: nodeIn(before), after: nodeIn(after) };
+    return summaryOfMove(this.#nodes, node, this.#world.canCrash);
   }
 
   /** The moves of the nodes in a step, or at their first start. */

@@ -17,7 +17,7 @@ class Difference extends Error {
   override readonly name = "Difference";
 
   constructor(what: string, trace: Trace, cause?: unknown) {
-    const lines = traceLines(trace, { width: undefined, paint: painter(false) });
+    const lines = traceLines(trace, { width: undefined, paint: painter(false), isVerbose: true });
     super([what, ...lines].join("\n  "), { cause });
     // fast-check prints the stack, which is about this file and not about the system.
     this.stack = this.message;

@@ -38,16 +38,21 @@ export function readCached(name: string): Buffer | undefined {
   }
 }
 
-/** Writes a file to the cache, and ignores errors. It renames a temporary file, since other processes may write the same one. */
-export function writeCached(name: string, contents: Uint8Array | string): void {
+/**
+ * Writes a file to the cache, and ignores errors. It renames a temporary file, since other processes may write the same one.
+ * @returns whether a later process will find it
+ */
+export function writeCached(name: string, contents: Uint8Array | string): boolean {
   let own: string | undefined;
   try {
     const folder = cacheFolder();
     own = join(folder, `${name}.${randomUUID()}`);
     writeFileSync(own, contents, { mode: 0o600 });
     renameSync(own, join(folder, name));
+    return folder !== getEnvironmentData(PASSING_FOLDER);
   } catch {
     if (own !== undefined) rmSync(own, { force: true });
+    return false;
   }
 }
 

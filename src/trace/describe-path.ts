@@ -4,12 +4,13 @@ import type { Path } from "../explore/paths/find-paths.ts";
 import { finish, type Interruptible } from "../explore/paths/interruptible.ts";
 import { blackBoxOf } from "../model/black-box.ts";
 import type { Instance } from "../model/instance.ts";
-import { initialStates } from "../model/plain.ts";
+import { initialStates, isSameState } from "../model/plain.ts";
 import type { Property } from "../model/property.ts";
 import { diff } from "../schema/diff.ts";
 import { fieldLine, printedFields } from "../schema/fields.ts";
 import { eventsOf, linesOfView } from "./abstraction.ts";
 import { objectionIn } from "./objections.ts";
+import { summarizerOf } from "./summarize-steps.ts";
 import type { Trace, TraceStep } from "./trace.ts";
 
 /** The trace of a path, with the abstract level of `property` where it has one. */
@@ -27,7 +28,14 @@ export function* describing(
   const print = (state: object): readonly string[] | null =>
     refines ? linesOfView(instance, refines, state) : null;
   let before = path.first;
-  const first = { state: before, view: print(before), chosen: chosenIn(instance, before) };
+  const starts = initialStates(instance, MAX_FIRST_STATES);
+  const summarize = summarizerOf(instance, refines);
+  const first = {
+    state: before,
+    view: print(before),
+    chosen: chosenIn(instance, before, starts),
+    ...(summarize && starts.length === 1 && isSameState(starts[0]!, before) && { isOnly: true as const }),
+  };
   const steps: TraceStep[] = [];
   const wrongAt = path.steps
     .slice(0, -1)
@@ -45,6 +53,7 @@ export function* describing(
       events: refines ? eventsOf(instance, refines, label.action, { before, after }) : [],
       ...(notes.length > 0 && { notes }),
       ...(i === wrongAt && { firstWrong: objectionIn(instance, after)! }),
+      ...summarize?.(before, { label, after }),
     });
     before = after;
   }
@@ -55,8 +64,8 @@ export function* describing(
 const MAX_FIRST_STATES = 64;
 
 /** See {@link FirstState.chosen}. */
-function chosenIn(instance: Instance, first: object): string[] {
-  const others = [instance.root.initial, ...initialStates(instance, MAX_FIRST_STATES)];
+function chosenIn(instance: Instance, first: object, starts: readonly object[]): string[] {
+  const others = [instance.root.initial, ...starts];
   const [own, ...lines] = [first, ...others].map((state) =>
     printedFields(instance.root, state).map(fieldLine),
   );

@@ -7,6 +7,7 @@
 
 import type { Loop } from "../liveness/describe-run.ts";
 import type { NodeInput } from "../model/black-box.ts";
+import type { SourceLine, StepSummary } from "../model/plain.ts";
 import type { CacheTree, DrawnObject } from "../model/property.ts";
 import type { PrintedField } from "../schema/fields.ts";
 
@@ -27,6 +28,8 @@ export interface TraceState {
 export interface FirstState extends TraceState {
   /** The fields that differ from their defaults or between first states, each as `path: value`. */
   readonly chosen?: readonly string[];
+  /** Set if the steps have summaries and the model has no other first state. */
+  readonly isOnly?: true;
   /** Set in a counterexample to induction, which begins in a state that may be unreachable. */
   readonly isAssumed?: true;
   /** Set in the run of a log whose mapping took the first state from the log. */
@@ -49,6 +52,10 @@ export interface TraceStep extends TraceState {
   readonly notes?: readonly string[];
   /** `property: reason`, on the first step to which the observer objects, unless that is the last step. */
   readonly firstWrong?: string;
+  /** Set on all steps of black-box nodes, of a program, or of a refinement. */
+  readonly summary?: StepSummary;
+  /** Where the client stands that takes a step of a program; absent from the steps of a protocol below it. */
+  readonly source?: SourceLine;
 }
 
 /** A trace with the details for tables and diagrams. */

@@ -20,7 +20,7 @@ import { isJustRun, type TraceDocument } from "../../trace/trace-document.ts";
 import { FAULT, VACUOUS, VIOLATED } from "../../verdict/exit-codes.ts";
 import type { Typed } from "../options/command-line.ts";
 import { readTraceFile } from "../options/trace-file.ts";
-import { hasColor, print } from "../output/streams.ts";
+import { hasColor, print, terminalWidth } from "../output/streams.ts";
 
 /** The exit code of a trace that cannot be followed, or that is no longer a witness. */
 const DIVERGED = VACUOUS;
@@ -41,7 +41,9 @@ export async function replay(typed: Typed, loadCatalog: LoadCatalog): Promise<nu
   if (typed.has("json")) {
     print(jsonText(replayDocument(answer, document, { tool: readTool(), target, exitCode })));
   } else {
-    print(replayText(answer, document, { target, paint: painter(hasColor(typed.has("no-color"))) }));
+    const paint = painter(hasColor(typed.has("no-color")));
+    const style = { paint, width: terminalWidth(), isVerbose: typed.has("verbose") };
+    print(replayText(answer, document, { target, ...style }));
   }
   return exitCode;
 }

@@ -1,4 +1,4 @@
-/** `muchado show`: prints a trace file step by step, or exports it. */
+/** `muchado show`: prints a trace step by step, or exports it. */
 
 import { showText } from "../../report/runs/show-text.ts";
 import { painter } from "../../report/text/paint.ts";
@@ -24,7 +24,8 @@ export async function show(typed: Typed): Promise<number> {
   const format = exportFormat(typed);
   if (format !== undefined) {
     const text = (await EXPORTS[format]())(document);
-    if (text === undefined) throw new UsageError(`${file}: only a trace of black-box nodes has inputs`);
+    if (text === undefined)
+      throw new UsageError(`${file ?? document.target}: only a trace of black-box nodes has inputs`);
     const out = typed.value("out");
     if (out !== undefined) checkWritable(`--out ${out}`, out);
     if (out === undefined) print(text);
@@ -68,7 +69,7 @@ function exportFormat(typed: Typed): keyof typeof EXPORTS | undefined {
 }
 
 const FORMS = ["json", "html", "export"];
-const CHOICES = ["full", "only", "from", "to"];
+const CHOICES = ["verbose", "full", "only", "from", "to"];
 
 /** Refuses options that ask for more than one output format.  @throws UsageError */
 function refuseTogether(typed: Typed): void {
@@ -93,6 +94,7 @@ function selectionOf(typed: Typed, document: TraceDocument): Selection {
   const last = document.trace.steps.length;
   const selection = {
     isFull: typed.has("full"),
+    isVerbose: typed.has("verbose"),
     only: typed.value("only"),
     from: wholeNumber(typed, "from", { min: 0, max: last }) ?? 0,
     to: wholeNumber(typed, "to", { min: 0, max: last }) ?? last,

@@ -34,7 +34,7 @@ const targets = (about: string): Operand => ({ name: "target", isMany: true, abo
 const traceFile: Operand = {
   name: "trace",
   isMany: false,
-  about: "a file that `muchado check --out DIR` wrote",
+  about: "a file that `muchado check --out DIR` wrote; by default the last violation found in this folder",
 };
 
 export const commands = {
@@ -178,9 +178,10 @@ export const commands = {
     },
   },
   show: {
-    about: "show a trace file step by step",
+    about: "show the last violation, or a trace file, step by step",
     operand: traceFile,
     options: {
+      verbose: flag("print every field that a step changes"),
       full: flag("print whole states, and not just what changed"),
       only: text("FIELD", "print only what changes in this field, and the steps that change it"),
       from: text("N", "begin at this step; 0 is the first state"),
@@ -195,10 +196,11 @@ export const commands = {
     },
   },
   replay: {
-    about: "run a trace file again, on the current version of its model",
+    about: "run the last violation, or a trace file, on the current version of its model",
     operand: traceFile,
     options: {
       target: text("TARGET", "another model to run the trace on, such as a repaired one"),
+      verbose: flag("print every field that a step changes"),
       "step-seconds": search["step-seconds"],
       ...output,
     },

@@ -1,19 +1,26 @@
-/** Reads the trace file that a command is given. */
+/** Reads the trace file that a command is given, or else the last violation. */
 
 import { readFileSync } from "node:fs";
+import { roughly } from "../../report/text/figures.ts";
+import { printable } from "../../report/text/printable.ts";
 import { requireFile } from "../../runner/files/text-file.ts";
+import { remark } from "../../runner/process/notices.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
+import { lastViolation } from "../../runner/run/last-violation.ts";
 import { decodeTrace, UnreadableTrace } from "../../trace/trace-bytes.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 
-/** Reads the only positional argument as a trace file.  @throws UsageError */
+/** Reads the only positional argument as a trace file. Without one, it says which violation it takes.  @throws UsageError */
 export function readTraceFile({ targets }: { readonly targets: readonly string[] }): {
-  file: string;
+  file: string | undefined;
   document: TraceDocument;
 } {
   const [file, ...more] = targets;
-  if (file === undefined || more.length > 0) throw new UsageError("name one trace file");
-  return { file, document: readTrace(file) };
+  if (more.length > 0) throw new UsageError("name one trace file");
+  if (file !== undefined) return { file, document: readTrace(file) };
+  const { document, ageSeconds } = lastViolation();
+  remark(`the last violation here, found ${roughly(ageSeconds)} ago by: ${printable(document.repeat)}`);
+  return { file, document };
 }
 
 /** @throws UsageError */

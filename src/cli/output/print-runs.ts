@@ -33,8 +33,10 @@ export async function printRuns(
 ): Promise<number> {
   const results = await start({
     display: new TerminalProgress(process.stderr, options.isQuiet),
-    onRun(run, traceFiles, plannedRuns) {
-      if (!options.isJson) print(textOfRun(run, traceFiles, plannedRuns, terminalStyle(options)));
+    keepsViolation: true,
+    onRun(run, traceFiles, plannedRuns, isKept) {
+      if (!options.isJson)
+        print(textOfRun(run, traceFiles, plannedRuns, { ...terminalStyle(options), isKept }));
     },
   });
   const { document, unwritten } = results;

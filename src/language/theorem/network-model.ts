@@ -12,6 +12,7 @@ import {
   system,
   type Vocabulary,
 } from "../../model/model.ts";
+import { draftOf, summarizers } from "../../model/plain.ts";
 import { byNode, byObject, interned, range, record } from "../../schema/schema.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { printState } from "../compile/print-state.ts";
@@ -26,6 +27,7 @@ import {
   type Site,
 } from "../steps/network-moves.ts";
 import { Observer } from "../steps/observer.ts";
+import { type CommittedIn, programSummarizer } from "../steps/step-summary.ts";
 import { isOfRuns } from "./calls-return.ts";
 import { propertiesOf } from "./claim.ts";
 import { drawSite } from "./draw-site.ts";
@@ -92,7 +94,7 @@ export function networkSystem(
     }),
   };
 
-  return system(fields, (untyped) => {
+  const made = system(fields, (untyped) => {
     const words = untyped as unknown as Vocabulary<NetworkDraft>;
     const { action, fault, chosen } = words;
     const move = (...kinds: NetworkKind[]) => ({
@@ -168,6 +170,14 @@ export function networkSystem(
       warnings: theorem.warnings,
     };
   }) as System<unknown>;
+  const committedIn: CommittedIn = (state, object) => {
+    const { name, type, cluster } = sites[object]!;
+    const s = draftOf({ root: made.state }, { state }) as NetworkDraft;
+    const done = replay(type, s.ledgers[name]!, cluster.committed(s.objects[name]));
+    return done.kind === "fault" ? undefined : done.state;
+  };
+  summarizers.set(made, programSummarizer(theorem, clients, committedIn));
+  return made;
 }
 
 /** @throws BoundsError where there is no such cluster for so many clients */

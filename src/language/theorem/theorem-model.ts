@@ -8,6 +8,7 @@ import type { Assignments } from "../../model/assignments.ts";
 import type { AdoImplementation, Over } from "../../model/implementation.ts";
 import { BoundsError, type Model, model, type System, system, type Vocabulary } from "../../model/model.ts";
 import { packedSteps } from "../../model/packed-steps.ts";
+import { summarizers } from "../../model/plain.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { byNode, byObject, node } from "../../schema/schema.ts";
 import { type IdsWithin, InternedType } from "../../schema/types/interned.ts";
@@ -26,6 +27,7 @@ import { Moves, type ProgramStep, type StateParts } from "../steps/moves.ts";
 import type { Observed } from "../steps/observer.ts";
 import { PackedMoves } from "../steps/packed-moves.ts";
 import { type Budget, ReturnSearch } from "../steps/returning.ts";
+import { programSummarizer } from "../steps/step-summary.ts";
 import { MAX_TIMES } from "../syntax/ast.ts";
 import { fairActions, isOfRuns, withoutClock } from "./calls-return.ts";
 import { type Outlook, propertiesOf } from "./claim.ts";
@@ -277,6 +279,8 @@ function systemOf(
     lost: ["lost"],
     fails: ["fails"],
   };
+  const committedIn = (state: object, object: number) => outlook.committed(state as Draft, object);
+  summarizers.set(made, programSummarizer(theorem, clients, committedIn));
   if (!hasNoClock)
     packedSteps.set(made, (instance) => new PackedMoves(instance, moves, objectNames, kindsOf));
   return made;

@@ -1,12 +1,14 @@
 /** Formats the result of `muchado replay`. */
 
 import { ASSUMPTION, unshownBy } from "../../trace/assumed-state.ts";
+import { reasonParts } from "../../trace/reason-parts.ts";
 import type { Refusal, Replay } from "../../trace/replay.ts";
 import { isJustRun, type TraceDocument } from "../../trace/trace-document.ts";
 import { plural } from "../text/figures.ts";
-import type { Painter } from "../text/paint.ts";
-import { printable, printableLines } from "../text/printable.ts";
+import { printable } from "../text/printable.ts";
+import { reasonLines } from "../traces/reason-lines.ts";
 import { shownReason } from "../traces/shown-reason.ts";
+import { sequelLines, type TraceOptions, traceLines } from "../traces/trace-text.ts";
 import { configuration } from "./run-text.ts";
 
 /** The maximum number of lines of a list. */
@@ -16,40 +18,48 @@ const MAX_LINES = 12;
 export function replayText(
   replay: Replay,
   document: TraceDocument,
-  { target, paint }: { target: string; paint: Painter },
+  { target, ...options }: TraceOptions & { readonly target: string },
 ): string {
+  const { paint } = options;
   const { bounds, faults } = document;
   const where = `${paint.strong(printable(target))}${configuration({ bounds, faults })}`;
   const linesOf = { fails: failingLines, holds: holdingLines, diverges: divergingLines }[replay.outcome];
-  return `${[...linesOf(replay, document, { where, paint }), ...differenceLines(replay)].join("\n")}\n`;
+  return `${[...linesOf(replay, document, { ...options, where }), ...differenceLines(replay)].join("\n")}\n`;
 }
 
-interface Heading {
+interface Heading extends TraceOptions {
   /** The model and its bounds. */
   readonly where: string;
-  readonly paint: Painter;
 }
 
 const isWitness = (property: TraceDocument["property"]): boolean =>
   property.verdict === "holds" && !isJustRun({ property });
 
 function failingLines(
-  { step, why }: Replay,
+  { step, why, difference }: Replay,
   { property, trace }: TraceDocument,
-  { where, paint }: Heading,
+  heading: Heading,
 ): string[] {
+  const { where, paint } = heading;
   const [name, all] = [printable(property.name), trace.steps.length];
   if (isWitness(property))
     return [`${paint.good("still a witness")} of ${name}: ${where}, after ${plural(all, "step")}`];
-  const [reason, ...more] = printableLines(shownReason(why, { trace }) ?? "");
+  const shown = shownReason(why, { trace }) ?? "";
+  const { sentence, sequel } = reasonParts(property.name, shown);
+  // The stored explanation and steps are true of the model only as long as it does what it did.
+  const reason = { ...(why === property.why ? property : { name: property.name }), why: shown };
+  const steps =
+    difference === null && step === all
+      ? traceLines(trace, heading, property.kind === "refines" ? sentence : undefined)
+      : [];
   const when = step !== null && step < all ? `already at step ${step} of ${all}` : `at step ${step}`;
   return [
     `${paint.bad("still fails")}: ${where}, ${when}`,
-    `  ${paint.bad(name)}: ${reason}`,
-    ...more.map((line) => `    ${line}`),
+    ...reasonLines(reason, heading),
     ...(trace.first.isAssumed
       ? [`  not inductive: ${printable(unshownBy(trace, property.name))}`, `  ${ASSUMPTION}`]
       : []),
+    ...[...steps, ...sequelLines(sequel, heading)].map((line) => `  ${line}`),
   ];
 }
 

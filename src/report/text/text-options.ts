@@ -11,6 +11,8 @@ export interface TextOptions {
   readonly isVerbose?: boolean;
   /** Whether a pass takes one line, warnings aside. */
   readonly isQuiet?: boolean;
+  /** Whether the run's first counterexample is kept for `show` and `replay`. */
+  readonly isKept?: boolean;
   /** Where traces are written, by the names of their properties. */
   readonly traceFiles?: ReadonlyMap<string, string>;
 }

@@ -11,6 +11,8 @@ import { objectLines, treeLines } from "./tree-text.ts";
 export interface Selection {
   /** Whether to show all fields of each state instead of only the changes. */
   readonly isFull: boolean;
+  /** Whether to show every change, even of a step that has a summary or very many. */
+  readonly isVerbose?: boolean;
   /** The field or subtree of the state to show; `undefined` shows all. */
   readonly only: string | undefined;
   /** The first and the last step that is shown; 0 is the first state. */
@@ -19,7 +21,10 @@ export interface Selection {
 }
 
 /** The selected states. Omits a state in which the selected field is unchanged, unless it is the last. */
-export function select({ property, trace }: TraceDocument, { isFull, only, from, to }: Selection): Shown[] {
+export function select(
+  { property, trace }: TraceDocument,
+  { isFull, isVerbose, only, from, to }: Selection,
+): Shown[] {
   const { first, steps } = trace;
   const isIn = (text: string): boolean => only === undefined || isPartOf(text, only);
   const fields = new Map<string, string>();
@@ -28,7 +33,8 @@ export function select({ property, trace }: TraceDocument, { isFull, only, from,
     for (const field of state.fields) fields.set(field.path, fieldLine(field));
     const step = number === 0 ? undefined : (state as DocumentedStep);
     const changes = (step?.changes ?? first.chosen ?? []).filter(isIn);
-    const told = step === undefined || only !== undefined ? changes : changeLines(step);
+    const told =
+      step === undefined || only !== undefined ? changes : changeLines(step, isVerbose || first.isAssumed);
     return {
       number,
       label: step === undefined ? firstLabel(first) : stepHeading(step),

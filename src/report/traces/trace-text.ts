@@ -1,10 +1,12 @@
-/** Prints a trace: each step with its changes, and the abstract level beside or below it. */
+/** Prints a trace: each step with its changes, and the abstract level beside or below it. `step-lines.ts` has the brief form. */
 
 import { fairnessOf, returnTo } from "../../trace/describe-loop.ts";
 import { firstLabel, type Trace, type TraceStep } from "../../trace/trace.ts";
+import { count } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";
+import { hasSummaries, placeText, stepLines } from "./step-lines.ts";
 
 /** The minimum width for printing the abstract level beside the concrete one. */
 const WIDTH_FOR_TWO_COLUMNS = 100;
@@ -14,11 +16,15 @@ const HANG = 2;
 const MIN_WIDTH = 40;
 /** The indent that the caller adds to each line. */
 const INDENT = 2;
+/** The most changes that a step lists, unless every field is asked for. */
+const MAX_CHANGES = 12;
 
 export interface TraceOptions {
   /** The terminal width; `undefined` disables wrapping. */
   readonly width: number | undefined;
   readonly paint: Painter;
+  /** Whether to print every changed field, even of steps that have a summary. */
+  readonly isVerbose?: boolean;
 }
 
 /** A line, and how it is painted. */
@@ -54,6 +60,9 @@ interface Row {
 /** Prints a whole trace. `why` is the violation on the abstract level at its end. */
 export function traceLines(trace: Trace, options: TraceOptions, why?: string): string[] {
   const { first, steps } = trace;
+  const fairness = fairnessOf(trace).map(printable);
+  if (!options.isVerbose && hasSummaries(trace))
+    return [...stepLines(trace, { wrongAt: wrongStep(trace) }, options), ...fairness];
   const told = (number: number, fields: readonly string[]) => [...fields, ...returnTo(trace, number)];
   const start: Shown = {
     number: 0,
@@ -67,7 +76,7 @@ export function traceLines(trace: Trace, options: TraceOptions, why?: string): s
     const shown = {
       number: i + 1,
       label,
-      fields: told(i + 1, changeLines(step)),
+      fields: told(i + 1, changeLines(step, options.isVerbose || first.isAssumed)),
       events,
       view,
       ...firstWrongIn(step),
@@ -75,18 +84,31 @@ export function traceLines(trace: Trace, options: TraceOptions, why?: string): s
     if (why === undefined || i + 1 < steps.length) return shown;
     return { ...shown, wrong: { level: "abstract", what: why } };
   });
-  return [...shownLines([start, ...rest], options), ...fairnessOf(trace).map(printable)];
+  return [...shownLines([start, ...rest], options), ...fairness];
 }
 
-/** The changes of a step and its notes, without the message that a black-box node takes, which the label shows. */
-export function changeLines({ label, changes, notes = [] }: TraceStep): string[] {
+/** The step of a counterexample that violates the property. No single step of an endless run does. */
+export const wrongStep = ({ steps, loop }: Trace): number | undefined => (loop ? undefined : steps.length);
+
+/**
+ * The source, changes and notes of a step, without the message that a black-box node takes, which the label shows.
+ * @param isWhole whether to list the changes however many they are
+ */
+export function changeLines({ label, changes, notes = [], source }: TraceStep, isWhole = false): string[] {
   const isInLabel = (change: string): boolean => {
     const [, taken] = /^network\[n\d+\]: − (\w+→n\d+ .*)$/s.exec(change) ?? [];
     return (
       taken !== undefined && (label === `receive(message: ${taken})` || label.includes(` in ${taken} after `))
     );
   };
-  return [...changes.filter((change) => !isInLabel(change)), ...notes];
+  const all = changes.filter((change) => !isInLabel(change));
+  const more = all.length - MAX_CHANGES;
+  const cut = `and ${count(more)} more changes, which --verbose lists`;
+  return [
+    ...(source === undefined ? [] : [`${placeText(source)}: ${source.text}`]),
+    ...(isWhole || more <= 1 ? all : [...all.slice(0, MAX_CHANGES), cut]),
+    ...notes,
+  ];
 }
 
 export function firstWrongIn({ firstWrong }: TraceStep): Pick<Shown, "wrong"> {

@@ -1,4 +1,4 @@
-/** Prints the violations of a run: what is wrong, the trace, and where it is stored. */
+/** Prints the violations of a run: what is wrong, the trace, where it is stored, and what to run next. */
 
 import { reasonParts } from "../../trace/reason-parts.ts";
 import type { Run } from "../../verdict/run.ts";
@@ -8,31 +8,45 @@ import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
 import type { TextOptions } from "../text/text-options.ts";
+import { reasonLines } from "./reason-lines.ts";
 import { sequelLines, traceLines } from "./trace-text.ts";
 
-export function violationLines(
-  { properties, limit }: Run,
-  { paint, width, traceFiles }: TextOptions,
-): string[] {
-  return properties.flatMap(({ name, kind, verdict, why, trace, missingSteps }) => {
-    if (verdict !== "violated") return [];
-    const { sentence, details, sequel } = reasonParts(name, why ?? "");
-    const reason = printable(sentence);
-    const file = traceFiles?.get(name);
-    const broken = kind === "refines" ? reason : undefined;
+export function violationLines({ properties, limit }: Run, options: TextOptions): string[] {
+  const { paint, traceFiles } = options;
+  const violations = properties.filter(({ verdict }) => verdict === "violated");
+  // The lines that name a trace file already say how to show it.
+  const next = options.isKept && !traceFiles?.size ? nextCommands(options) : [];
+  const kept = violations.find(({ trace }) => trace !== null);
+  const lines = violations.flatMap((violation) => {
+    const { name, kind, why, trace, missingSteps } = violation;
+    const { sentence, sequel } = reasonParts(name, why ?? "");
+    const broken = kind === "refines" ? printable(sentence) : undefined;
     return [
-      `  ${paint.bad(printable(name))}: ${reason}`,
-      ...details.map((line) => `    ${printable(line)}`),
-      ...(trace === null ? [] : traceLines(trace, { paint, width }, broken).map((line) => `  ${line}`)),
-      ...sequelLines(sequel, { paint, width }).map((line) => `  ${line}`),
+      ...reasonLines(violation, options),
+      ...(trace === null ? [] : traceLines(trace, options, broken).map((line) => `  ${line}`)),
+      ...sequelLines(sequel, options).map((line) => `  ${line}`),
       ...(missingSteps === undefined
         ? []
         : [
             `  ${cutBy(limit)}: the counterexample has ${plural(missingSteps, "step")}, but was not reconstructed`,
           ]),
-      ...fileLines(file, paint, "  "),
+      ...fileLines(traceFiles?.get(name), paint, "  "),
+      ...(violation === kept ? next : []),
     ];
   });
+  // A counterexample to induction is kept too, and violates no property.
+  return kept === undefined ? [...lines, ...next] : lines;
+}
+
+/** The commands that take the last violation: in one line, or one below the other in a narrow terminal. */
+function nextCommands({ width = Infinity, paint, isVerbose }: TextOptions): string[] {
+  const commands = [
+    "diagram: muchado show --html trace.html",
+    ...(isVerbose ? [] : ["every field: muchado show --verbose"]),
+    "after a fix: muchado replay",
+  ];
+  const line = `  ${commands.join("    ")}`;
+  return (line.length <= width ? [line] : commands.map((command) => `  ${command}`)).map(paint.faint);
 }
 
 export function fileLines(file: string | undefined, paint: Painter, indent = ""): string[] {

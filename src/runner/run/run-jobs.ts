@@ -11,6 +11,7 @@ import { preparing, watchForInterrupts } from "../process/interrupts.ts";
 import { readTool } from "../process/tool.ts";
 import { typeErrorsIn } from "../targets/type-errors.ts";
 import { notBegun } from "./carry-out.ts";
+import { keepViolation } from "./last-violation.ts";
 import type { ProgressDisplay } from "./progress.ts";
 import type { TraceFiles } from "./result-files.ts";
 import { ResultFiles } from "./result-files.ts";
@@ -20,8 +21,10 @@ import { schedule } from "./scheduler.ts";
 /** How a caller follows the runs. */
 export interface RunListener {
   readonly display: ProgressDisplay;
-  /** Hears of each run when it and all before it are done. */
-  onRun(run: Run, traceFiles: TraceFiles, plannedRuns: number): void;
+  /** Whether to keep the first unexpected violation, or any of a single run, for `show` and `replay`. */
+  readonly keepsViolation?: boolean;
+  /** Hears of each run when it and all before it are done, and whether its violation is the one that is kept. */
+  onRun(run: Run, traceFiles: TraceFiles, plannedRuns: number, isKept: boolean): void;
 }
 
 /** The results of all runs. */
@@ -39,7 +42,7 @@ export interface Results {
 export async function runJobs(
   planJobs: () => Promise<readonly Job[]>,
   settings: CheckSettings,
-  { display, onRun }: RunListener,
+  { display, onRun, keepsViolation = false }: RunListener,
 ): Promise<Results> {
   const jobs = await preparing(planJobs);
   const start = performance.now();
@@ -50,13 +53,17 @@ export async function runJobs(
   const runs: Run[] = [];
   const traceFiles: TraceFiles[] = [];
   const results = schedule(jobs, { workers, isSequential, signal, display, maxBytes: limits.maxBytes });
+  let mayKeep = keepsViolation;
   for await (const result of results) {
     const { plan } = jobs[runs.length]!;
     const run = await addTypeErrors(plan, result);
     runs.push(run);
     const document = documentOf([run], settings, run.limit === "interrupted");
     traceFiles.push(await files.add(plan, document, signal));
-    onRun(run, traceFiles.at(-1)!, jobs.length);
+    const isWanted: boolean = mayKeep && (jobs.length === 1 || run.expected === "holds");
+    const isKept: boolean = isWanted && (await keepViolation(plan.instance, document, signal));
+    mayKeep &&= !isKept;
+    onRun(run, traceFiles.at(-1)!, jobs.length, isKept);
   }
   const unbegun = jobs.slice(runs.length).map(({ plan }) => notBegun(plan, "interrupted", workers));
   const unwritten = await files.close();

@@ -1,0 +1,171 @@
+/** Words a step of black-box nodes in one line: the node, its input, and what it does. */
+
+import { showOwner } from "../../ado/ado-r.ts";
+import type { StepLabel, StepSummary } from "../../model/plain.ts";
+import { membersOf, showMembers } from "../../refine/members.ts";
+import { type Entry, lengthOf } from "../../refine/observation.ts";
+import { methodOf } from "../../refine/observed.ts";
+import { isSame } from "../../schema/plain/same.ts";
+import type { Nodes } from "../calls/calls.ts";
+import { printJson } from "../calls/print-json.ts";
+import type { Delivery, Local } from "../calls/values.ts";
+import type { Json } from "../hosts/host.ts";
+import type { NodeMove } from "./moves.ts";
+import { notesOn } from "./step-notes.ts";
+
+/** A node before and after its move. */
+export interface MovedNode {
+  readonly at: number;
+  readonly move: NodeMove;
+  readonly before: Local;
+  readonly after: Local;
+}
+
+export function summaryOfMove(
+  nodes: Nodes,
+  { at, move, before, after }: MovedNode,
+  canCrash: boolean,
+): StepSummary {
+  const [first] = move.parts;
+  const input = first && inputWords(nodes.inputs.decode(first.call.input));
+  const hasCrashed = move.parts.includes(undefined);
+  const effects = [
+    ...changeWords(before, after),
+    ...(hasCrashed ? notesOn(nodes, before, move) : []),
+    ...outputWords(nodes, move, canCrash && !hasCrashed),
+  ];
+  return {
+    actor: showOwner(at),
+    cause: hasCrashed ? `crash${input ? ` during ${input}` : ""}` : input!,
+    effects: effects.length > 0 ? effects : ["no visible effect"],
+  };
+}
+
+const NETWORK_EFFECTS: { readonly [fault: string]: string } = {
+  lose: "is lost",
+  duplicate: "is duplicated",
+  resend: "is sent again",
+};
+
+/** A step in which no node moves: a fault of the network, or a deviation from the schedule. */
+export function summaryOfNetwork({ action, choice }: StepLabel): StepSummary {
+  const effect = NETWORK_EFFECTS[action];
+  if (effect === undefined) return { effects: [] };
+  const message = choice.message as Delivery;
+  return { actor: showOwner(message.to!), cause: inputWords(message), effects: [effect] };
+}
+
+function inputWords(input: Delivery): string {
+  switch (input.kind) {
+    case "message":
+      return `${input.text ?? messageWords(input.message)} from ${showOwner(input.from)}`;
+    case "request":
+      return `${callWords(input.request)} from c${input.id}`;
+    case "timer":
+      return `${input.name} timer`;
+    case "job":
+      return `${input.queue} job: ${input.text ?? messageWords(input.job)}`;
+    case "sendFailed":
+      return `failed send to ${showOwner(input.peer)}: ${input.text ?? messageWords(input.message)}`;
+    case "start":
+      return "restart";
+  }
+}
+
+/** `vote{granted: false}`. The numbers in a message mostly repeat its sender's state, but a yes or no shows nowhere else. */
+function messageWords(message: Json): string {
+  const type = typeOf(message);
+  if (type === undefined) return printJson(message);
+  const flags = Object.entries(message as object).filter(([, value]) => typeof value === "boolean");
+  return flags.length === 0 ? type : printJson({ type, ...Object.fromEntries(flags) });
+}
+
+function typeOf(message: Json): string | undefined {
+  const type = (message as { readonly type?: Json } | null)?.type;
+  return typeof type === "string" ? type : undefined;
+}
+
+/** `write(2)` for `["write", 2]`, the form of a request to an object. */
+function callWords(value: Json): string {
+  const [method, ...given] = Array.isArray(value) ? (value as readonly Json[]) : [];
+  if (typeof method !== "string" || !/^[a-z_][\w-]*$/i.test(method)) return printJson(value);
+  return `${method}(${given.map(printJson).join(", ")})`;
+}
+
+function changeWords(before: Local, after: Local): string[] {
+  if (after._host.failure !== undefined) return ["fails"];
+  if (after._host.identity === undefined) return ["is down"];
+  const { _host, term, leads, log: _log, compacted = 0, committed = 0, ...others } = after;
+  const { compacted: wasCompacted = 0, committed: wasCommitted = 0 } = before;
+  const members = membersOf(others);
+  const isNewTerm = term !== before.term;
+  const changed = Object.entries(others as { readonly [name: string]: Json }).filter(
+    ([name, value]) => !isSame(value, Reflect.get(before, name)),
+  );
+  return [
+    ...(leads && (isNewTerm || !before.leads) ? [term === undefined ? "leads" : `leads term ${term}`] : []),
+    ...(!leads && isNewTerm && term !== undefined ? [termWords(before.term ?? 0, term)] : []),
+    ...(!leads && before.leads ? ["steps down"] : []),
+    ...logWords(before, after),
+    ...(compacted > wasCompacted ? [`has a snapshot up to index ${compacted}`] : []),
+    ...(committed > wasCommitted ? [`commits index ${committed}`] : []),
+    ...(committed < wasCommitted ? [`commit index falls from ${wasCommitted} to ${committed}`] : []),
+    ...changed.map(
+      ([name, value]) => `${name} ${members && name === "members" ? showMembers(members) : printJson(value)}`,
+    ),
+  ];
+}
+
+const termWords = (before: number, after: number): string =>
+  after < before ? `term falls from ${before} to ${after}` : `term ${after}`;
+
+/** The entries that are dropped from the end of a log, and those that are appended. A snapshot drops none. */
+function logWords(before: Local, after: Local): string[] {
+  const from = (node: Local, index: number): readonly Entry[] =>
+    (node.log ?? []).slice(Math.max(0, index - (node.compacted ?? 0)));
+  const [was, is] = [before, after].map((node) => node.compacted ?? 0) as [number, number];
+  const start = Math.min(Math.max(was, is), lengthOf(after));
+  const [old, now] = [from(before, start), from(after, start)];
+  const differsAt = old.findIndex((entry, i) => !isSame(entry, now[i]));
+  const kept = differsAt < 0 ? old.length : differsAt;
+  const words = (verb: string, entries: readonly Entry[], first: number): string[] => {
+    if (entries.length === 0) return [];
+    const texts = entries.map(
+      (entry) => callWords(methodOf(entry)) + (entry.term === after.term ? "" : ` of term ${entry.term}`),
+    );
+    const place = entries.length === 1 ? first : `${first}–${first + entries.length - 1}`;
+    return [`${verb} ${texts.join(", ")} at index ${place}`];
+  };
+  return [
+    ...(is < was ? [`loses its snapshot up to index ${was}`] : []),
+    ...words("drops", old.slice(kept), Math.max(start, was) + kept + 1),
+    ...words("appends", now.slice(kept), start + kept + 1),
+  ];
+}
+
+/** What leaves the node. Writes matter only where it can crash. */
+function outputWords({ inputs }: Nodes, { parts }: NodeMove, hasWrites: boolean): string[] {
+  const [keys, sent, queues] = [new Set<string>(), new Set<string>(), new Set<string>()];
+  const answers: string[] = [];
+  for (const effect of parts.flatMap((part) => part?.call.effects.slice(0, part.effects) ?? [])) {
+    if (typeof effect === "number") sent.add(nameOf(inputs.decode(effect)));
+    else if (effect.kind === "job") queues.add(effect.queue);
+    else if (effect.kind === "answer") answers.push(`answers ${printJson(effect.result)} to c${effect.id}`);
+    else if (hasWrites) for (const key of Object.keys(effect.values)) keys.add(key);
+  }
+  const listed = (verb: string, names: ReadonlySet<string>): string[] =>
+    names.size === 0 ? [] : [`${verb} ${[...names].join(", ")}`];
+  return [
+    ...listed("stores", keys),
+    ...listed("sends", sent),
+    ...listed("queues a job for", queues),
+    ...answers,
+  ];
+}
+
+/** The kind of a message that is sent. The step that receives it tells more. */
+function nameOf(sent: Delivery): string {
+  const { message } = sent as Delivery & { readonly kind: "message" };
+  const text = sent.text ?? typeOf(message) ?? (typeof message === "string" ? message : "");
+  return /^[a-z_][\w.-]*/i.exec(text)?.[0] ?? "a message";
+}

@@ -1,0 +1,104 @@
+/** Words each step of a trace in one line. Nodes and programs word their own steps, and a refinement adds its events. */
+
+import {
+  type AdoEvent,
+  type AdoR,
+  branch,
+  eventsBetween,
+  type Position,
+  showMethod,
+  showPosition,
+} from "../ado/ado-r.ts";
+import { type Instance, SPENT, systemOf } from "../model/instance.ts";
+import { type PlainStep, type Summarize, summarizers } from "../model/plain.ts";
+import type { Refines } from "../model/property.ts";
+import { type AdoView, requireAdoView } from "../refine/ado-view.ts";
+import { diff } from "../schema/diff.ts";
+import { isSameData } from "../schema/plain/same.ts";
+import { without } from "../schema/plain/without.ts";
+import { eventsOf, linesOfView, viewOf } from "./abstraction.ts";
+
+type Refinement = Refines<unknown, unknown>;
+
+/** `undefined` for a plain model without a view: only its changed fields tell what a step does. */
+export function summarizerOf(instance: Instance, refines: Refinement | undefined): Summarize | undefined {
+  const system = systemOf.get(instance.transitions);
+  const own = system && summarizers.get(system);
+  if (refines === undefined) return own;
+  return (before, step) => {
+    const told = own?.(before, step) ?? { summary: { effects: faultEffects(instance, before, step) } };
+    const effects = [...told.summary.effects, ...abstractEffects(instance, refines, before, step)];
+    return { ...told, summary: { ...told.summary, effects } };
+  };
+}
+
+/** What a crash has destroyed is often the bug, and no abstract event shows it. */
+function faultEffects(
+  { root, transitions }: Instance,
+  before: object,
+  { label, after }: PlainStep,
+): string[] {
+  const isFault = transitions.some(({ name, budget }) => name === label.action && budget !== undefined);
+  return isFault ? diff(root, { ...before, [SPENT]: null }, { ...after, [SPENT]: null }) : [];
+}
+
+function abstractEffects(
+  instance: Instance,
+  refines: Refinement,
+  before: object,
+  { label, after }: PlainStep,
+): readonly string[] {
+  const [was, is] = [before, after].map((state) => viewOf(instance, refines, state));
+  const words = isAdoView(was) && isAdoView(is) ? adoWords(was, is) : [];
+  if (words.length > 0) return words;
+  const [old, lines] = [before, after].map((state) => linesOfView(instance, refines, state));
+  const [come, gone] = [without(lines!, old!), without(old!, lines!)];
+  return [
+    ...eventsOf(instance, refines, label.action, { before, after }),
+    ...(come.length > 0 ? come : gone.map((line) => `− ${line}`)),
+  ];
+}
+
+function isAdoView(view: unknown): view is AdoView {
+  try {
+    requireAdoView(view as AdoView);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** The events between two views, whether or not the ADO allows them. */
+function adoWords(before: AdoView, after: AdoView): string[] {
+  const events = eventsBetween(before.rounds, after.rounds);
+  if (typeof events === "string") return [events];
+  const words = events.map((event) => eventWords(event, after.rounds));
+  const answers = after.answers
+    .filter((answer) => !before.answers.some((known) => isSameData(known, answer)))
+    .map(({ at, result }) => {
+      const told = result === undefined ? "" : `, with the result ${JSON.stringify(result)}`;
+      return `a client learns that ${logAt(after.rounds, at)} is committed${told}`;
+    });
+  return [...words, ...answers];
+}
+
+function eventWords(event: AdoEvent, rounds: AdoR): string {
+  switch (event.kind) {
+    case "pull":
+      return `pull: round ${event.round} starts from ${logAt(rounds, event.parent)}`;
+    case "invoke":
+      return `invoke: round ${event.round} appends ${showMethod(event.method)}`;
+    case "push":
+      return `push: commits ${logAt(rounds, event)}`;
+  }
+}
+
+/** A step that is refused may name a position that no round has. */
+function logAt(rounds: AdoR, position: Position): string {
+  try {
+    return `[${branch(rounds, position).map(showMethod).join(", ")}]`;
+  } catch (error) {
+    if (error instanceof RangeError) return `the unknown position ${showPosition(position)}`;
+    throw error;
+  }
+}
