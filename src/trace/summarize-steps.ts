@@ -14,9 +14,17 @@ import { type PlainStep, type Summarize, summarizers } from "../model/plain.ts";
 import type { Refines } from "../model/property.ts";
 import { type AdoView, requireAdoView } from "../refine/ado-view.ts";
 import { diff } from "../schema/diff.ts";
+import { join } from "../schema/drafts/errors.ts";
+import type { AnyType } from "../schema/drafts/type.ts";
 import { isSameData } from "../schema/plain/same.ts";
 import { without } from "../schema/plain/without.ts";
+import { CellsPlace, elementPath, RowsPlace } from "../schema/types/array.ts";
+import { ListPlace } from "../schema/types/list.ts";
+import { RecordPlace } from "../schema/types/record.ts";
+import { RecordValueType } from "../schema/types/record-values.ts";
+import { SequenceType } from "../schema/types/values.ts";
 import { eventsOf, linesOfView, viewOf } from "./abstraction.ts";
+import { areChannels } from "./networks.ts";
 
 type Refinement = Refines<unknown, unknown>;
 
@@ -26,20 +34,37 @@ export function summarizerOf(instance: Instance, refines: Refinement | undefined
   const own = system && summarizers.get(system);
   if (refines === undefined) return own;
   return (before, step) => {
-    const told = own?.(before, step) ?? { summary: { effects: faultEffects(instance, before, step) } };
+    const told = own?.(before, step) ?? { summary: { effects: lossesIn(instance, before, step) } };
     const effects = [...told.summary.effects, ...abstractEffects(instance, refines, before, step)];
     return { ...told, summary: { ...told.summary, effects } };
   };
 }
 
-/** What a crash has destroyed is often the bug, and no abstract event shows it. */
-function faultEffects(
-  { root, transitions }: Instance,
-  before: object,
-  { label, after }: PlainStep,
-): string[] {
+/** What a fault changes, or the lists that an action cuts back. That is often the bug, and no abstract event shows it. */
+function lossesIn({ root, transitions }: Instance, before: object, { label, after }: PlainStep): string[] {
   const isFault = transitions.some(({ name, budget }) => name === label.action && budget !== undefined);
-  return isFault ? diff(root, { ...before, [SPENT]: null }, { ...after, [SPENT]: null }) : [];
+  return isFault
+    ? diff(root, { ...before, [SPENT]: null }, { ...after, [SPENT]: null })
+    : cutLists(root, before, after, "");
+}
+
+/** `log: [1, 1] → [1]` for each list that does not keep all its items, other than a channel. */
+function cutLists(type: AnyType, before: unknown, after: unknown, path: string): string[] {
+  if (before === after || areChannels(type)) return [];
+  if (type instanceof RecordPlace || type instanceof RecordValueType) {
+    const [was, is] = [before, after] as [object, object];
+    return type.fields.flatMap(([name, field]) =>
+      cutLists(field, Reflect.get(was, name), Reflect.get(is, name), join(path, name)),
+    );
+  }
+  const [was, is] = [before, after] as [unknown[], unknown[]];
+  if (type instanceof RowsPlace || type instanceof CellsPlace) {
+    const element: AnyType = type instanceof RowsPlace ? type.row : type.item;
+    return was.flatMap((value, i) => cutLists(element, value, is[i], elementPath(path, type.index, i)));
+  }
+  const isList = type instanceof ListPlace || type instanceof SequenceType;
+  if (!isList || isSameData(was, is.slice(0, was.length))) return [];
+  return [`${path}: ${type.print(was)} → ${type.print(is)}`];
 }
 
 function abstractEffects(
@@ -77,7 +102,7 @@ function adoWords(before: AdoView, after: AdoView): string[] {
     .filter((answer) => !before.answers.some((known) => isSameData(known, answer)))
     .map(({ at, result }) => {
       const told = result === undefined ? "" : `, with the result ${JSON.stringify(result)}`;
-      return `a client learns that ${logAt(after.rounds, at)} is committed${told}`;
+      return `a client is told that ${logAt(after.rounds, at)} is committed${told}`;
     });
   return [...words, ...answers];
 }

@@ -11,7 +11,7 @@ import { build } from "../../runner/plan/plan.ts";
 import { noAnswer } from "../../runner/process/notices.ts";
 import { readTool } from "../../runner/process/tool.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { findTargets, modelFileOf, withInvariant } from "../../runner/targets/targets.ts";
+import { findTargets, modelFileOf, type Target, withInvariant } from "../../runner/targets/targets.ts";
 import { Misread } from "../../schema/drafts/errors.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import { propertyNamed } from "../../trace/document-trace.ts";
@@ -56,20 +56,17 @@ function targetOf({ target }: TraceDocument): string {
 }
 
 async function open(name: string, document: TraceDocument, loadCatalog: LoadCatalog): Promise<Instance> {
-  const found = await findTargets(name, loadCatalog);
-  // The trace may be about a conjunct of the invariant.
-  const [target, ...more] = await Promise.all(found.map(withInvariant));
+  const [target, ...more] = await findTargets(name, loadCatalog);
   if (more.length > 0) {
     throw new UsageError(
       `${name}: it has several models; say which with --target, for instance ${target!.name}`,
     );
   }
   const { property } = document;
-  const bounds = boundsOn(target!.model, document);
-  const isOfLog = document.trace.first.isLogged ?? isPlainOnly(target!.model, document);
-  const instance = isOfLog
-    ? instantiatePlainly(target!.model, bounds, document.trace.first.isAssumed && document.faults)
-    : build(target!, { bounds, faults: faultsOn(build(target!, { bounds, faults: {} }), document) });
+  // An invariant adds conjuncts, and may add fields that the trace of a check lacks.
+  const plain = target!.proof && !document.trace.first.isAssumed ? instanceFor(target!, document) : undefined;
+  if (plain !== undefined && fits(plain, document)) return plain;
+  const instance = instanceFor(await withInvariant(target!), document);
   if (propertyNamed(instance, property.name) === undefined) {
     const known = instance.properties.map(([known]) => known).join(", ") || "none";
     throw new UsageError(
@@ -78,6 +75,19 @@ async function open(name: string, document: TraceDocument, loadCatalog: LoadCata
   }
   return instance;
 }
+
+function instanceFor(target: Target, document: TraceDocument): Instance {
+  const bounds = boundsOn(target.model, document);
+  const isOfLog = document.trace.first.isLogged ?? isPlainOnly(target.model, document);
+  return isOfLog
+    ? instantiatePlainly(target.model, bounds, document.trace.first.isAssumed && document.faults)
+    : build(target, { bounds, faults: faultsOn(build(target, { bounds, faults: {} }), document) });
+}
+
+/** Whether an instance has the property of a trace, and all its fields. */
+const fits = (instance: Instance, { property, trace }: TraceDocument): boolean =>
+  propertyNamed(instance, property.name) !== undefined &&
+  Object.keys(trace.first.state).every((field) => instance.root.names.includes(field));
 
 function exitCodeOf({ outcome }: Replay, { property }: TraceDocument): number {
   if (outcome === "diverges") return DIVERGED;

@@ -9,8 +9,11 @@ import { askedText, callAttempt } from "./attempts.ts";
 import { type Client, type ClientState, callText, type Intent } from "./client.ts";
 import type { Observed } from "./observer.ts";
 
-/** The committed state of an object, by its index, in a plain state; `undefined` if it is not known. */
-export type CommittedIn = (state: object, object: number) => readonly Value[] | undefined;
+/** An object, by its index, in a plain state. A field is absent where it is not known. */
+export type ObjectIn = (
+  state: object,
+  object: number,
+) => { readonly committed?: readonly Value[]; readonly uncommitted?: number };
 
 /** A position in the code of a procedure. */
 interface Place {
@@ -27,11 +30,11 @@ interface Move extends Omit<StepSummary, "actor" | "effects"> {
 export function programSummarizer(
   theorem: CompiledTheorem,
   clients: readonly Client[],
-  committedIn: CommittedIn,
+  objectIn: ObjectIn,
 ): Summarize {
   return (before, { label, after }) => {
     const text = (label.choice.move as { text(): string } | undefined)?.text();
-    const commits = commitWords(theorem, committedIn, before, after);
+    const commits = commitWords(theorem, objectIn, before, after);
     for (const client of clients) {
       const actor = `c${client.me}`;
       const [was, is] = [before, after].map((state) => (state as Observed).clients[actor]!);
@@ -98,13 +101,15 @@ function sourceAt({ application }: CompiledTheorem, { procedure, at }: Place): S
 /** `a commits balance = 1` for each object whose committed state changes. */
 function commitWords(
   { application }: CompiledTheorem,
-  committedIn: CommittedIn,
+  objectIn: ObjectIn,
   before: object,
   after: object,
 ): string[] {
   return application.objects.flatMap(({ name, type }, i) => {
-    const changes = assignments(type.fields, committedIn(before, i), committedIn(after, i));
-    return changes.length === 0 ? [] : [`${name} commits ${changes.join(", ")}`];
+    const { committed, uncommitted = 0 } = objectIn(after, i);
+    const changes = assignments(type.fields, objectIn(before, i).committed, committed);
+    const rest = uncommitted === 0 ? "" : ` (${uncommitted} more uncommitted)`;
+    return changes.length === 0 ? [] : [`${name} commits ${changes.join(", ")}${rest}`];
   });
 }
 

@@ -27,7 +27,7 @@ import {
   type Site,
 } from "../steps/network-moves.ts";
 import { Observer } from "../steps/observer.ts";
-import { type CommittedIn, programSummarizer } from "../steps/step-summary.ts";
+import { type ObjectIn, programSummarizer } from "../steps/step-summary.ts";
 import { isOfRuns } from "./calls-return.ts";
 import { propertiesOf } from "./claim.ts";
 import { drawSite } from "./draw-site.ts";
@@ -170,13 +170,13 @@ export function networkSystem(
       warnings: theorem.warnings,
     };
   }) as System<unknown>;
-  const committedIn: CommittedIn = (state, object) => {
+  const objectIn: ObjectIn = (state, object) => {
     const { name, type, cluster } = sites[object]!;
     const s = draftOf({ root: made.state }, { state }) as NetworkDraft;
     const done = replay(type, s.ledgers[name]!, cluster.committed(s.objects[name]));
-    return done.kind === "fault" ? undefined : done.state;
+    return done.kind === "fault" ? {} : { committed: done.state };
   };
-  summarizers.set(made, programSummarizer(theorem, clients, committedIn));
+  summarizers.set(made, programSummarizer(theorem, clients, objectIn));
   return made;
 }
 

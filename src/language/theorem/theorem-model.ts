@@ -27,7 +27,7 @@ import { Moves, type ProgramStep, type StateParts } from "../steps/moves.ts";
 import type { Observed } from "../steps/observer.ts";
 import { PackedMoves } from "../steps/packed-moves.ts";
 import { type Budget, ReturnSearch } from "../steps/returning.ts";
-import { programSummarizer } from "../steps/step-summary.ts";
+import { type ObjectIn, programSummarizer } from "../steps/step-summary.ts";
 import { MAX_TIMES } from "../syntax/ast.ts";
 import { fairActions, isOfRuns, withoutClock } from "./calls-return.ts";
 import { type Outlook, propertiesOf } from "./claim.ts";
@@ -279,8 +279,11 @@ function systemOf(
     lost: ["lost"],
     fails: ["fails"],
   };
-  const committedIn = (state: object, object: number) => outlook.committed(state as Draft, object);
-  summarizers.set(made, programSummarizer(theorem, clients, committedIn));
+  const objectIn: ObjectIn = (state, object) => {
+    const { committed, ado } = (state as Draft).objects[objectNames[object]!]!;
+    return { committed: committed as readonly Value[], uncommitted: ado.tree.length };
+  };
+  summarizers.set(made, programSummarizer(theorem, clients, objectIn));
   if (!hasNoClock)
     packedSteps.set(made, (instance) => new PackedMoves(instance, moves, objectNames, kindsOf));
   return made;

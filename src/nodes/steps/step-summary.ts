@@ -6,12 +6,11 @@ import { membersOf, showMembers } from "../../refine/members.ts";
 import { type Entry, lengthOf } from "../../refine/observation.ts";
 import { methodOf } from "../../refine/observed.ts";
 import { isSame } from "../../schema/plain/same.ts";
-import type { Nodes } from "../calls/calls.ts";
+import type { Nodes, RememberedCall } from "../calls/calls.ts";
 import { printJson } from "../calls/print-json.ts";
 import type { Delivery, Local } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 import type { NodeMove } from "./moves.ts";
-import { notesOn } from "./step-notes.ts";
 
 /** A node before and after its move. */
 export interface MovedNode {
@@ -29,10 +28,16 @@ export function summaryOfMove(
   const [first] = move.parts;
   const input = first && inputWords(nodes.inputs.decode(first.call.input));
   const hasCrashed = move.parts.includes(undefined);
+  const done = move.parts.flatMap((part) => part?.call.effects.slice(0, part.effects) ?? []);
+  const undone = outputWords(nodes, first?.call.effects.slice(first.effects) ?? [], true);
+  const jobs = hasCrashed
+    ? (before._host.open ?? []).flatMap((open) => (open.kind === "job" ? open.queue : []))
+    : [];
   const effects = [
     ...changeWords(before, after),
-    ...(hasCrashed ? notesOn(nodes, before, move) : []),
-    ...outputWords(nodes, move, canCrash && !hasCrashed),
+    ...outputWords(nodes, done, canCrash),
+    ...(undone.length > 0 ? [`crashes before it ${undone.join(" and ")}`] : []),
+    ...listed("loses its jobs for", new Set(jobs)),
   ];
   return {
     actor: showOwner(at),
@@ -63,8 +68,11 @@ function inputWords(input: Delivery): string {
       return `${callWords(input.request)} from c${input.id}`;
     case "timer":
       return `${input.name} timer`;
-    case "job":
-      return `${input.queue} job: ${input.text ?? messageWords(input.job)}`;
+    case "job": {
+      // A job without a name is often a whole write, and the effects show what it is about.
+      const name = input.text ?? (typeof input.job === "object" ? typeOf(input.job) : printJson(input.job));
+      return `${input.queue} job${name === undefined ? "" : `: ${name}`}`;
+    }
     case "sendFailed":
       return `failed send to ${showOwner(input.peer)}: ${input.text ?? messageWords(input.message)}`;
     case "start":
@@ -144,17 +152,17 @@ function logWords(before: Local, after: Local): string[] {
 }
 
 /** What leaves the node. Writes matter only where it can crash. */
-function outputWords({ inputs }: Nodes, { parts }: NodeMove, hasWrites: boolean): string[] {
-  const [keys, sent, queues] = [new Set<string>(), new Set<string>(), new Set<string>()];
+function outputWords({ inputs }: Nodes, effects: RememberedCall["effects"], hasWrites: boolean): string[] {
+  const keys = new Set<string>();
+  const sent = new Set<string>();
+  const queues = new Set<string>();
   const answers: string[] = [];
-  for (const effect of parts.flatMap((part) => part?.call.effects.slice(0, part.effects) ?? [])) {
+  for (const effect of effects) {
     if (typeof effect === "number") sent.add(nameOf(inputs.decode(effect)));
     else if (effect.kind === "job") queues.add(effect.queue);
     else if (effect.kind === "answer") answers.push(`answers ${printJson(effect.result)} to c${effect.id}`);
     else if (hasWrites) for (const key of Object.keys(effect.values)) keys.add(key);
   }
-  const listed = (verb: string, names: ReadonlySet<string>): string[] =>
-    names.size === 0 ? [] : [`${verb} ${[...names].join(", ")}`];
   return [
     ...listed("stores", keys),
     ...listed("sends", sent),
@@ -163,9 +171,15 @@ function outputWords({ inputs }: Nodes, { parts }: NodeMove, hasWrites: boolean)
   ];
 }
 
+const listed = (verb: string, names: ReadonlySet<string>): string[] =>
+  names.size === 0 ? [] : [`${verb} ${[...names].join(", ")}`];
+
+/** The words with which the text of a message begins, as `append ack` in `append ack term=1`. */
+const LEADING_WORDS = /^[a-z_][\w.-]*(?: [a-z_][\w.-]*(?= |$))*/i;
+
 /** The kind of a message that is sent. The step that receives it tells more. */
 function nameOf(sent: Delivery): string {
   const { message } = sent as Delivery & { readonly kind: "message" };
   const text = sent.text ?? typeOf(message) ?? (typeof message === "string" ? message : "");
-  return /^[a-z_][\w.-]*/i.exec(text)?.[0] ?? "a message";
+  return LEADING_WORDS.exec(text)?.[0] ?? "a message";
 }

@@ -60,13 +60,18 @@ export function stepLines(
   ];
   const causes = widest((row) => row.cause, WIDEST_ALIGNED_CAUSE);
   return rows.flatMap((row) => {
-    const columns = [row.number.padStart(numbers), row.actor.padEnd(actors), row.place.padEnd(places)];
+    const who = row.actor === "" ? [] : [row.actor.padEnd(actors), row.place.padEnd(places)];
+    const columns = [row.number.padStart(numbers), ...who];
     const head = `${columns.filter((column) => column !== "").join("  ")}  `;
-    return linesOf(row, { head, margin: numbers + 2 + HANG, causes }, options);
+    // A step that nobody takes begins in the column of the actors, and its effects line up all the same.
+    const saved =
+      row.actor === "" ? [actors, places].reduce((sum, width) => sum + (width && width + 2), 0) : 0;
+    return linesOf(row, { head, margin: numbers + 2 + HANG, causes: causes + saved }, options);
   });
 }
 
-function rowsOf(trace: Trace, { from = 0, to = trace.steps.length, wrongAt }: Excerpt): Row[] {
+function rowsOf(trace: Trace, { from = 0, to: wanted = Infinity, wrongAt }: Excerpt): Row[] {
+  const to = Math.min(wanted, trace.steps.length);
   const steps = trace.steps as readonly Summarized[];
   const rows = from === 0 ? firstRows(trace) : [];
   const remarksOn = (number: number): string[] => {
