@@ -74,14 +74,13 @@ function abstractEffects(
   { label, after }: PlainStep,
 ): readonly string[] {
   const [was, is] = [before, after].map((state) => viewOf(instance, refines, state));
+  const events = (): readonly string[] => eventsOf(instance, refines, label.action, { before, after });
+  if (isSameData(was, is)) return events();
   const words = isAdoView(was) && isAdoView(is) ? adoWords(was, is) : [];
   if (words.length > 0) return words;
   const [old, lines] = [before, after].map((state) => linesOfView(instance, refines, state));
   const [come, gone] = [without(lines!, old!), without(old!, lines!)];
-  return [
-    ...eventsOf(instance, refines, label.action, { before, after }),
-    ...(come.length > 0 ? come : gone.map((line) => `− ${line}`)),
-  ];
+  return [...events(), ...(come.length > 0 ? come : gone.map((line) => `− ${line}`))];
 }
 
 function isAdoView(view: unknown): view is AdoView {

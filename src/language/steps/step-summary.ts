@@ -42,7 +42,8 @@ export function programSummarizer(
       if (move === undefined) continue;
       const { place, ...told } = move;
       const source = place && sourceAt(theorem, place);
-      const effects = [...commits, ...variableWords(theorem, was!, is!)];
+      const won = told.cause === undefined ? ["its pull succeeds"] : [];
+      const effects = [...won, ...commits, ...variableWords(theorem, was!, is!)];
       return { summary: { actor, ...told, effects }, ...(source && { source }) };
     }
     return { summary: { effects: commits } };

@@ -18,11 +18,12 @@ async function violationOf(model: Model, property: string): Promise<TraceDocumen
   return documentTrace(instantiate(model), finding, origin);
 }
 
-const shown = (document: TraceDocument, width?: number): string =>
+const shown = (document: TraceDocument, width?: number, isVerbose = false): string =>
   showText(document, {
     file: "t",
     width,
     paint: painter(false),
+    isVerbose,
     isFull: false,
     only: undefined,
     from: 0,
@@ -43,7 +44,7 @@ test("a crash tells which writes it loses, and what is stored", async () => {
 test("a run without crashes tells no writes, and a message is printed where it is sent and where it is received", async () => {
   const document = await violationOf(smallRaft("commits-alone", WITHOUT_CRASHES), "committed-on-quorum");
   expect(document.trace.steps.flatMap(({ notes = [] }) => notes)).toEqual([]);
-  expect(shown(document).match(/→n1 vote/g)).toHaveLength(2);
+  expect(shown(document, undefined, true).match(/→n1 vote/g)).toHaveLength(2);
 });
 
 test("the first step that violates another property is marked, unless the model is without that property", async () => {
@@ -70,11 +71,26 @@ test("what the nodes do after the state that does not recover is printed after t
   const found = await violationOf(smallRaft("commits-alone", WITHOUT_CRASHES), "committed-on-quorum");
   const why = `no request is committed\nthey keep doing:\n  n1 sends ${"more ".repeat(10)}\u001b[2J`;
   const text = shown({ ...found, property: { ...found.property, name: "recovers", why } }, 50);
-  expect(text).toContain("  recovers: no request is committed\n  0  first state");
+  expect(text).toContain("  recovers: no request is committed\n  1  n1  election timer");
   expect(text).toContain(`
   from here on:
     they keep doing:
       n1 sends more more more more more more more
         more more more \\u{1b}[2J
   repeat:`);
+});
+
+test("a step is one line, with the node, its input and the effect", async () => {
+  const document = await violationOf(smallRaft("commits-alone", WITHOUT_CRASHES), "committed-on-quorum");
+  expect(shown(document).split("\n").slice(2, -3)).toEqual([
+    "  1  n1  election timer    term 1; sends ask",
+    "  2  n3  ask from n1       term 1; sends vote",
+    "  3  n1  vote from n3      leads term 1",
+    "  4  n1  swap(1) from c1 ✗ appends 1 at index 1; commits index 1; sends append; answers 0 to c1",
+  ]);
+});
+
+test("the line of a crash tells what the node does not get to do", async () => {
+  const document = await violationOf(smallRaft("sends-first", { symmetric: true }), "committed-on-quorum");
+  expect(shown(document)).toMatch(/ crash during .* crashes before it stores .*log/);
 });

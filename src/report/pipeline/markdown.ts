@@ -87,9 +87,13 @@ function section(complaint: Complaint, { outcome, sources }: PipelineReport): st
   const title = [rule, ...(run ? [code(runTitle(run))] : []), ...(property === null ? [] : [code(property)])];
   const trace = run && tracesOf(run).findings.find(({ name }) => name === property)?.trace;
   const steps = trace ? traceLines(trace, { width: undefined, paint: painter(false) }) : [];
+  const result = run?.properties.find(({ name }) => name === property);
+  const explanation = result?.why === message ? result.explanation : undefined;
+  // The lines after a reason's first sentence, such as a stack, are no part of its explanation.
+  const told = explanation?.length ? [...explanation, ...message.split("\n").slice(1)].join("\n") : message;
   const parts = [
     `### ${title.join(" ")}`,
-    message.includes("\n") ? fenced(printableLines(message).join("\n"), "text") : code(message),
+    told.includes("\n") ? fenced(printableLines(told).join("\n"), "text") : code(told),
     ...diagram(source?.traces.find((document) => document.property.name === property)),
     ...(run ? undecidedLines(run).map(code) : []),
     ...(steps.length > 0 ? [fenced(steps.join("\n"), "text")] : []),

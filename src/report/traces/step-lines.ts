@@ -77,7 +77,7 @@ function rowsOf(trace: Trace, { from = 0, to: wanted = Infinity, wrongAt }: Exce
   const remarksOn = (number: number): string[] => {
     const { firstWrong } = steps[number - 1]!;
     return [
-      ...(firstWrong === undefined ? [] : [`first goes wrong: ${firstWrong}`]),
+      ...(firstWrong === undefined ? [] : [`✗ first goes wrong: ${firstWrong}`]),
       ...returnTo(trace, number),
     ];
   };
@@ -87,7 +87,7 @@ function rowsOf(trace: Trace, { from = 0, to: wanted = Infinity, wrongAt }: Exce
     const isJoined =
       call !== undefined && [first, first + 1].every((number) => remarksOn(number).length === 0);
     last = isJoined ? first + 2 : first;
-    const { summary, source, label, firstWrong } = isJoined ? call : three[0]!;
+    const { summary, source, label } = isJoined ? call : three[0]!;
     const { actor = "", call: begun, cause = label, operation, effects } = summary;
     rows.push({
       number: isJoined ? `${first}–${last}` : `${first}`,
@@ -95,7 +95,7 @@ function rowsOf(trace: Trace, { from = 0, to: wanted = Infinity, wrongAt }: Exce
       place: source === undefined ? "" : printable(placeText(source)),
       cause: printable(`${begun ? `${begun}: ` : ""}${cause}${operation ? ` = ${operation.answer}` : ""}`),
       effects: effects.map(printable),
-      isWrong: last === wrongAt || firstWrong !== undefined,
+      isWrong: last === wrongAt,
       remarks: remarksOn(last).map(printable),
     });
   }
@@ -124,9 +124,9 @@ function asOneCall(steps: readonly Summarized[]): Summarized | undefined {
   if (!isSameCall(invoke) || !isSameCall(push)) return undefined;
   const [invoked, pushed] = [invoke.operation.answer, push.operation.answer];
   const effects = [
-    `pull: ${pull.operation.answer}`,
+    `after pull = ${pull.operation.answer}`,
     ...pull.effects,
-    ...(pushed === invoked || pushed.startsWith(`${invoked}, `) ? [] : [`invoke: ${invoked}`]),
+    ...(pushed === invoked || pushed.startsWith(`${invoked}, `) ? [] : [`invocation = ${invoked}`]),
     ...invoke.effects,
     ...push.effects,
   ];

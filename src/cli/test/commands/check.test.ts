@@ -29,6 +29,7 @@ describe.concurrent("muchado check", () => {
       "       hands[h2]: 0 → 1",
       "  2  count(hand: h2)",
       "       hands[h2]: 1 → 2",
+      "  diagram: muchado show --html trace.html    every field: muchado show --verbose    after a fix: muchado replay",
       "  repeat: muchado check model.ts --bound top=3",
       "",
     ]);

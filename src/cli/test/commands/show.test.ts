@@ -30,7 +30,16 @@ describe.concurrent("muchado show", () => {
 describe.concurrent("muchado replay", () => {
   test("exits with 1 where the model still fails", async () => {
     const { exitCode, stdout } = await muchado(["replay", "t.trace"], { cwd });
-    expect(stdout).toBe("still fails: model.ts (top=3), at step 2\n  small: h2 went\\u{1b}[2J too far\n");
+    expect(stdout.split("\n")).toEqual([
+      "still fails: model.ts (top=3), at step 2",
+      "  small: h2 went\\u{1b}[2J too far",
+      "  0  first state",
+      "  1  count(hand: h2)",
+      "       hands[h2]: 0 → 1",
+      "  2  count(hand: h2)",
+      "       hands[h2]: 1 → 2",
+      "",
+    ]);
     expect(exitCode).toBe(1);
   });
 });
