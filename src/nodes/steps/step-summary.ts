@@ -42,7 +42,8 @@ export function summaryOfMove(
   return {
     actor: showOwner(at),
     cause: hasCrashed ? `crash${input ? ` during ${input}` : ""}` : input!,
-    effects: effects.length > 0 ? effects : ["no visible effect"],
+    effects:
+      effects.length > 0 ? effects : [hasCrashed ? "restarts from what it has stored" : "no visible effect"],
   };
 }
 
