@@ -1,7 +1,7 @@
 /** Decides whether a plain state or step violates a property, and says why. */
 
 import type { Instance } from "./instance.ts";
-import { isEnd, Stage } from "./plain.ts";
+import { isEnd, Stage, type StepLabel } from "./plain.ts";
 import {
   type Answer,
   type Explanation,
@@ -37,6 +37,22 @@ export interface Arrival {
   readonly before: object | undefined;
   readonly after: object;
 }
+
+/** The steps that lead to a violation, as far back as they are known. */
+export interface Approach {
+  readonly first: object;
+  readonly steps: readonly { readonly after: object; readonly label?: StepLabel }[];
+}
+
+/** The approach of which only the last step is known. */
+export const approachOf = ({ before, after }: Arrival): Approach =>
+  before === undefined ? { first: after, steps: [] } : { first: before, steps: [{ after }] };
+
+/** By a built-in property, what puts its violations into sentences. It is asked only when a trace is built. */
+export const explainers = new WeakMap<
+  object,
+  (instance: Instance, approach: Approach) => readonly string[] | undefined
+>();
 
 /**
  * Why a state, or the step to it, violates a property; `undefined` if it does not.

@@ -1,8 +1,11 @@
 /** Validates the options of `nodeModel`, which may not have been type-checked, and derives the model's bounds from them. */
 
 import { types } from "node:util";
+import { builtInSpecifications } from "../history/objects/specifications.ts";
+import type { SequentialObject } from "../history/operations/sequential-object.ts";
 import type { Bound } from "../model/model.ts";
 import { noField, show } from "../schema/drafts/errors.ts";
+import { didYouMean } from "../schema/plain/suggestion.ts";
 import { atBounds } from "./at-bounds.ts";
 import { BUILT_IN_PROPERTIES, type Budget, type NodeOptions } from "./node-options.ts";
 import type { Script } from "./steps/preparation.ts";
@@ -72,11 +75,27 @@ export function checkOptions(options: NodeOptions): void {
     refuse(
       "the network `messages` keeps every message for good, so any may come twice or late: leave out duplicate and lose",
     );
+  objectOf(options);
   checkTimers(options, refuse);
   checkScript(options, refuse);
   for (const [bound, { default: value, min, max }] of Object.entries(boundsOf(options)))
     if (!Number.isInteger(value) || value < min || value > max)
       refuse(`${bound} is ${show(value)}: write a whole number in ${min}..${max}`);
+}
+
+/** The object that the nodes implement, if any.  @throws TypeError if it is neither an object nor the name of one */
+export function objectOf({ name, object }: NodeOptions): SequentialObject<unknown> | undefined {
+  if (!object) return undefined;
+  if (typeof object === "object" && typeof object.apply === "function") return object;
+  const named = builtInSpecifications.find((one) => one.name === object);
+  if (named !== undefined) return named.object;
+  const names = builtInSpecifications.map((one) => one.name);
+  const choice = `write one of ${names.join(", ")}, or { initial, apply, key }`;
+  throw new TypeError(
+    typeof object === "string"
+      ? `${name}: no ready-made object is called ${show(object)}; ${didYouMean(object, names) ?? choice}`
+      : `${name}: object is no sequential object; ${choice}`,
+  );
 }
 
 type Refuse = (what: string) => never;

@@ -1,5 +1,6 @@
 /** Builds a model whose nodes are black boxes: foreign code that a host runs. */
 
+import type { SequentialObject } from "../history/operations/sequential-object.ts";
 import { blackBoxes, blackBoxesOfFields } from "../model/black-box.ts";
 import { faultNames, isOff } from "../model/chosen-bounds.ts";
 import {
@@ -11,7 +12,8 @@ import {
 import { BoundsError, type Model, type System, system, type Vocabulary, vocabulary } from "../model/model.ts";
 import { packedSteps } from "../model/packed-steps.ts";
 import { summarizers } from "../model/plain.ts";
-import { isOfProgress } from "../model/property.ts";
+import { isOfProgress, type Property } from "../model/property.ts";
+import { explainers } from "../model/violation.ts";
 import { majorityOf } from "../refine/members.ts";
 import type { Observation } from "../refine/observation.ts";
 import { drawObserved, observerProperties, observerType, unlessObjected } from "../refine/observer-parts.ts";
@@ -27,7 +29,15 @@ import { UnreadFields } from "./calls/unread-fields.ts";
 import { type Delivery, deliveryType, LocalType, MAX_VALUES } from "./calls/values.ts";
 import { ANY_FIELD, fieldsReadBy } from "./fields-read.ts";
 import type { Host } from "./hosts/host.ts";
-import { boundsOf, checkOptions, namedBy, queuesOf, restrictionsOf, scriptOf } from "./node-bounds.ts";
+import {
+  boundsOf,
+  checkOptions,
+  namedBy,
+  objectOf,
+  queuesOf,
+  restrictionsOf,
+  scriptOf,
+} from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
 import { RecoveryTest } from "./recovery/recovery-test.ts";
 import { planOf } from "./recovery-option.ts";
@@ -35,7 +45,7 @@ import { RunningNodes } from "./running-nodes.ts";
 import { type ClusterRules, isRestricted } from "./steps/cluster.ts";
 import { requireFreeNames } from "./steps/deviations.ts";
 import { requireRoomFor, type Script } from "./steps/preparation.ts";
-import { areLinearizable, requestsType } from "./steps/requests.ts";
+import { areLinearizable, explainRequests, requestsType } from "./steps/requests.ts";
 import { ScheduleType } from "./steps/schedule.ts";
 import type { Draft } from "./steps/state.ts";
 import { type Properties, satisfiedBy } from "./verify/own-properties.ts";
@@ -279,7 +289,8 @@ function builtInProperties(
   },
 ): Properties {
   const { words, bounds, recovery } = run;
-  const { object, without = [] } = options;
+  const { without = [] } = options;
+  const object = objectOf(options);
   const hasRequests = (bounds.request ?? 0) > 0;
   const builtIn = {
     "no-trap": unlessObjected(words, "no-trap"),
@@ -287,11 +298,23 @@ function builtInProperties(
     ...observerProperties(words, hasRequests),
     ...(object &&
       hasRequests && {
-        linearizable: words.always((s) => areLinearizable(s.requests, object)),
+        linearizable: linearizable(words, object),
         answered: words.sometimes((s) => s.requests.some(({ results }) => results.length > 0)),
       }),
     ...(recovery && { recovers: words.always((s) => recovery.answerFor(s)) }),
   };
   const kept = Object.entries(builtIn).filter(([name]) => !(without as readonly string[]).includes(name));
   return Object.fromEntries(kept);
+}
+
+function linearizable({ always }: Vocabulary<Draft>, object: SequentialObject<unknown>): Property<Draft> {
+  const property = always((s) => areLinearizable(s.requests, object));
+  explainers.set(property, (_, { first, steps }) => {
+    const states = [first, ...steps.map(({ after }) => after)] as Pick<Draft, "requests">[];
+    return explainRequests(
+      states.map(({ requests }) => requests),
+      object,
+    );
+  });
+  return property;
 }

@@ -54,9 +54,12 @@ export interface NodeOptions<Observed extends Observation = Observation> {
   readonly request?: Budget;
   /** What the client of request `id` may ask; by default the text `r1`, `r2` and so on. */
   readonly requests?: (id: number, bounds: Bounds) => readonly Json[];
-  /** The object that the nodes implement. Requests are then `[method, ...arguments]`, and answers must be linearizable. */
+  /**
+   * The object that the nodes implement, or the name of a ready-made one, such as `register`, `kv` or `queue`. Requests are then
+   * `[method, ...arguments]`, and answers must be linearizable.
+   */
   // biome-ignore lint/suspicious/noExplicitAny: only the object looks into its states
-  readonly object?: SequentialObject<any>;
+  readonly object?: SequentialObject<any> | string;
   /** `bags` reorder and delay messages (the default), `messages` also repeat them without limit, and `channels` keep their order. */
   readonly network?: "bags" | "messages" | "channels";
   /** The default budgets of the faults; 0 unless given. */

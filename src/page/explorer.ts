@@ -7,7 +7,8 @@ import type { Instance } from "../model/instance.ts";
 import { ActionError, draftOf, initialStates, isSameState, type PlainStep, stepsOf } from "../model/plain.ts";
 import { isFine, isOfRuns, isWitness, type Property } from "../model/property.ts";
 import { thrownText } from "../model/thrown.ts";
-import { type Arrival, violationAt } from "../model/violation.ts";
+import { type Approach, type Arrival, violationAt } from "../model/violation.ts";
+import { explainViolation } from "../refine/explain-violation.ts";
 import { refusalLines } from "../report/runs/replay-text.ts";
 import { plural } from "../report/text/figures.ts";
 import { diff } from "../schema/diff.ts";
@@ -18,6 +19,7 @@ import type { DocumentedStep } from "../trace/trace.ts";
 import type { TraceDocument } from "../trace/trace-document.ts";
 import {
   type ChoicePath,
+  DEFAULT_PROPERTIES,
   type Enabled,
   type Mark,
   type PathStory,
@@ -55,7 +57,13 @@ export class Explorer {
     return this.#instance.properties.map(([name]) => name);
   }
 
-  /** Describes a path. `watched` names a property, or is empty.  @throws NoSuchWay */
+  /** What is watched unless the user chooses: all that a check would check. */
+  get watchedByDefault(): string {
+    const { defaultProperties } = this.#instance;
+    return defaultProperties.length > 1 ? DEFAULT_PROPERTIES : (defaultProperties[0] ?? "");
+  }
+
+  /** Describes a path. `watched` names a property or the default ones, or is empty.  @throws NoSuchWay */
   story(way: ChoicePath, watched: string): PathStory {
     const places = way.map((_, i) => this.#placeAt(way.slice(0, i + 1)));
     const path: Path = {
@@ -66,13 +74,14 @@ export class Explorer {
     const trace = describePath(this.#instance, path, property);
     const finding = { name, kind: property?.kind ?? "always", verdict: "holds", why: null, trace } as const;
     const { nodes, trace: documented } = documentTrace(this.#instance, finding, this.#origin);
-    const isWatched = this.#property(watched) !== undefined;
+    const marks = places.flatMap(({ state }, i) => {
+      const arrival = { before: places[i - 1]?.state, after: state };
+      return this.#mark(watched, arrival, { first: path.first, steps: path.steps.slice(0, i) }) ?? [];
+    });
     return {
       ...documented,
       nodes,
-      marks: isWatched
-        ? places.map(({ state }, i) => this.#mark(watched, { before: places[i - 1]?.state, after: state })!)
-        : [],
+      marks,
       firstStates: this.#firsts.length,
     };
   }
@@ -186,17 +195,28 @@ export class Explorer {
     return this.#instance.properties.find(([known]) => known === name)?.[1];
   }
 
-  #mark(watched: string, arrival: Arrival): Mark | null {
+  /** @param approach the path that ends with `arrival`, if a violation is to be explained */
+  #mark(watched: string, arrival: Arrival, approach?: Approach): Mark | null {
     const property = this.#property(watched);
-    if (property === undefined) return null;
+    if (property === undefined)
+      return watched === DEFAULT_PROPERTIES ? this.#markOfDefaults(arrival, approach) : null;
     try {
-      return this.#answer(watched, property, arrival);
+      return this.#answer(watched, property, arrival, approach);
     } catch (error) {
       return { tone: "bad", text: `${watched} threw ${thrownText(error)}` };
     }
   }
 
-  #answer(watched: string, property: Property<unknown>, arrival: Arrival): Mark {
+  /** The mark of the first default property that is violated, with its name. */
+  #markOfDefaults(arrival: Arrival, approach: Approach | undefined): Mark {
+    for (const name of this.#instance.defaultProperties) {
+      const mark = this.#mark(name, arrival, approach);
+      if (mark?.tone === "bad") return { ...mark, text: `${name}: ${mark.text}` };
+    }
+    return { tone: "good", text: "no default property is violated here" };
+  }
+
+  #answer(watched: string, property: Property<unknown>, arrival: Arrival, approach?: Approach): Mark {
     if (property.kind === "sometimes") {
       return isWitness(property, draftOf(this.#instance, { state: arrival.after }))
         ? { tone: "good", text: `${watched} is witnessed` }
@@ -210,6 +230,8 @@ export class Explorer {
       };
     }
     const why = violationAt(this.#instance, property, arrival);
-    return why === undefined ? { tone: "good", text: `${watched}: holds here` } : violationMark(watched, why);
+    if (why === undefined) return { tone: "good", text: `${watched}: holds here` };
+    const explained = approach && explainViolation(this.#instance, property, why, approach);
+    return violationMark(watched, why, explained?.explanation);
   }
 }

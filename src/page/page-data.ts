@@ -21,9 +21,12 @@ export interface ExplorerPage extends Pick<TraceDocument, "tool" | "target" | "b
   readonly about: string;
   /** The properties that can be watched. */
   readonly properties: readonly string[];
-  /** The property that is watched initially; empty for none. */
+  /** The property that is watched initially; empty for none, or {@link DEFAULT_PROPERTIES}. */
   readonly watched: string;
 }
+
+/** Stands for all properties that a check has by default, where the name of one is expected. */
+export const DEFAULT_PROPERTIES = "*";
 
 /**
  * A path as indices: that of the first state, and then that of each step among the enabled ones. The engine keeps both orders
@@ -36,13 +39,16 @@ export interface Mark {
   /** `plain` is neutral: a state that is no witness, or one that a liveness property cannot judge alone. */
   readonly tone: "good" | "bad" | "plain" | "loop";
   readonly text: string;
+  /** For a violation of a built-in rule: what happened, and then what the rule demands. */
+  readonly explanation?: readonly string[];
   /** The verdict of a bad mark, if that is not `violated`. */
   readonly verdict?: "not inductive";
   /** What a bad mark tells about the time after its state, line by line. */
   readonly sequel?: readonly string[];
 }
 
-export function violationMark(property: string, why: string): Mark {
+export function violationMark(property: string, why: string, explanation?: readonly string[]): Mark {
+  if (explanation !== undefined) return { tone: "bad", text: why, explanation };
   const { sentence, sequel } = reasonParts(property, why);
   return sequel.length === 0 ? { tone: "bad", text: why } : { tone: "bad", text: sentence, sequel };
 }

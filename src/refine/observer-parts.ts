@@ -2,6 +2,7 @@
 
 import { showRound } from "../ado/ado-r.ts";
 import { drawTree } from "../ado/tree.ts";
+import type { Instance } from "../model/instance.ts";
 import type { Vocabulary } from "../model/model.ts";
 import type { DrawnObject, Property, Specification } from "../model/property.ts";
 import { InternedType } from "../schema/types/interned.ts";
@@ -16,7 +17,8 @@ export interface HasObserver {
 
 class ObserverType extends InternedType<Observed> {}
 
-export const isObserverType = (type: object): boolean => type instanceof ObserverType;
+export const hasObserver = ({ root }: Instance): boolean =>
+  root.fields.some(([name, type]) => name === "ado" && type instanceof ObserverType);
 
 export function observerType(capacity: number): InternedType<Observed> {
   return new ObserverType(NOTHING_OBSERVED, capacity, ({ rounds }) => rounds.map(showRound).join("; "));

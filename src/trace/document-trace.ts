@@ -41,7 +41,7 @@ export function* documenting(
   finding: Finding,
   origin: Origin,
 ): Interruptible<TraceDocument> {
-  const { name, kind, verdict, why, trace } = finding;
+  const { name, kind, verdict, why, explanation, trace } = finding;
   const { root, bounds, budgets } = instance;
   const isExpected =
     verdict === "violated" && instance.model.expected === "violated" && !finding.isUnexpected;
@@ -105,6 +105,7 @@ export function* documenting(
       kind,
       verdict,
       why,
+      ...(explanation && { explanation }),
       ...(isExpected && { isExpected }),
     },
     repeat: origin.repeat,
@@ -183,7 +184,7 @@ class Messenger {
     return { isFault, nodes, transfers };
   }
 
-  /** The messages that a body looks up in mailboxes that supply no parameter, by mailbox. */
+  /** The messages that a body looks up or counts in mailboxes that supply no parameter, by mailbox. */
   #lookedUp({ body }: Transition, choice: DocumentedStep["choice"], state: object): Map<AnyType, unknown[]> {
     const found = new Map<AnyType, unknown[]>();
     if (this.#mailboxes.every(({ within }) => this.#delivered.has(within))) return found;

@@ -1,10 +1,7 @@
 /** Reads the observer's objections in the states of a trace. */
 
 import { type Instance, systemOf } from "../model/instance.ts";
-import { type HasObserver, isObserverType } from "../refine/observer-parts.ts";
-
-const hasObserver = ({ root }: Instance): boolean =>
-  root.fields.some(([name, type]) => name === "ado" && isObserverType(type));
+import { type HasObserver, hasObserver } from "../refine/observer-parts.ts";
 
 /** `property: reason` if the step into this state violates a property of the observer, whether or not the run checks it. */
 export function objectionIn(instance: Instance, state: object): string | undefined {

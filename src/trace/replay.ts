@@ -18,6 +18,7 @@ import {
 } from "../model/plain.ts";
 import { type Always, eventIn, isOfRuns, isWitness, type Property } from "../model/property.ts";
 import { violationAt } from "../model/violation.ts";
+import { explainViolation } from "../refine/explain-violation.ts";
 import { muted } from "../schema/drafts/alarm.ts";
 import { fieldLine, type PrintedField, printedFields } from "../schema/fields.ts";
 import { typesIn } from "../schema/parts.ts";
@@ -63,6 +64,8 @@ export interface Replay {
   readonly step: number | null;
   /** The violation, if any; `null` for a witness. For a lasso that now holds, why it no longer violates the property. */
   readonly why: string | null;
+  /** For a violation of a built-in rule: what happened, and then what the rule demands. */
+  readonly explanation?: readonly string[];
   /** Why a step cannot be taken, where the trace diverges. */
   readonly refusal: Refusal | null;
   /** The earliest state that differs from the recorded one, concretely or in its abstract view. */
@@ -142,8 +145,13 @@ function follow(instance: Instance, document: TraceDocument): Replay {
   let difference = recorded.compare(0, first, start);
   let state = start;
   const wrong = isGiven ? undefined : shownAt(question, 0, undefined, start);
-  if (wrong !== undefined) return { ...UNANSWERED, outcome: "fails", step: 0, why: wrong, difference };
   const taken: PlainStep[] = [];
+  const failing = (why: string | null): Replay => {
+    const explained =
+      why !== null && explainViolation(instance, property, why, { first: start, steps: taken });
+    return { ...UNANSWERED, outcome: "fails", step: taken.length, why, ...explained, difference };
+  };
+  if (wrong !== undefined) return failing(wrong);
   for (const [i, step] of steps.entries()) {
     if (i < INSPECTED_STEPS) auditStates(instance, [state], [[document.property.name, property]]);
     const next = take(instance, state, step);
@@ -155,7 +163,7 @@ function follow(instance: Instance, document: TraceDocument): Replay {
     state = next.after;
     difference ??= recorded.compare(i + 1, step, state);
     const why = shownAt(question, i + 1, { state: before, action: step.action }, state);
-    if (why !== undefined) return { ...UNANSWERED, outcome: "fails", step: i + 1, why, difference };
+    if (why !== undefined) return failing(why);
   }
   if (isOfRuns(property)) {
     const loopSteps = steps.length - (document.trace.loop?.from ?? steps.length);

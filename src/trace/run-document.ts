@@ -14,7 +14,7 @@ export function documentRun(
   instance: Instance,
   run: Path & { readonly forgotten?: number; readonly isFirstLogged?: boolean },
   origin: Origin,
-  violation?: { readonly property: string; readonly why: string },
+  violation?: { readonly property: string; readonly why: string; readonly explanation?: readonly string[] },
 ): TraceDocument {
   const { properties } = instance;
   const [name, property] =
@@ -27,6 +27,7 @@ export function documentRun(
     name,
     kind: property.kind,
     why: violation?.why ?? null,
+    ...(violation?.explanation && { explanation: violation.explanation }),
     verdict: violation === undefined ? ("holds" as const) : ("violated" as const),
     trace: run.isFirstLogged ? { ...trace, first: { ...trace.first, isLogged: true as const } } : trace,
   };

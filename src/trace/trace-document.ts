@@ -26,6 +26,8 @@ export interface TraceDocument {
     readonly verdict: "violated" | "holds";
     /** What is wrong, in a sentence; `null` for a witness. */
     readonly why: string | null;
+    /** For a violation of a built-in rule: what happened, and then what the rule demands. Released versions did not write it. */
+    readonly explanation?: readonly string[];
     /** Set if the model expects a violation. */
     readonly isExpected?: true;
   };

@@ -5,6 +5,7 @@ import { draftOf } from "../model/plain.ts";
 import { join } from "../schema/drafts/errors.ts";
 import { type AnyType, Scalar } from "../schema/drafts/type.ts";
 import { entry } from "../schema/plain/entry.ts";
+import { isSameData } from "../schema/plain/same.ts";
 import { CellsPlace, elementPath, RowsPlace } from "../schema/types/array.ts";
 import { type ListDraft, ListPlace } from "../schema/types/list.ts";
 import { RecordPlace } from "../schema/types/record.ts";
@@ -15,7 +16,7 @@ import type { RangeType } from "../schema/types/values.ts";
 export interface Watcher {
   /** A part of the state was read: its path, and its value as printed. */
   read?(path: string, value: string): void;
-  /** A lookup returned an element of a set. Counting and membership tests are not reported. */
+  /** A lookup returned an element of a set, or a count or a membership test included it. */
   found?(set: AnyType, element: unknown): void;
 }
 
@@ -110,6 +111,16 @@ function watchSet(
     watcher.read?.(path, type.item.print(element));
     return element;
   };
+  const counted = (element: unknown): void => {
+    if (element !== undefined) watcher.found?.(type, element);
+  };
+  const counting =
+    (test: (element: unknown) => boolean) =>
+    (element: unknown): boolean => {
+      const isCounted = test(element);
+      if (isCounted) counted(element);
+      return isCounted;
+    };
   const asked: { readonly [method in keyof SetDraft<unknown>]?: (argument: never) => unknown } = {
     match: (fields) => {
       const element = draft.match(fields);
@@ -121,12 +132,31 @@ function watchSet(
       if (element === undefined) tellAll();
       return tell(element);
     },
+    has: (element) => {
+      const isThere = draft.has(element);
+      // A message may be asked for without its type.
+      const fields = Object.entries(Object(element));
+      const isAsked = (other: unknown) =>
+        fields.every(([name, value]) => isSameData(Object(other)[name], value));
+      if (isThere && watcher.found) counted(draft.find(isAsked));
+      tellAll();
+      return isThere;
+    },
+    some: (test) => {
+      tellAll();
+      return draft.some(counting(test));
+    },
+    count: (test) => {
+      tellAll();
+      return draft.count(counting(test));
+    },
   };
-  const looking = ["size", "has", "some", "every", "count", "values"];
+  const looking = ["size", "every", "values"];
   return new Proxy(draft, {
     get(target, name) {
       if (Object.hasOwn(asked, name)) return asked[name as keyof typeof asked];
       if (looking.includes(name as string)) tellAll();
+      if (name === "size" && watcher.found) for (const element of draft.values()) counted(element);
       return Reflect.get(target, name);
     },
   });

@@ -3,7 +3,9 @@
 import type { Instance } from "../model/instance.ts";
 import { propertiesNamed } from "../model/instance.ts";
 import { ActionError } from "../model/plain.ts";
-import { type Arrival, violationAt } from "../model/violation.ts";
+import type { StepProperty } from "../model/property.ts";
+import { type Arrival, approachOf, violationAt } from "../model/violation.ts";
+import { explainViolation } from "../refine/explain-violation.ts";
 import { partsOf } from "./known-steps.ts";
 import type { ModelEvent } from "./log.ts";
 import { MappingError } from "./mapping.ts";
@@ -13,6 +15,8 @@ import { type SearchNode, wayBack } from "./search.ts";
 export interface LoggedViolation {
   readonly property: string;
   readonly why: string;
+  /** For a built-in rule: what happened, and then what the rule demands. */
+  readonly explanation?: readonly string[];
   /** The last event explained before the violation; `undefined` in an initial state. */
   readonly event: ModelEvent | undefined;
 }
@@ -77,24 +81,34 @@ export class PropertyMonitor {
     for (const [name, property] of this.#properties) {
       if (violations.some((violation) => violation.property === name)) continue;
       if (!isMonitored(property)) continue;
-      let why: string | undefined;
-      for (const arrival of this.#arrivalsAt(place, property)) {
-        try {
-          why ??= violationAt(this.#instance, property, arrival);
-        } catch (cause) {
-          throw new ActionError(
-            { action: name, choice: {}, text: `the property ${name}` },
-            arrival.after,
-            cause,
-          );
-        }
-      }
-      if (why === undefined) continue;
+      const reason = this.#reasonAt(place, name, property);
+      if (reason === undefined) continue;
       let event = place.event;
       for (const at of wayBack(place)) event ??= at.event;
-      violations.push({ property: name, why, event });
+      violations.push({ property: name, ...reason, event });
     }
     return { violations, asked: before.asked + 1, count: place.count, filled: place.filled };
+  }
+
+  #reasonAt(
+    place: SearchNode,
+    name: string,
+    property: StepProperty<unknown>,
+  ): Pick<LoggedViolation, "why" | "explanation"> | undefined {
+    for (const arrival of this.#arrivalsAt(place, property)) {
+      try {
+        const why = violationAt(this.#instance, property, arrival);
+        if (why !== undefined)
+          return { why, ...explainViolation(this.#instance, property, why, approachOf(arrival)) };
+      } catch (cause) {
+        throw new ActionError(
+          { action: name, choice: {}, text: `the property ${name}` },
+          arrival.after,
+          cause,
+        );
+      }
+    }
+    return undefined;
   }
 
   /** The steps of the model that led to a place. A first state from the log need not be a first one of a specification. */

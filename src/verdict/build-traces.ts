@@ -9,11 +9,11 @@ import { blackBoxOf } from "../model/black-box.ts";
 import type { Instance } from "../model/instance.ts";
 import type { Property, StepProperty } from "../model/property.ts";
 import { isOfRuns, witnessesOf } from "../model/property.ts";
-import { violationAt } from "../model/violation.ts";
+import type { Arrival } from "../model/violation.ts";
 import { describing } from "../trace/describe-path.ts";
 import type { Circumstances } from "./blank-run.ts";
 import type { Answers, Judged } from "./judge-properties.ts";
-import { failureIn, judgeAll, reason, withTrace } from "./judge-properties.ts";
+import { failureIn, judgeAll, reason, reasonAt, withTrace } from "./judge-properties.ts";
 import type { Failure } from "./run.ts";
 
 /** The results for all properties but those of liveness. An interruption keeps the verdicts and omits unfinished traces. */
@@ -61,14 +61,14 @@ function* judgeProperty(
   const judged = yield* withTrace(violated, stepsTo(violation), function* () {
     const path = yield* wholePath(instance, paths, violation);
     return {
-      why: reason(instance, path, property),
+      ...reason(instance, path, property),
       trace: yield* describing(instance, path, property),
     };
   });
   const { result, limit } = judged;
   return limit === undefined
     ? judged
-    : { limit, result: { ...result, why: reasonAt(instance, violation, property) } };
+    : { limit, result: { ...result, ...reasonAt(instance, arrivalOf(instance, violation), property) } };
 }
 
 /** Whether a witness was found, with a shortest trace to it. `property` supplies the trace's abstract level. */
@@ -100,18 +100,12 @@ function* wholePath(instance: Instance, paths: Paths, finding: Finding): Interru
 
 const stepsTo = ({ depth, step }: Finding): number => depth + (step === undefined ? 0 : 1);
 
-/** Explains a violation from the offending state or step alone, without a path. */
-function reasonAt(
-  instance: Instance,
-  { state, step }: Finding,
-  property: StepProperty<unknown>,
-): string | null {
+/** The offending state or step alone, without a path. */
+function arrivalOf(instance: Instance, { state, step }: Finding): Arrival {
   const found = instance.root.load(state, instance.address);
-  const arrival =
-    step === undefined
-      ? { before: undefined, after: found }
-      : { before: found, after: instance.root.load(step.after, instance.address) };
-  return violationAt(instance, property, arrival) ?? null;
+  return step === undefined
+    ? { before: undefined, after: found }
+    : { before: found, after: instance.root.load(step.after, instance.address) };
 }
 
 function* explainFault(instance: Instance, exploration: Exploration): Interruptible<Failure | null> {

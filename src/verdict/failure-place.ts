@@ -1,5 +1,6 @@
 /** Finds the line of a model at which a run failed, by repeating the failing call on plain data. */
 
+import { ProgramError } from "../language/syntax/errors.ts";
 import { auditStates, watching } from "../model/audit/audit.ts";
 import type { Subject } from "../model/blame.ts";
 import { declarationOf } from "../model/declared.ts";
@@ -19,6 +20,10 @@ export function withPlace(run: Run, instance: Instance): Run {
   if (failure?.blame === undefined) return run;
   const { kind, subject } = failure.blame;
   const thrown = kind === "exception" ? thrownAgain(instance, failure, subject) : undefined;
+  if (thrown instanceof ProgramError) {
+    const { message: programError, place } = thrown;
+    return { ...run, failure: { ...failure, programError, ...(place && { place }) } };
+  }
   const place = locate(thrown) ?? locate(declarationIn(instance, subject));
   if (place === undefined) return run;
   return { ...run, failure: { ...failure, message: `${failure.message} (${place})`, place } };

@@ -12,7 +12,8 @@ import type { Instance } from "../model/instance.ts";
 import { propertiesNamed } from "../model/instance.ts";
 import { ActionError } from "../model/plain.ts";
 import type { Property, StepProperty } from "../model/property.ts";
-import { violationAt } from "../model/violation.ts";
+import { type Arrival, approachOf, violationAt } from "../model/violation.ts";
+import { explainViolation } from "../refine/explain-violation.ts";
 import { Misread } from "../schema/drafts/errors.ts";
 import { viewOf } from "../trace/abstraction.ts";
 import type { Circumstances } from "./blank-run.ts";
@@ -93,8 +94,17 @@ export function failureIn(
   return { message, ...(blame && { blame }), step, state, fields, way };
 }
 
+type Reason = Pick<PropertyResult, "why" | "explanation">;
+
+/** Says why a state, or the step to it, violates a property, if there is no time to build the whole path. */
+export function reasonAt(instance: Instance, arrival: Arrival, property: StepProperty<unknown>): Reason {
+  const why = violationAt(instance, property, arrival);
+  if (why === undefined) return { why: null };
+  return { why, ...explainViolation(instance, property, why, approachOf(arrival)) };
+}
+
 /** Rechecks on plain states that the end of a path violates a property, and says why. @throws Disagreement if it does not. */
-export function reason(instance: Instance, path: Path, property: StepProperty<unknown>): string {
+export function reason(instance: Instance, path: Path, property: StepProperty<unknown>): Reason {
   const states = [path.first, ...path.steps.map(({ after }) => after)];
   auditPath(
     instance,
@@ -104,6 +114,6 @@ export function reason(instance: Instance, path: Path, property: StepProperty<un
   const disagreement = blackBoxOf(instance)?.disagreementOn(path);
   if (disagreement !== undefined) throw new Misread(disagreement);
   const why = violationAt(instance, property, { before: states.at(-2), after: states.at(-1)! }, viewOf);
-  if (why !== undefined) return why;
+  if (why !== undefined) return { why, ...explainViolation(instance, property, why, path) };
   throw new Disagreement("the property is violated on packed states and holds on plain ones");
 }

@@ -4,13 +4,12 @@ import { following } from "../explore/paths/find-paths.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
 import type { Instance } from "../model/instance.ts";
 import { isOfRuns, type Property, witnessesOf } from "../model/property.ts";
-import { violationAt } from "../model/violation.ts";
 import type { SimulationResult } from "../simulate/simulate.ts";
 import { describing } from "../trace/describe-path.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
 import { cover } from "./coverage.ts";
 import type { Judged } from "./judge-properties.ts";
-import { failureIn, judgeAll, reason, withTrace } from "./judge-properties.ts";
+import { failureIn, judgeAll, reason, reasonAt, withTrace } from "./judge-properties.ts";
 import type { Run, SimulationFigures } from "./run.ts";
 import { findVacuity, missing } from "./vacuity.ts";
 
@@ -82,14 +81,14 @@ function* resultsOf(
       const judged = yield* withTrace(violated, states.length - 1, function* () {
         const path = yield* following(instance, states, actions);
         return {
-          why: reason(instance, path, property),
+          ...reason(instance, path, property),
           trace: yield* describing(instance, path, property),
         };
       });
       // Without a trace, the last step alone gives the reason.
       const arrival = { before: states.at(-2), after: states.at(-1)! };
-      const why = judged.result.why ?? violationAt(instance, property, arrival) ?? null;
-      results.push({ ...judged, result: { ...judged.result, why } });
+      const late = judged.result.why === null && reasonAt(instance, arrival, property);
+      results.push({ ...judged, result: { ...judged.result, ...late } });
     }
   }
   for (const key of witnessesOf(name, property)) {

@@ -94,6 +94,8 @@ export interface Failure {
   readonly blame?: Blame;
   /** `file:line:column` of the line that threw, or else of the declaration of the code at fault. */
   readonly place?: string;
+  /** If an `.ado` program has run into an error: its place and message, its source line, and perhaps a hint. */
+  readonly programError?: string;
   /** The step at fault and the state that it was taken in, where they are known. */
   readonly step: string | null;
   readonly state: object | null;

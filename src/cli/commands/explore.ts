@@ -54,7 +54,7 @@ async function serve(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
     bounds: instance.bounds,
     faults: instance.budgets,
     properties: explorer.properties,
-    watched: typed.value("property") ?? watchedIn(trace, explorer) ?? instance.defaultProperties[0] ?? "",
+    watched: typed.value("property") ?? watchedIn(trace, explorer) ?? explorer.watchedByDefault,
   };
   const assets = await pageAssets("explorer-page");
   const page = pageHtml(data, { title: `explore ${target}`, asksServer: true, ...assets });

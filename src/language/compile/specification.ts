@@ -2,7 +2,7 @@
 
 import type { SequentialObject } from "../../history/operations/sequential-object.ts";
 import { canonicalText, type Value as HistoryValue } from "../../history/operations/value.ts";
-import { errorAt, formatError } from "../syntax/errors.ts";
+import { errorAt, formatError, ProgramError } from "../syntax/errors.ts";
 import { type Code, partsOfTerm, type Term, termsOf } from "./code.ts";
 import type { CompiledAdo } from "./flow.ts";
 import { printState } from "./print-state.ts";
@@ -30,7 +30,7 @@ export function specificationOf(ado: CompiledAdo): SequentialObject<readonly Val
       const outcome = runMethod(code, state, given, surroundings);
       if (outcome.kind === "fault") {
         const { span, message, hint } = outcome;
-        throw new Error(formatError(errorAt(ado.source, span, message, hint)));
+        throw new ProgramError(formatError(errorAt(ado.source, span, message, hint)));
       }
       return [outcome.state, outcome.answer as unknown as HistoryValue];
     },
@@ -53,6 +53,10 @@ export function callOf(ado: CompiledAdo, method: string, given: readonly Value[]
   ];
   return { method, args: args as unknown as readonly HistoryValue[] };
 }
+
+/** The arguments that {@link callOf} was given. */
+export const argumentsIn = (args: readonly HistoryValue[]): readonly Value[] =>
+  args.slice(2) as unknown as readonly Value[];
 
 /** Whether some instruction may change what the owner has. */
 function writes({ instructions, owned }: Code): boolean {

@@ -24,6 +24,8 @@ export interface ProgramStep {
   readonly objects: readonly (readonly [index: number, after: Condensed])[];
   readonly client: readonly [index: number, after: ClientState];
   readonly seen: ObserverState | undefined;
+  /** The beginning or end of a call that has changed `seen`. */
+  readonly event: CallEvent | undefined;
   /** The names of the events that the step counts. */
   readonly told: readonly string[];
 }
@@ -135,6 +137,7 @@ export class Moves {
         objects: [],
         client: [i, client.crashed(state)],
         seen: undefined,
+        event: undefined,
         told: [],
       },
       released: client.claims(state).map((_, index) => [index, "gone"]),
@@ -196,7 +199,15 @@ export class Moves {
   #option(i: number, state: ClientState, attempt: Attempt): Option {
     if ("broken" in attempt) {
       const { text, broken } = attempt;
-      const move = { text, broken, objects: [], client: [i, state], seen: undefined, told: [] } as const;
+      const move = {
+        text,
+        broken,
+        objects: [],
+        client: [i, state],
+        seen: undefined,
+        event: undefined,
+        told: [],
+      } as const;
       return { released: [], event: undefined, move };
     }
     const client = this.clients[i]!;
@@ -212,6 +223,7 @@ export class Moves {
       objects: object === undefined ? [] : [[object.index, object.after]],
       client: [i, attempt.client],
       seen: undefined,
+      event: undefined,
       told,
     };
     return { move, released, event: event && this.observer?.known(event) };
@@ -232,6 +244,7 @@ export class Moves {
       objects: after,
       client: move.client,
       seen: seen === undefined || event === undefined ? undefined : this.seenAfter(seen, event),
+      event: typeof event === "number" ? undefined : event,
       told: move.told,
     };
   }

@@ -10,6 +10,7 @@ import type { CompiledObject } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
 import { type Request, runRequest } from "../compile/run-procedure.ts";
 import { fail, type Value } from "../compile/values.ts";
+import { ProgramError } from "../syntax/errors.ts";
 import { answerEvent, methodLimitEvent, ranOut } from "./account.ts";
 import {
   type Attempt,
@@ -134,7 +135,7 @@ export class NetworkMoves {
   }
 
   take(s: NetworkDraft, { client, attempt: made, object }: NetworkMove): void {
-    if ("broken" in made) throw new Error(made.broken);
+    if ("broken" in made) throw new ProgramError(made.broken);
     if (object !== undefined) {
       const { name, cluster } = this.#sites[object.index]!;
       const part = s.objects[name];
@@ -166,7 +167,7 @@ export class NetworkMoves {
       return { ledger: after, made: this.#answered({ i, intent }, "pull", state, how) };
     });
     s.ledgers[name] = ledger;
-    if ("broken" in made) throw new Error(made.broken);
+    if ("broken" in made) throw new ProgramError(made.broken);
     this.#toldOfWin = made.told;
     this.#settle(s, i, made.client, made.event);
     return true;
@@ -186,8 +187,10 @@ export class NetworkMoves {
   #settle(s: NetworkDraft, i: number, after: ClientState, event: CallEvent | undefined): void {
     const client = this.#clients[i]!;
     s.clients[this.#names[i]!] = after;
-    if (this.#observer && event !== undefined && this.#observer.sees(event))
+    if (this.#observer && event !== undefined && this.#observer.sees(event)) {
+      this.#observer.hear(event);
       s.seen = this.#observer.after(s.seen!, event);
+    }
     if (client.isOver(after)) this.#leave(s, i);
   }
 
@@ -361,7 +364,7 @@ export class NetworkMoves {
 
   #replay({ type }: Pick<Site, "type">, ledger: Ledger, log: readonly string[]) {
     const done = replay(type, ledger, log);
-    if (done.kind === "fault") throw new Error(faultText(this.#theorem, done));
+    if (done.kind === "fault") throw new ProgramError(faultText(this.#theorem, done));
     return done;
   }
 }

@@ -38,6 +38,7 @@ export class Observer {
   /** The interned events, by their JSON and by the identity of equal events. */
   readonly #events = new Map<string | CallEvent, CallEvent>();
   readonly #after = new Map<ObserverState, Map<CallEvent | number, ObserverState>>();
+  #heard: CallEvent | undefined;
 
   constructor(ado: CompiledAdo) {
     this.#ado = ado;
@@ -54,6 +55,15 @@ export class Observer {
     return this.#ado.methods.has(event.procedure)
       ? entry(this.#events, event, () => entry(this.#events, JSON.stringify(event), () => event))
       : undefined;
+  }
+
+  /** Notes the event of the step that is being taken, for an explanation that takes the steps of a trace again. */
+  hear(event: CallEvent | undefined): void {
+    this.#heard = event;
+  }
+
+  get heard(): CallEvent | undefined {
+    return this.#heard;
   }
 
   /** Empties the caches. */
@@ -130,6 +140,6 @@ export class Observer {
   }
 }
 
-function answerText(value: Value): string {
+export function answerText(value: Value): string {
   return Array.isArray(value) && value.length === 0 ? "nothing" : printValue(value);
 }

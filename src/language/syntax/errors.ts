@@ -14,6 +14,14 @@ export interface LanguageError {
   readonly sourceLine: string;
 }
 
+/** An error that a program runs into, such as a FAIL where a value is wanted. Its message is that of {@link formatError}. */
+export class ProgramError extends Error {
+  /** `file:line:column` */
+  get place(): string | undefined {
+    return /^(.*?:\d+:\d+): /.exec(this.message)?.[1];
+  }
+}
+
 /** Where the text of a program comes from. */
 export type Source = Pick<Program, "file" | "source" | "imported">;
 

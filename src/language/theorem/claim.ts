@@ -2,12 +2,15 @@
 
 import type { Vocabulary } from "../../model/model.ts";
 import type { Answer, Property } from "../../model/property.ts";
+import { explainers } from "../../model/violation.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { type CompiledTheorem, evaluatePredicate, type Predicate } from "../compile/compile-theorem.ts";
 import type { PredicateView } from "../compile/evaluate.ts";
 import type { Value } from "../compile/values.ts";
 import { faultText } from "../steps/client.ts";
-import type { Observed } from "../steps/observer.ts";
+import { explainCalls } from "../steps/explain-calls.ts";
+import type { Observed, Observer } from "../steps/observer.ts";
+import { ProgramError } from "../syntax/errors.ts";
 import { callsReturn, isOfRuns } from "./calls-return.ts";
 
 /** What else there is to know of a state with draft `D`. */
@@ -16,6 +19,8 @@ export interface Outlook<D> {
   committed(s: D, object: number): readonly Value[];
   /** Whether every call can still return. */
   returns(s: D): Answer;
+  /** What compares the calls with a specification, if the claim has one. */
+  readonly observer: Observer | undefined;
 }
 
 /** The property that decides the theorem, under its name. */
@@ -37,8 +42,13 @@ function propertyOf<D extends Observed>(
   const { claim } = theorem;
   if (isOfRuns(claim)) throw new TypeError("calls return in runs, not in states");
   switch (claim.kind) {
-    case "implements":
-      return always(({ seen }) => (typeof seen === "string" ? seen : true));
+    case "implements": {
+      const property = always(({ seen }) => (typeof seen === "string" ? seen : true));
+      explainers.set(property, (instance, approach) =>
+        explainCalls(claim.specification, outlook.observer!, instance, approach),
+      );
+      return property;
+    }
     case "returns":
       return always((s) => outlook.returns(s));
     default: {
@@ -63,7 +73,7 @@ function propertyOf<D extends Observed>(
 function truth(theorem: CompiledTheorem, predicate: Predicate, world: PredicateView): boolean {
   const holds = evaluatePredicate(predicate, world);
   if (typeof holds === "boolean") return holds;
-  throw new Error(faultText(theorem, holds));
+  throw new ProgramError(faultText(theorem, holds));
 }
 
 /** What a predicate sees of a state; parts are read only when it looks at them. */

@@ -149,6 +149,7 @@ export function networkSystem(
             return done.state;
           },
           returns: () => true,
+          observer,
         },
         words,
       ),

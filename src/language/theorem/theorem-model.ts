@@ -29,6 +29,7 @@ import { PackedMoves } from "../steps/packed-moves.ts";
 import { type Budget, ReturnSearch } from "../steps/returning.ts";
 import { type ObjectIn, programSummarizer } from "../steps/step-summary.ts";
 import { MAX_TIMES } from "../syntax/ast.ts";
+import { ProgramError } from "../syntax/errors.ts";
 import { fairActions, isOfRuns, withoutClock } from "./calls-return.ts";
 import { type Outlook, propertiesOf } from "./claim.ts";
 import { drawObject } from "./draw-object.ts";
@@ -192,13 +193,15 @@ function systemOf(
   const left = (s: Draft, fault: keyof Budget) =>
     budget[fault] === 0 ? 0 : budget[fault] - s.spent![fault]!;
   const outlook: Outlook<Draft> = {
+    observer,
     committed: (s, object) => s.objects[objectNames[object]!]!.committed as readonly Value[],
     returns: (s) => returning.judge(read(s), { fails: left(s, "fails"), lost: left(s, "lost") }),
   };
   // Where runs go on for ever, times must not run out.
   const hasNoClock = isOfRuns(theorem.claim);
   const take = (s: Draft, move: ProgramStep): void => {
-    if (move.broken !== undefined) throw new Error(move.broken);
+    if (move.broken !== undefined) throw new ProgramError(move.broken);
+    observer?.hear(move.event);
     write(s, hasNoClock ? withoutClock(move, times) : move);
   };
 

@@ -1,8 +1,10 @@
 /** The requests of clients and their answers, as a part of the state. Each request has a client of its own. */
 
+import { callText, explainAnswer, type Spelling } from "../../history/linearizability/explain-answer.ts";
 import { linearize } from "../../history/linearizability/linearize.ts";
-import type { Operation } from "../../history/operations/history.ts";
+import type { CompleteOperation, Operation } from "../../history/operations/history.ts";
 import type { SequentialObject } from "../../history/operations/sequential-object.ts";
+import { canonicalText } from "../../history/operations/value.ts";
 import type { Answer } from "../../model/property.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { InternedType } from "../../schema/types/interned.ts";
@@ -70,6 +72,35 @@ export function areLinearizable(requests: Requests, object: SequentialObject<unk
   return (
     kind === "linearizable" || `no order of the requests explains their answers: ${printRequests(requests)}`
   );
+}
+
+const SPELLING: Spelling = { argumentsOf: ({ args }) => args.map(canonicalText), result: canonicalText };
+
+/** The sentences for the first answer that is not linearizable. `states` are the requests in each state of a run that ends so. */
+export function explainRequests(
+  states: readonly Requests[],
+  object: SequentialObject<unknown>,
+): string[] | undefined {
+  const good = states.findLastIndex((requests) => areLinearizable(requests, object) === true);
+  const [before = [], after] = [states[good], states[good + 1]!];
+  const twice = after.findIndex(({ results }) => results.length > 1);
+  if (twice >= 0) {
+    const [first, second] = after[twice]!.results.map(canonicalText);
+    return [
+      `${callText(operationOf(after, twice + 1), SPELLING)} returned ${first}, and then also ${second}.`,
+      "A request must take effect once and have one answer, even if it arrives again (linearizable).",
+    ];
+  }
+  // A step may answer several requests, so its answers are added one by one.
+  let requests = after.map((request, i) => ({ ...request, results: before[i]?.results ?? [] }));
+  for (const [i, request] of after.entries()) {
+    if (request.results.length === requests[i]!.results.length) continue;
+    requests = requests.with(i, request);
+    if (areLinearizable(requests, object) === true) continue;
+    const history = requests.map((_, index) => operationOf(requests, index + 1));
+    return explainAnswer({ history, wrong: history[i] as CompleteOperation, objects: [object] }, SPELLING);
+  }
+  return undefined;
 }
 
 /** A request returns just before the first one that was made after its answer. */

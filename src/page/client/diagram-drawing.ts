@@ -112,8 +112,20 @@ function drawMessage(arrow: Arrow, { layout, at }: View): SVGElement {
   );
 }
 
+/** A straight arrow for the legend. */
+export function drawSample(arrow: Pick<Arrow, "kind" | "isCopy" | "from" | "to">): SVGElement {
+  const { kind, isCopy, from, to } = arrow;
+  return svg(
+    "g",
+    { class: classes("sample", kind, isCopy && "copied") },
+    svg("path", { class: "line", d: `M${from.x},${from.y} L${to.x},${to.y}` }),
+    ...(isCopy ? copyMark(from) : []),
+    endMark({ kind, to: kind === "received" ? { ...to, x: to.x + DOT + 2 } : to }, from),
+  );
+}
+
 /** @param before the point from which the line approaches its end */
-function endMark({ kind, to }: Arrow, before: Point): SVGElement {
+function endMark({ kind, to }: Pick<Arrow, "kind" | "to">, before: Point): SVGElement {
   switch (kind) {
     case "received":
       return svg("path", { class: "tip", d: tip(before, to) });

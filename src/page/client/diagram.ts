@@ -3,6 +3,7 @@
 import { drawRows } from "./diagram-drawing.ts";
 import { columnsOf, type DiagramLayout, diagramLayout, MODEL_LANE, ROW, stepAt } from "./diagram-layout.ts";
 import { classes, h, svg } from "./dom.ts";
+import { legendItems } from "./legend.ts";
 import type { DisplayedPath } from "./story.ts";
 
 /** How many rows are rendered above and below the visible ones. */
@@ -18,6 +19,7 @@ export class Diagram {
   readonly #scroller: HTMLElement;
   readonly #content: HTMLElement;
   readonly #heads: HTMLElement;
+  readonly #legend = h("ul", { class: "legend", "aria-label": "Legend" });
   readonly #onSelect: (step: number) => void;
   #story: DisplayedPath | undefined;
   #layout: DiagramLayout | undefined;
@@ -47,6 +49,7 @@ export class Diagram {
       h("h2", { id: "diagram-title", class: "visually-hidden" }, "Space-time diagram"),
       h("div", { class: "running-head" }, this.#heads),
       this.#scroller,
+      this.#legend,
     );
     let width = 0;
     new ResizeObserver(() => {
@@ -90,6 +93,7 @@ export class Diagram {
     this.element.style.setProperty("--gutter", `${columns.gutter}px`);
     this.element.style.setProperty("--lanes", `${columns.width}px`);
     this.#layout = diagramLayout(story, columns, this.#heights(story));
+    this.#legend.replaceChildren(...legendItems(this.#layout));
     this.#content.style.height = this.#isPrinted ? "" : `${this.#layout.height}px`;
     this.#draw();
     this.#turnHeads(columns.laneWidth);
@@ -99,11 +103,12 @@ export class Diagram {
   #heights(story: DisplayedPath): number[] {
     const letters = [
       0,
-      ...story.steps.map(({ label, events, notes = [] }, i) => {
+      ...story.steps.map(({ label, events, notes = [], source }, i) => {
         const told = [
           ...story.milestonesAt(i + 1),
           ...notes.filter(isLostWork),
           story.suspicionAt(i + 1)?.tag,
+          source?.text,
         ];
         return label.length + events.join().length + told.join("").length;
       }),
@@ -237,6 +242,13 @@ export class Diagram {
               ]),
         ),
         parameters === "" ? null : h("span", { class: "parameters" }, parameters),
+        step?.source === undefined
+          ? null
+          : h(
+              "code",
+              { class: "parameters source-line" },
+              `${step.source.line} | ${step.source.text.trim()}`,
+            ),
         ...(step?.notes ?? [])
           .filter(isLostWork)
           .map((note) => h("span", { class: "parameters loss" }, note)),

@@ -3,7 +3,7 @@
  * shared.
  */
 
-import { type ChoicePath, DATA_ID, type ExplorerPage } from "../page-data.ts";
+import { type ChoicePath, DATA_ID, DEFAULT_PROPERTIES, type ExplorerPage } from "../page-data.ts";
 import { h } from "./dom.ts";
 import { MovesPanel } from "./moves-panel.ts";
 import { askMoves, askStory, askTrace, Refused } from "./questions.ts";
@@ -38,6 +38,7 @@ const watched = h(
   "select",
   { id: "watched", change: () => void go({ ...position, watched: watched.value }) },
   h("option", { value: "" }, "nothing"),
+  h("option", { value: DEFAULT_PROPERTIES }, "the default properties"),
   ...model.properties.map((name) => h("option", { value: name }, name)),
 );
 const firsts = h("select", {

@@ -1,6 +1,7 @@
 /** The panel for the selected step: its nodes and action, its abstract events, its violation, and its changes. */
 
 import { guardInWords } from "../../ado/guards.ts";
+import type { TraceStep } from "../../trace/trace.ts";
 import { type ChangedPart, type Difference, differences } from "./differences.ts";
 import { type Child, classes, h } from "./dom.ts";
 import { settled } from "./settled.ts";
@@ -60,7 +61,8 @@ export class StepPanel {
         suspicion === undefined ? null : h("span", { class: "tag suspect" }, suspicion.tag),
         mark !== null && mark.tone !== "bad" ? h("span", { class: `tag ${mark.tone}` }, mark.text) : null,
       ),
-      ...(mark?.tone === "bad" ? [complaint(mark.text)] : []),
+      ...(step?.source === undefined ? [] : [sourceLine(step.source)]),
+      ...(mark?.tone === "bad" ? [complaint(mark.text, mark.explanation)] : []),
       ...(suspicion === undefined ? [] : [complaint(suspicion.text)]),
       changes.length > 0
         ? h(
@@ -71,9 +73,19 @@ export class StepPanel {
         : h("p", { class: "nothing" }, at === 0 ? beginningOf(story) : unchanged),
     );
     this.#speak(
-      `Step ${at} of ${story.length}: ${step?.label ?? story.firstLabel}. ${mark?.tone === "bad" ? `${mark.verdict ?? "Violated"}: ${mark.text}. ` : ""}${step?.events.join(", ") ?? ""}`,
+      `Step ${at} of ${story.length}: ${step?.label ?? story.firstLabel}. ${mark?.tone === "bad" ? `${mark.verdict ?? "Violated"}: ${mark.explanation?.join(" ") ?? `${mark.text}.`} ` : ""}${step?.events.join(", ") ?? ""}`,
     );
   }
+}
+
+function sourceLine({ file, line, text }: NonNullable<TraceStep["source"]>): HTMLElement {
+  return h(
+    "p",
+    { class: "source" },
+    h("span", { class: "path" }, `${file}:${line}`),
+    " ",
+    h("code", {}, text.trim()),
+  );
 }
 
 function beginningOf({ first: { isAssumed, chosen = [] } }: DisplayedPath): string {
@@ -83,8 +95,12 @@ function beginningOf({ first: { isAssumed, chosen = [] } }: DisplayedPath): stri
   return `No run need reach this state.${fields}`;
 }
 
-/** Shows a violation, with the broken guard in plain English if it names one. */
-export function complaint(why: string): HTMLElement {
+/** Shows a violation. Traces of released versions have no explanation, so they get the broken guard in plain English. */
+export function complaint(why: string, explanation?: readonly string[]): HTMLElement {
+  if (explanation !== undefined) {
+    const lines = explanation.map((line, i) => h("p", { class: i === 0 ? "why" : "rule" }, line));
+    return h("div", { class: "complaint" }, ...lines);
+  }
   const [sentence = "", ...details] = why.split("\n");
   const rule = guardInWords(sentence);
   return h(

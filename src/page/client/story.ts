@@ -62,7 +62,7 @@ export class DisplayedPath {
     const last: Mark = {
       ...(property.verdict === "holds"
         ? { tone: "good", text: property.why ?? `${property.name} is witnessed` }
-        : violationMark(property.name, property.why ?? "")),
+        : violationMark(property.name, property.why ?? "", property.explanation)),
       ...(trace.first.isAssumed && { verdict: "not inductive" }),
     };
     const marks = trace.steps.map((_, number): Mark | null => {

@@ -61,7 +61,7 @@ function show(trace: StoredTrace, step: number | undefined): void {
       h("p", { class: "property" }, property.name),
       property.why === null
         ? h("p", {}, "A way to what should be seen sometimes.")
-        : complaint(property.why.split("\n")[0]!),
+        : complaint(property.why.split("\n")[0]!, property.explanation),
       ...firstWrong(story),
       trace.trace.first.isAssumed ? assumption(story, property.name) : null,
       ...[...fairnessOf(trace.trace), ...undecided].map((line) => h("p", { class: "remark" }, line)),

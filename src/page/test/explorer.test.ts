@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../model/instance.ts";
+import { plainHost } from "../../nodes/test/fixtures/plain-host.ts";
+import { modelOf } from "../../nodes/test/fixtures/two-nodes.ts";
 import { documentsOf, pinging } from "../../trace/test/fixtures/documents.ts";
 import { Explorer, NoSuchPath } from "../explorer.ts";
 import { ring } from "./fixtures/ring.ts";
@@ -28,6 +30,23 @@ describe("exploring by hand", () => {
     const [last] = explorer.moves(way, "endless").moves.filter(({ action }) => action === "end");
     expect(last?.mark).toEqual({ tone: "bad", text: "it is over" });
     expect(explorer.story([0], "nothing of that name").marks).toEqual([]);
+  });
+
+  test("watches all default properties of a library, and explains the one that is violated", () => {
+    const host = plainHost({
+      start: () => ({ leads: false }),
+      step: (node) => void Object.assign(node, { leads: true }),
+      observe: ({ leads }) => ({ term: 1, leads, log: [] }),
+    });
+    const library = new Explorer(instantiate(modelOf(host, { timers: { elect: 2 } })), origin);
+    const watched = library.watchedByDefault;
+    const second = library.moves([0, 0], watched).moves.findIndex(({ mark }) => mark?.tone === "bad");
+    const { marks } = library.story([0, 0, second], watched);
+    expect(marks.map(({ tone }) => tone)).toEqual(["good", "good", "bad"]);
+    expect(marks[2]!.explanation).toEqual([
+      "n1 and n2 both lead term 1.",
+      "A term has only one leader (one-leader).",
+    ]);
   });
 
   test("goes on beside a property that throws", () => {

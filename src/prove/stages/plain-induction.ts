@@ -7,6 +7,7 @@ import { type StepProperty, viewIn } from "../../model/property.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { violationAt } from "../../model/violation.ts";
 import type { AdoView } from "../../refine/ado-view.ts";
+import { explainViolation } from "../../refine/explain-violation.ts";
 import { adoOptionsOf } from "../../refine/refines-ado.ts";
 import { fieldLine, printedFields } from "../../schema/fields.ts";
 import { describePath } from "../../trace/describe-path.ts";
@@ -199,6 +200,7 @@ export class PlainInduction {
       kind: property.kind,
       verdict: "violated",
       why,
+      ...explainViolation(instance, property, why, path),
       reads,
       ...(isOverflow && { isOverflow }),
       trace: described(),

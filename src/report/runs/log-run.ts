@@ -35,12 +35,13 @@ export function runOfLog(validation: Validation, context: LogRunContext): Run {
         trace: null,
         why: verdict === "explained" ? null : refusalText(validation),
       },
-      ...violations.map(({ property, why, event }) => ({
+      ...violations.map(({ property, why, explanation, event }) => ({
         name: property,
         kind: "always" as const,
         verdict: "violated" as const,
         trace: null,
         why: event === undefined ? `${why} (in the first state)` : `${why} (after ${event.place})`,
+        ...(explanation && { explanation }),
       })),
     ],
     states: explained + filled + 1,

@@ -124,7 +124,17 @@ function translationLines({ sizes, steps, branches, untaken }: TranslationTest):
 }
 
 function counterexampleLines(
-  { obligation, bounds, name, kind, why, reads, isOverflow, trace }: InductionCounterexample,
+  {
+    obligation,
+    bounds,
+    name,
+    kind,
+    why,
+    explanation = [],
+    reads,
+    isOverflow,
+    trace,
+  }: InductionCounterexample,
   options: TraceOptions,
   wrapped: (lines: readonly string[]) => string[],
 ): string[] {
@@ -134,6 +144,7 @@ function counterexampleLines(
     ...wrapped([
       `cannot show that ${obligation}${size && ` (${size})`}${reason === NO_REASON ? "" : `: ${reason}`}`,
       ...more,
+      ...explanation.map(printable),
     ]).map(options.paint.bad),
     ...traceLines(trace, options, kind === "refines" ? reason : undefined),
     ...wrapped([

@@ -262,10 +262,10 @@ function simulationLines(
   ];
 }
 
-function failureLines({ message, step, fields, way }: NonNullable<Run["failure"]>): string[] {
+function failureLines({ message, programError, step, fields, way }: NonNullable<Run["failure"]>): string[] {
   return [
-    "the tool or the model is at fault, so there is no verdict:",
-    ...printableLines(message),
+    `${programError ? "the program has an error" : "the tool or the model is at fault"}, so there is no verdict:`,
+    ...printableLines(programError ?? message),
     ...(step === null ? [] : [`at the step: ${printable(step)}`]),
     ...(fields === null ? [] : ["in the state:", ...fields.map((field) => `  ${printable(field)}`)]),
     ...(way === null || way.length === 0

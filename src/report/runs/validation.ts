@@ -48,8 +48,9 @@ export function validationText(
     ...(sorted.length > 0
       ? [`  the lines of ${plural(sorted.length, "node")} were out of order, and were sorted by vector clock`]
       : []),
-    ...violations.flatMap(({ property, why, event }) => [
-      `  ${paint.bad(printable(property))}: ${printable(why)}`,
+    ...violations.flatMap(({ property, why, explanation: [happened = why, ...rule] = [], event }) => [
+      `  ${paint.bad(printable(property))}: ${printable(happened)}`,
+      ...rule.map((line) => `    ${printable(line)}`),
       `    ${event === undefined ? "in the first state" : `after ${printable(event.place)}`}`,
     ]),
     ...endLines(validation).map((line) => `  ${line}`),
@@ -169,9 +170,10 @@ export function validationDocument(
       event: event.value === undefined ? null : JSON.parse(withBigIntegers(event.value, String)),
       refusals,
     })),
-    violations: violations.map(({ property, why, event }) => ({
+    violations: violations.map(({ property, why, explanation, event }) => ({
       property,
       why,
+      ...(explanation && { explanation }),
       /** The event after which it is violated; `null` for a first state. */
       place: event?.place ?? null,
     })),

@@ -117,7 +117,7 @@ export function concluded(run: Run, proof: Proof): Run {
     .filter(({ name }) => properties.includes(name))
     .map(({ name, kind }) => ({ name, kind, verdict, why: null, trace: null }) as const);
   if (proof.verdict !== "violated") return { ...search, verdict, vacuous: [], properties: results, proof };
-  const { name, kind, why, trace, bounds } = counterexample!;
+  const { name, kind, why, explanation, trace, bounds } = counterexample!;
   return {
     ...search,
     verdict: "violated",
@@ -125,7 +125,7 @@ export function concluded(run: Run, proof: Proof): Run {
     vacuous: [],
     properties: [
       ...results.filter((one) => one.name !== name),
-      { name, kind, verdict: "violated", why, trace },
+      { name, kind, verdict: "violated", why, ...(explanation && { explanation }), trace },
     ],
     proof: { ...proof, counterexample: null },
   };

@@ -12,6 +12,7 @@ import type { FoundSolver } from "../../prove/solver/solver.ts";
 import type { Pace } from "../../prove/stages/pace.ts";
 import { PlainInduction } from "../../prove/stages/plain-induction.ts";
 import { asState } from "../../prove/stages/plain-state.ts";
+import { explainViolation } from "../../refine/explain-violation.ts";
 import { describePath } from "../../trace/describe-path.ts";
 import type { Trace } from "../../trace/trace.ts";
 import { blankProof, type InductionCounterexample, type Proof } from "../../verdict/proof.ts";
@@ -185,7 +186,8 @@ class Rounds {
     samples: number,
   ): Run {
     const { instance } = sample.size;
-    const trace = describePath(instance, pathTo(sample), property);
+    const path = pathTo(sample);
+    const trace = describePath(instance, path, property);
     const counterexample = {
       obligation: "",
       bounds: instance.bounds,
@@ -193,6 +195,7 @@ class Rounds {
       kind: property.kind,
       verdict: "violated",
       why,
+      ...explainViolation(instance, property, why, path),
       reads: [],
       trace,
     } as const;

@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { array, messages, node, record } from "../../schema/schema.ts";
+import { model, system } from "../../model/model.ts";
+import { array, flag, messages, node, record } from "../../schema/schema.ts";
+import type { Elements } from "../../schema/types/set-drafts.ts";
 import { nodesOf } from "../acting-nodes.ts";
 import { documentsOf, motley, pinging, stepTexts, unreliable } from "./fixtures/documents.ts";
 
@@ -58,4 +60,41 @@ test("nodes are the indices of what belongs to them, at any depth of records", (
     clients: array(client, peer),
   });
   expect(nodesOf(state)).toEqual(["n1", "n2", "c1", "c2"]);
+});
+
+describe("a message that a step counts", () => {
+  const quorums: { [method: string]: [(votes: Elements<{ from: number }>) => boolean, string[]] } = {
+    count: [(votes) => votes.count(({ from }) => from > 0) === 2, ["n2", "n3"]],
+    some: [(votes) => votes.some(({ from }) => from === 2), ["n3"]],
+    has: [(votes) => votes.has({ from: 1 }), ["n2"]],
+    size: [(votes) => votes.size === 3, ["n1", "n2", "n3"]],
+  };
+
+  test.for(Object.entries(quorums))("is received: %s", ([, [isQuorum, voters]]) => {
+    const voting = model({
+      name: "voting",
+      about: "votes that stay in the network",
+      bounds: {},
+      system() {
+        const [peer, isOver] = [node(3), flag()];
+        const sent = messages({ vote: { from: peer } });
+        return system({ isOver, sent }, ({ action, always }) => ({
+          actions: {
+            vote: action({}, (s) => {
+              for (const from of peer.values()) s.sent.vote.send({ from });
+            }),
+            decide: action({}, (s) => {
+              if (!isQuorum(s.sent.vote)) return false;
+              s.isOver = true;
+            }),
+          },
+          properties: { endless: always((s) => !s.isOver) },
+        }));
+      },
+    });
+    const { transfers } = documentsOf(voting).get("endless")!.trace.steps.at(-1)!;
+    expect(transfers.map(({ kind, message }) => `${kind} ${message}`)).toEqual(
+      voters.map((from) => `received vote{from: ${from}}`),
+    );
+  });
 });

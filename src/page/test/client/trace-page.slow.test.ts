@@ -5,7 +5,7 @@ import { beforeAll, expect, test } from "vitest";
 import { folder, muchado } from "../../../cli/test/fixtures/command.ts";
 import { PageFile } from "../../../runner/files/page-file.ts";
 import { isDue, sliceOf } from "../../../test/fixtures/length.ts";
-import { documentsOf, unreliable } from "../../../trace/test/fixtures/documents.ts";
+import { documentsOf, pinging, unreliable } from "../../../trace/test/fixtures/documents.ts";
 import type { TraceDocument } from "../../../trace/trace-document.ts";
 import { accessibilityProblems, describeInBrowser, expectSilence, openPage } from "../fixtures/browser.ts";
 import { ring } from "../fixtures/ring.ts";
@@ -41,14 +41,33 @@ beforeAll(async () => {
 });
 
 describeInBrowser("the page of a trace", () => {
+  test("has a legend for the lines that the trace has", async () => {
+    const { page } = await openPage(urlOf("faults.html"));
+    await expect
+      .poll(() => page.locator(".legend li").allTextContents())
+      .toEqual(["received", "a copy", "lost"]);
+  });
+
+  test("shows the source line of a step", async () => {
+    const document = documentsOf(pinging).get("endless")!;
+    const source = { file: "ping.ado", line: 7, text: "  end();" };
+    const steps = document.trace.steps.map((step) => ({ ...step, source }));
+    await write("source.html", [{ ...document, trace: { ...document.trace, steps } }]);
+    const { page } = await openPage(urlOf("source.html"));
+    expect(await page.locator(".step .source").textContent()).toBe("ping.ado:7 end();");
+    expect(await page.locator(".row.current .source-line").textContent()).toBe("7 | end();");
+  });
+
   test("begins at the end, and says what is wrong there", async () => {
     const opened = await openPage(urlOf("mutant.html"));
     const { page } = opened;
     expect(await page.locator("h1").textContent()).toBe(MUTANT);
     expect(await page.locator(".step h2").textContent()).toMatch(/^Step 11 of 11 becomeLeader/);
-    expect(await page.locator(".step .why").textContent()).toBe("PullPre: parent (0,0) < committed (1,1)");
-    expect(await page.locator(".step .rule").textContent()).toMatch(
-      /^The rule: .*must continue at a position/,
+    expect(await page.locator(".step .why").textContent()).toMatch(
+      /^Round 2 starts from the empty log, but round 1 has committed \[/,
+    );
+    expect(await page.locator(".step .rule").textContent()).toBe(
+      "A new leader must keep every committed entry (PullPre).",
     );
     expect(await page.locator(".row.current .tag.bad").textContent()).toBe("violated");
     expectSilence(opened);

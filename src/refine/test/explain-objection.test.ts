@@ -1,0 +1,58 @@
+import { describe, expect, test } from "vitest";
+import { explainObjection } from "../explain-objection.ts";
+import { asObservation } from "../observation.ts";
+import { NOTHING_OBSERVED, type Observed } from "../observed.ts";
+import { withQuorumChecked } from "../observed-commits.ts";
+import { observe } from "../observer.ts";
+
+const [a, b] = [
+  { term: 1, value: "a (x)" },
+  { term: 1, value: "b" },
+];
+const seeing = (...steps: [node: number, observation: object][]): Observed =>
+  steps.reduce(
+    (observed, [node, seen]) => observe(observed, { nodes: [[node, asObservation(seen, 3)]] }),
+    NOTHING_OBSERVED,
+  );
+const leader = { term: 1, leads: true, log: [a] };
+const committed: [number, object] = [0, { ...leader, committed: 1 }];
+
+describe("an objection of the observer", () => {
+  test("has the rule in words in place of the ADO's formula", () => {
+    const { wrong } = seeing(committed, [1, { term: 2, leads: true, log: [] }]);
+    expect(explainObjection(wrong["refines-ado"]!)).toEqual([
+      "n2 leads term 2 with the log [], but it lacks the entry 1:a (x) at index 1, which is committed. Entries read term:value.",
+      "A new leader must keep every committed entry (PullPre).",
+    ]);
+  });
+
+  const voters = (...nodes: number[]) => ({ ...leader, voters: nodes });
+  test.for<[string, ...[number, object][]]>([
+    ["one-leader", committed, [1, leader]],
+    ["refines-ado", committed, [0, { ...leader, log: [] }]],
+    ["PullPre", committed, [1, { term: 2, leads: true, log: [b] }]],
+    ["PushPre", [0, leader], [1, { term: 2, leads: true, log: [] }], committed],
+    ["PushPre", [1, { log: [b], committed: 1 }]],
+    ["log-match", committed, [1, { term: 1, log: [a, b] }]],
+    ["agreement", committed, [1, { log: [b], committed: 1 }]],
+    ["agreement", committed, [1, { log: [a], committed: 2 }]],
+    ["agreement", committed, [1, { log: [a], committed: 1, applied: ["b"] }]],
+    ["agreement", committed, [1, { applied: ["b"] }]],
+    ["agreement", committed, [1, { log: [], compacted: 2 }]],
+    ["Adore's R1", [0, voters(0)], [0, voters(1, 2)]],
+    ["Adore's R3", [0, voters(0, 1, 2)], [0, { ...voters(0, 1), log: [a, b] }]],
+  ])("names its rule: %s, case %#", ([rule, ...steps]) => {
+    const explanations = Object.values(seeing(...steps).wrong).map((why) => explainObjection(why)!);
+    for (const [happened] of explanations) expect(happened).not.toMatch(/Pre:|ADO|Adore|\(\d+,\d+\)/);
+    expect(explanations.map(([, demand]) => /\(([^(]+)\)\.$/.exec(demand!)![1])).toContain(rule);
+  });
+
+  test("says why a quorum must hold a commit", () => {
+    const { wrong } = withQuorumChecked(seeing(committed), [leader, {}, {}], () => 2);
+    expect(explainObjection(wrong["committed-on-quorum"]!)![1]).toMatch(/^A quorum must hold/);
+  });
+
+  test("needs no rule for a trap", () => {
+    expect(explainObjection("n1 failed: index out of range (the log is empty)")).toBeUndefined();
+  });
+});
