@@ -30,7 +30,7 @@ export function checkViewStep<A>(specification: Specification<A>, before: A, aft
 }
 
 /** Supplies the abstract view of a plain state. */
-type ViewOf = (instance: Instance, property: Refines<unknown, unknown>, state: object) => unknown;
+export type ViewOf = (instance: Instance, property: Refines<unknown, unknown>, state: object) => unknown;
 
 /** A state and its predecessor. A first state has none. */
 export interface Arrival {

@@ -4,7 +4,7 @@ import type { AdoR } from "../ado/ado-r.ts";
 import type { Instance } from "../model/instance.ts";
 import { draftOf } from "../model/plain.ts";
 import { type Property, viewIn } from "../model/property.ts";
-import { type Approach, explainers } from "../model/violation.ts";
+import { type Approach, explainers, type ViewOf } from "../model/violation.ts";
 import type { AdoView } from "./ado-view.ts";
 import { explainObjection } from "./explain-objection.ts";
 import { explainRefinement } from "./explain-refinement.ts";
@@ -13,16 +13,19 @@ import { type HasObserver, hasObserver } from "./observer-parts.ts";
 /**
  * The field `explanation` for a property that is violated, for the reason `why`, at the end of `approach`. There is none if the
  * reason is in a model's own words.
+ * @param viewOf lets a caller that caches abstract views supply them.
  */
 export function explainViolation(
   instance: Instance,
   property: Property<unknown>,
   why: string,
   approach: Approach,
+  viewOf: ViewOf = (_, refinement, state) => viewIn(refinement, draftOf(instance, { state })),
 ): { readonly explanation?: readonly string[] } {
   try {
     const explanation =
-      explainers.get(property)?.(instance, approach) ?? explainByReason(instance, property, why, approach);
+      explainers.get(property)?.(instance, approach) ??
+      explainByReason(instance, property, why, approach, viewOf);
     return explanation === undefined ? {} : { explanation };
   } catch {
     // An explanation runs the user's code in ways that the search did not. If that throws, the violation stands, with its reason.
@@ -35,6 +38,7 @@ function explainByReason(
   property: Property<unknown>,
   why: string,
   { first, steps }: Approach,
+  viewOf: ViewOf,
 ): readonly string[] | undefined {
   const after = steps.at(-1)?.after ?? first;
   if (hasObserver(instance) && Object.values((after as HasObserver).ado.wrong).includes(why))
@@ -43,7 +47,7 @@ function explainByReason(
   // A property that compares logs with the tree has no view, so it borrows that of the model's refinement.
   for (const one of [property, ...instance.properties.map(([, other]) => other)]) {
     if (one.kind !== "refines") continue;
-    const [was, is] = [before, after].map((state) => roundsIn(viewIn(one, draftOf(instance, { state }))));
+    const [was, is] = [before, after].map((state) => roundsIn(viewOf(instance, one, state)));
     if (was && is) return explainRefinement(why, { before: was, after: is });
     if (one === property) return undefined;
   }

@@ -170,7 +170,7 @@ class Messenger {
     const transition = this.#instance.transitions.find(({ name }) => name === action)!;
     const isFault = transition.budget !== undefined;
     const nodes = actingNodes(this.#instance.root, transition, choice, [before, after]);
-    const found = this.#lookedUp(transition, choice, before);
+    const found = this.#lookedUp(transition, choice, [before, after]);
     const transfers = this.#transfers.of({
       before,
       after,
@@ -185,18 +185,24 @@ class Messenger {
   }
 
   /** The messages that a body looks up or counts in mailboxes that supply no parameter, by mailbox. */
-  #lookedUp({ body }: Transition, choice: DocumentedStep["choice"], state: object): Map<AnyType, unknown[]> {
+  #lookedUp(
+    { body }: Transition,
+    choice: DocumentedStep["choice"],
+    [state, after]: readonly [object, object],
+  ): Map<AnyType, unknown[]> {
     const found = new Map<AnyType, unknown[]>();
     if (this.#mailboxes.every(({ within }) => this.#delivered.has(within))) return found;
-    const draft = watchedDraft(
-      this.#instance,
-      { state },
-      {
-        found: (set, element) => {
-          if (!this.#delivered.has(set)) found.set(set, [...(found.get(set) ?? []), element]);
-        },
-      },
+    const note = (set: AnyType, element: unknown): void => {
+      if (!this.#delivered.has(set)) found.set(set, [...(found.get(set) ?? []), element]);
+    };
+    // A step that counts a bag, or a set to which it sends, is checking for room or for a repetition, and receives nothing.
+    const quorums = this.#mailboxes.filter(
+      ({ kind, read }) => kind === "set" && read(after).length === read(state).length,
     );
+    const counted = (set: AnyType, element: unknown): void => {
+      if (quorums.some(({ within }) => within === set)) note(set, element);
+    };
+    const draft = watchedDraft(this.#instance, { state }, { found: note, counted });
     body(draft, choice);
     return found;
   }

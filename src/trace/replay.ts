@@ -148,7 +148,7 @@ function follow(instance: Instance, document: TraceDocument): Replay {
   const taken: PlainStep[] = [];
   const failing = (why: string | null): Replay => {
     const explained =
-      why !== null && explainViolation(instance, property, why, { first: start, steps: taken });
+      why !== null && explainViolation(instance, property, why, { first: start, steps: taken }, viewOf);
     return { ...UNANSWERED, outcome: "fails", step: taken.length, why, ...explained, difference };
   };
   if (wrong !== undefined) return failing(wrong);

@@ -16,8 +16,10 @@ import type { RangeType } from "../schema/types/values.ts";
 export interface Watcher {
   /** A part of the state was read: its path, and its value as printed. */
   read?(path: string, value: string): void;
-  /** A lookup returned an element of a set, or a count or a membership test included it. */
+  /** A lookup returned an element of a set. */
   found?(set: AnyType, element: unknown): void;
+  /** The size of a set, a count or a membership test included an element. */
+  counted?(set: AnyType, element: unknown): void;
 }
 
 /** Like {@link draftOf}, but reports reads. It does not report writes. */
@@ -112,7 +114,7 @@ function watchSet(
     return element;
   };
   const counted = (element: unknown): void => {
-    if (element !== undefined) watcher.found?.(type, element);
+    if (element !== undefined) watcher.counted?.(type, element);
   };
   const counting =
     (test: (element: unknown) => boolean) =>
@@ -138,7 +140,7 @@ function watchSet(
       const fields = Object.entries(Object(element));
       const isAsked = (other: unknown) =>
         fields.every(([name, value]) => isSameData(Object(other)[name], value));
-      if (isThere && watcher.found) counted(draft.find(isAsked));
+      if (isThere && watcher.counted) counted(draft.find(isAsked));
       tellAll();
       return isThere;
     },
@@ -156,7 +158,7 @@ function watchSet(
     get(target, name) {
       if (Object.hasOwn(asked, name)) return asked[name as keyof typeof asked];
       if (looking.includes(name as string)) tellAll();
-      if (name === "size" && watcher.found) for (const element of draft.values()) counted(element);
+      if (name === "size" && watcher.counted) for (const element of draft.values()) counted(element);
       return Reflect.get(target, name);
     },
   });

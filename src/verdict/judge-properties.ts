@@ -114,6 +114,6 @@ export function reason(instance: Instance, path: Path, property: StepProperty<un
   const disagreement = blackBoxOf(instance)?.disagreementOn(path);
   if (disagreement !== undefined) throw new Misread(disagreement);
   const why = violationAt(instance, property, { before: states.at(-2), after: states.at(-1)! }, viewOf);
-  if (why !== undefined) return { why, ...explainViolation(instance, property, why, path) };
+  if (why !== undefined) return { why, ...explainViolation(instance, property, why, path, viewOf) };
   throw new Disagreement("the property is violated on packed states and holds on plain ones");
 }

@@ -47,9 +47,9 @@ describe("calls of a program that are not linearizable", () => {
   });
 });
 
-test("a FAIL that is taken for a truth value is the program's error, at its line", async () => {
+test("a FAIL that is taken for a value is the program's error, at its line", async () => {
   const model = register("ok := r.get()?;\n  if (ok < 1) { return; } return r.set(x)!;");
-  const { failure } = await check(model).catch((error) => error.result ?? error);
-  expect(failure.place).toBe("program.ado:5:7");
-  expect(failure.programError).toMatch(/^program\.ado:5:7: this is FAIL, not a number\n5 \| /);
+  const { failure } = await check(model);
+  expect(failure?.place).toBe("program.ado:5:7");
+  expect(failure?.programError).toMatch(/^program\.ado:5:7: this is FAIL, not a number\n5 \| /);
 });

@@ -26,7 +26,7 @@ describe("an objection of the observer", () => {
     ]);
   });
 
-  const voters = (...nodes: number[]) => ({ ...leader, voters: nodes });
+  const voters = (...nodes: number[]) => ({ ...leader, committed: 0, members: { voters: nodes } });
   test.for<[string, ...[number, object][]]>([
     ["one-leader", committed, [1, leader]],
     ["refines-ado", committed, [0, { ...leader, log: [] }]],

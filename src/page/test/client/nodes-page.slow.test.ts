@@ -34,7 +34,7 @@ beforeAll(async () => {
   file.add(await violationOf("commits-alone", "agreement"));
   const crashed = await violationOf("sends-first", "committed-on-quorum", "--faults", "crash=1");
   const why = ["no request is committed", ...SEQUEL].join("\n");
-  file.add({ ...crashed, property: { ...crashed.property, name: "recovers", why } });
+  file.add({ ...crashed, property: { kind: "always", verdict: "violated", name: "recovers", why } });
   await file.write();
   url = pathToFileURL(path).href;
 });
