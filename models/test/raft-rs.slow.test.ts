@@ -16,7 +16,7 @@ test("the harness of raft-rs and its model have at most 152 lines", () => {
 
 describe.runIf(isTested("small"))("raft-rs", () => {
   const check = async (...words: string[]): Promise<string> =>
-    (await muchado(["check", "raft-rs", "--quiet", ...words], { cwd: process.cwd() })).stdout;
+    (await muchado(["check", "raft-rs", "--quiet", "--verbose", ...words], { cwd: process.cwd() })).stdout;
 
   test("holds at its default bounds, and answers a client", async () => {
     const printed = await check();

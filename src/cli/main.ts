@@ -53,6 +53,7 @@ const COMMANDS: { readonly [C in Command]: () => Promise<Handler> } = {
   estimate: async () => (await import("./commands/estimate.ts")).estimate,
   ci: async () => (await import("./commands/ci.ts")).ci,
   list: async () => (await import("./commands/list.ts")).list,
+  explain: async () => (await import("./commands/explain.ts")).explain,
   mcp: async () => (await import("./commands/mcp.ts")).mcp,
   format: async () => (await import("./commands/format.ts")).format,
   "language-server": async () => (await import("./commands/language-server.ts")).languageServer,

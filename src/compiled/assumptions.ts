@@ -1,23 +1,11 @@
 /** What a verdict about compiled nodes rests on, each as a clause. */
 
+import { assume, assumeOf } from "../explain/assumptions.ts";
 import type { RunChoice } from "../model/foreign-code.ts";
 import { mayBeOfRust } from "./wasm/producers.ts";
 
-const OF_MEMORY =
-  "the code reads no unset variable, and uses no memory beyond an array, a block or the length of a sequence; only some such mistakes are found";
-const OF_TARGET =
-  "the code does the same as you ship it: without assertions, with 64-bit pointers and longs, and with the compiler, C library, macros and `char` of your system";
-/** Muchado does not build such a module, and cannot tell from it which of its crates have the checks. */
-const OF_RUST =
-  "any Rust code was built with overflow checks and debug assertions, or none of them would fail";
-const OF_TRAPS =
-  "no call traps: a trap ends the run for all nodes, and drops what that call has sent or stored";
-const OF_LATE_CRASHES =
-  "no property, guard or action tells a message that was never sent from one that never arrives: a call that crashes after its last store still sends all its messages";
-const OF_STRUCTS =
-  "the function `structs` lists every field: other bytes count as padding, and keep no value";
-
-export const assumptionsOfRust = (module: Uint8Array): string[] => (mayBeOfRust(module) ? [OF_RUST] : []);
+export const assumptionsOfRust = (module: Uint8Array): string[] =>
+  mayBeOfRust(module) ? [assume("rust-checks")] : [];
 
 interface CompiledFacts {
   readonly module: Uint8Array;
@@ -33,14 +21,12 @@ export function assumptionsOf(facts: CompiledFacts, { properties, budgets }: Run
   const { module, describesItself, crashes, volatileFields, crashesAnywhere } = facts;
   const canCrash = crashes.some((name) => budgets[name] !== 0);
   return [
-    OF_MEMORY,
-    OF_TARGET,
+    assume("compiled-memory"),
+    assume("compiled-target"),
     ...assumptionsOfRust(module),
-    ...(describesItself ? [OF_STRUCTS] : []),
-    ...(properties.includes("no-trap") ? [] : [OF_TRAPS]),
-    ...(canCrash && !crashesAnywhere ? [OF_LATE_CRASHES] : []),
-    ...(canCrash && volatileFields.length > 0
-      ? [`a restart gets none of these back, even if the code stores them: ${volatileFields.join(", ")}`]
-      : []),
+    ...(describesItself ? [assume("compiled-structs")] : []),
+    ...(properties.includes("no-trap") ? [] : [assume("compiled-traps")]),
+    ...(canCrash && !crashesAnywhere ? [assume("compiled-late-crashes")] : []),
+    ...assumeOf("compiled-volatile", canCrash ? volatileFields : []),
   ];
 }

@@ -1,7 +1,9 @@
 /** The nodes of one instance on one thread: their remembered calls, their steps, and what a run asks of them. */
 
+import { assume } from "../explain/assumptions.ts";
 import { Disagreement, type Path } from "../explore/paths/find-paths.ts";
 import type { BlackBox, NodeInput, SkimmedStep, Stepper } from "../model/black-box.ts";
+import { ASSUMED } from "../model/foreign-code.ts";
 import type { Instance } from "../model/instance.ts";
 import type { PackedSteps } from "../model/packed-steps.ts";
 import {
@@ -191,7 +193,7 @@ export class RunningNodes implements BlackBox {
     if (first === undefined) return [];
     return [
       `some runs end early for a node, because it fails (see no-trap): ${first}`,
-      "assumed: what a call has sent, stored or answered before it fails does not matter, and the node then still counts as holding every committed entry",
+      ASSUMED + assume("failed-calls"),
     ];
   }
 

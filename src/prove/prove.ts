@@ -7,12 +7,12 @@
  */
 
 import { createHash } from "node:crypto";
+import { assume, assumeOf } from "../explain/assumptions.ts";
 import { type Assignments, assignmentsText, totalOf } from "../model/assignments.ts";
 import type { Instance } from "../model/instance.ts";
 import {
   blankProof,
   type InductionCounterexample,
-  listing,
   type OpenObligation,
   type Proof,
 } from "../verdict/proof.ts";
@@ -63,10 +63,6 @@ const MAX_CONFIRMED = 4;
 /** At how many sizes, how far beyond the first, and with how many steps for an action. */
 const SECOND_OPINION = { sizes: 6, beyond: 16, steps: 500_000 };
 
-/** The formulas have integers of any size. */
-const IS_EXACT =
-  "arithmetic is exact: numbers stay within ±2^53, ±2^42 where fractions are used, and ±2^31 before >>";
-
 export class Prover {
   /** The actions that no state enables, as far as the solver can tell. */
   readonly neverEnabled: string[] = [];
@@ -103,14 +99,11 @@ export class Prover {
   get assumptions(): string[] {
     const parts = this.#task.scope.assumeInRange ? (this.#all?.overflowing ?? []) : [];
     return [
-      ...listing("no step gives a field a value outside its type", parts),
-      ...listing(
-        "these properties change nothing outside the state, as sorting a shared array would",
-        this.#unread,
-      ),
+      ...assumeOf("in-range", parts),
+      ...assumeOf("unread-properties", this.#unread),
       ...this.#beyondCheck,
       ...(this.#all ? assumedOf(this.#all, this.#task.instance) : []),
-      IS_EXACT,
+      assume("exact-arithmetic"),
     ];
   }
 

@@ -1,5 +1,6 @@
 /** Checks an ordinary model against the ADO by observing its nodes, as a harness does. */
 
+import { assume } from "../explain/assumptions.ts";
 import { wrapped } from "../model/declared.ts";
 import { noteForeignAssumptions } from "../model/foreign-code.ts";
 import { type Action, type System, type Vocabulary, vocabulary } from "../model/model.ts";
@@ -26,9 +27,6 @@ export interface ObserveOptions<D> {
   /** Whether a new leader has the entries that it adopts accepted anew, as in Paxos, and so may commit them without one of its own. */
   readonly reaccepts?: boolean;
 }
-
-const NOT_PERMUTED =
-  "the ids that are permuted are neither the observed nodes nor part of an observation: the field ado does not rename them";
 
 const MAX_TREES = 2 ** 20;
 /** The most results of the observer that are remembered. */
@@ -63,7 +61,7 @@ export function withObserver<D, Choices>(
   const ado = observerType(MAX_TREES);
   noteForeignAssumptions(ado, ({ isPermuted }) => [
     ...assumedOfModel(reaccepts),
-    ...(isPermuted ? [NOT_PERMUTED] : []),
+    ...(isPermuted ? [assume("observed-ids")] : []),
   ]);
   const known = new Map<string, Observed>();
 

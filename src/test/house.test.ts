@@ -41,7 +41,7 @@ function packagesWith(file: string): string[] {
 
 /** Rooms from left to right; those of one place do not know each other. */
 const ROOMS = [
-  ["schema"],
+  ["schema", "explain"],
   ["model", "toolchain"],
   ["explore", "compiled"],
   ["simulate", "liveness", "distribute"],
@@ -64,7 +64,7 @@ const FOLDERS: { readonly [room: string]: readonly string[] } = {
   schema: ["plain", "drafts", "types"],
   history: ["operations", "formats", "objects", "isolation", "monitors", "linearizability"],
   nodes: ["hosts", "calls", "steps", "skim", "random", "verify", "recovery"],
-  report: ["text", "traces", "runs", "exports", "histories", "pipeline"],
+  report: ["text", "traces", "caveats", "runs", "suites", "exports", "histories", "pipeline", "explanations"],
   explore: [
     "calls",
     "steps",

@@ -1,8 +1,10 @@
 /** Turns the findings of a search into its verdict, with coverage and vacuity. */
 
+import { restingOn } from "../explain/assumptions.ts";
 import type { Exploration, FinishedSearch } from "../explore/explore.ts";
 import { finish, type Interruptible } from "../explore/paths/interruptible.ts";
 import { growingFields } from "../explore/search/growing.ts";
+import { faultNames } from "../model/chosen-bounds.ts";
 import { foreignAccountsIn } from "../model/foreign-code.ts";
 import { type Instance, propertiesNamed, systemOf } from "../model/instance.ts";
 import type { Account } from "../model/model.ts";
@@ -65,7 +67,8 @@ export function verdictOn(
     ...blank,
     ...(warnings.length > 0 && { warnings }),
     ...describeReductions(instance, exploration),
-    ...(assumptions.length > 0 && failure === null && { assumptions }),
+    ...(failure === null && restingOn(assumptions)),
+    ...(verdict === "holds" && otherFaultsOf(instance)),
     verdict,
     limit: isCut ? ending : verdict === "holds" ? null : (liveness.limit ?? traces.limit),
     ...(growing.length > 0 && { growing }),
@@ -121,6 +124,12 @@ function accountOf(
     ...new Set([own, ...foreign].flatMap((one) => one?.[part] ?? [])),
   ];
   return foreign.length === 0 ? own : { ...own, vacuous: all("vacuous"), remarks: all("remarks") };
+}
+
+function otherFaultsOf({ transitions, budgets }: Instance): Pick<Run, "otherFaults"> {
+  const system = systemOf.get(transitions);
+  const otherFaults = (system && faultNames.get(system))?.filter((name) => !(name in budgets));
+  return otherFaults?.length ? { otherFaults } : {};
 }
 
 function noFirstState({ states }: Exploration): string[] {

@@ -1,5 +1,6 @@
 /** Names the reductions of a search, what they have merged, and what they have assumed. */
 
+import { assume } from "../explain/assumptions.ts";
 import { stateMapOf } from "../explore/dead/state-map.ts";
 import type { Exploration } from "../explore/explore.ts";
 import { type IdGroup, leavesIn, namesOf } from "../explore/reduce/symmetry.ts";
@@ -42,14 +43,6 @@ export function describeReductions(
   };
 }
 
-/** The proof of dead values calls such a test on dropped messages if its text shows no change, but a `get` or a proxy may hide one. */
-const TESTS_CHANGE_NOTHING =
-  "the tests that some, every, find and count get for a set of messages change nothing";
-
-/** A model's own account needs the counts of all steps. */
-const NOT_VACUOUS =
-  "each procedure succeeds in some run, and no bound is used up too soon: only a run without partial order tests that";
-
 /**
  * What a verdict rests on that was tested and not proved, in words that a user can check against the model: the assumptions
  * of the reductions and of compiled code, and those among the model's `remarks`. A violation is replayed, so it rests on none.
@@ -68,19 +61,21 @@ export function assumptionsOf(
   const limited = (dead?.rules ?? []).flatMap(({ part }) => {
     const { type, pattern } = leavesIn(instance)[part.leaf]!;
     if (!(type instanceof SetPlace) || type.sparse === undefined) return [];
-    const elements = part.kind === "messages" ? "messages" : "elements";
-    return `${pattern} never overflows: its dead ${elements} were dropped, and took no room`;
+    return assume("dead-capacity", {
+      field: pattern,
+      items: part.kind === "messages" ? "messages" : "elements",
+    });
   });
   // The compiler of a program has shown these for it.
   const declared = [
     ...groups.map((group) => ofSymmetry(instance, group)),
-    ...(order ? stable : []).map(([name]) => `${name} is stable: no step repairs a violation of it`),
-    ...(dead?.rules.some(({ part }) => part.kind === "messages") ? [TESTS_CHANGE_NOTHING] : []),
+    ...(order ? stable : []).map(([name]) => assume("stable-invariant", { name })),
+    ...(dead?.rules.some(({ part }) => part.kind === "messages") ? [assume("pure-tests")] : []),
     ...ofInternedOrder(instance),
   ];
   return [
     ...(isProgram(instance) ? [] : declared),
-    ...(order && instance.account ? [NOT_VACUOUS] : []),
+    ...(order && instance.account ? [assume("not-vacuous")] : []),
     ...new Set(limited),
     ...foreignAssumptionsIn(instance.root, {
       properties,
@@ -97,16 +92,16 @@ function ofInternedOrder(instance: Instance): Set<string> {
   const sets = leavesIn(instance).filter(({ type }) =>
     typesIn(type).some((part) => isSet(part) && internedIn(part).length > 0),
   );
-  return new Set(
-    sets.map(({ pattern }) => `no code depends on the order of the interned values in ${pattern}`),
-  );
+  return new Set(sets.map(({ pattern }) => assume("interned-order", { field: pattern })));
 }
 
 function ofSymmetry(instance: Instance, group: IdGroup): string {
-  const where = group.sites ? ` in ${group.sites.join(", ")}` : "";
-  const mixes = group.sites ? "ids kept elsewhere" : "values of another type";
-  const forgets = instance.root.isVolatile ? "; no `forget` resets a field to the first of them" : "";
-  const hasRenames = internedIn(instance.root).some(({ ids }) => ids !== undefined);
-  const renames = hasRenames ? "; each `rename` of a type replaces every id in its values" : "";
-  return `${namesOf(instance, group).join(", ")} are interchangeable${where}: no action or property names one of them, computes with them, mixes them with ${mixes}, or breaks a tie by their order${forgets}${renames}`;
+  const particulars = {
+    ids: namesOf(instance, group).join(", "),
+    forgets: instance.root.isVolatile,
+    renames: internedIn(instance.root).some(({ ids }) => ids !== undefined),
+  };
+  return group.sites
+    ? assume("roles", { ...particulars, sites: group.sites.join(", ") })
+    : assume("symmetry", particulars);
 }

@@ -1,5 +1,6 @@
 /** The result of a run as data. All reports are derived from it. */
 
+import type { Assumed } from "../explain/assumptions.ts";
 import type { Growing } from "../explore/search/growing.ts";
 import type { Blame } from "../model/blame.ts";
 import type { Property } from "../model/property.ts";
@@ -161,6 +162,8 @@ export interface Run {
   readonly unbounded?: readonly string[];
   /** How often each fault could happen. */
   readonly faults: { readonly [name: string]: number };
+  /** The faults of a library that neither its model nor the run names, so that they never happened. Absent if there are none. */
+  readonly otherFaults?: readonly string[];
   readonly workers: number;
   /** The reductions that were applied. */
   readonly reductions: readonly Reduction[];
@@ -174,6 +177,8 @@ export interface Run {
   readonly restarts?: number;
   /** What the verdict rests on that was tested and not proved, each as a sentence. Absent if there is nothing. */
   readonly assumptions?: readonly string[];
+  /** The id and the summary of each of `assumptions`, in their order. */
+  readonly assumed?: readonly Assumed[];
   /**
    * Says that `--reduce all` may help a run that was long or inconclusive, that it has found nothing, or why a symmetry was
    * given up. For a library, it names the most varied fields.

@@ -89,6 +89,7 @@ export const commands = {
       html: runs.html,
       "trace-format": runs["trace-format"],
       "no-types": runs["no-types"],
+      verbose: runs.verbose,
       ...output,
     },
   },
@@ -123,6 +124,7 @@ export const commands = {
       html: runs.html,
       "trace-format": runs["trace-format"],
       "no-types": runs["no-types"],
+      verbose: runs.verbose,
       ...output,
     },
   },
@@ -321,6 +323,15 @@ export const commands = {
     about: "list the bundled models, or the bounds, faults and properties of a target",
     operand: targets("as for `check`"),
     options: { verbose: flag("without a target, describe every model and mutant"), ...output },
+  },
+  explain: {
+    about: "explain an assumption, a built-in property or a rule of the ADO; without an id, list them",
+    operand: {
+      name: "id",
+      isMany: true,
+      about: "as a report names it, such as javascript, refines-ado or PullPre",
+    },
+    options: { "no-color": output["no-color"] },
   },
   mcp: {
     about: "run a Model Context Protocol server for assistants, on standard input and output",

@@ -9,7 +9,7 @@ const ABOUT = "Checks models of replicated systems: every state they can reach w
 /** The commands, by what a user wants to do. */
 const GROUPS: { readonly [title: string]: readonly Command[] } = {
   "Find violations": ["check", "sweep", "simulate", "linearize", "validate"],
-  "Understand a result": ["show", "replay", "explore"],
+  "Understand a result": ["show", "replay", "explore", "explain"],
   "Trust a pass": ["mutants", "prove", "ci"],
   "Plan a run": ["list", "estimate", "worker"],
   "Editors and shells": ["format", "language-server", "mcp", "completion"],

@@ -84,7 +84,7 @@ describe("--reduce all", () => {
     expect(alone).toMatchObject({ verdict: "holds", vacuous: [], reductions: ["roles", "dead"] });
     expect(alone.dead).toContain("sent.promise");
     expect(alone.states).toBeLessThan(565_837 / 30);
-    const stopped = await run(`check ${target} --max-depth 12 --checkpoint early`);
+    const stopped = await run(`check ${target} --max-depth 12 --checkpoint early --verbose`);
     expect(stopped.stdout).toContain("assumed: n1, n2, n3 are interchangeable in nodes[*].promised");
     expect(stopped.stdout).toContain("reduced by dead values: sent.promise");
     expect(figuresOf(await resultOf(`${target} --workers 2 --resume early --disk states`))).toEqual(
@@ -155,7 +155,7 @@ describe("--reduce all", () => {
     expect((await run("ci --fresh --quiet")).exitCode).toBe(0);
     const { stdout } = await run("ci --quiet");
     expect(stdout).toContain("as certified");
-    expect(stdout).toContain("assumed: n1, n2, n3 are interchangeable in nodes[*].promised");
+    expect(stdout).toMatch(/(assumes|muchado explain) roles/);
   });
 });
 

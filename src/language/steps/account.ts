@@ -1,5 +1,6 @@
 /** The events that a theorem's steps count, and the remarks and vacuity warnings that a complete run derives from the counts. */
 
+import { remarkOn } from "../../explain/remarks.ts";
 import type { Account } from "../../model/model.ts";
 import { count } from "../../schema/plain/count.ts";
 import { type Code, type Instruction, successorsOf } from "../compile/code.ts";
@@ -69,8 +70,8 @@ export function accountOf(
     vacuous:
       claim.kind === "sometimes" ? [] : [...unanswered, ...futile.map((what) => `no invocation of ${what}`)],
     remarks: [
-      `steps that end a call: ${ends.join("; ")}`,
-      ...unchanged.map((name) => `no step changes ${name}, which the claim reads`),
+      remarkOn("call-ends", { counts: ends.join("; ") }),
+      ...unchanged.map((name) => remarkOn("unchanged", { name })),
       ...short.map((supply) => shortage(supply, told[ranOut(supply.bound)]!)),
       ...undecided.map(
         ([name]) =>
@@ -83,9 +84,8 @@ export function accountOf(
 }
 
 function shortage({ bound, value, max }: ConsumableBound, steps: number): string {
-  const more = value < max ? ` (--bound ${bound}=${value + 1})` : "";
-  const one = bound.replace(/s$/, "");
-  return `steps that find no ${one} left: ${count(steps)}; with more ${bound} there may be more to see${more}`;
+  const flag = value < max ? ` (--bound ${bound}=${value + 1})` : "";
+  return remarkOn("ran-out", { one: bound.replace(/s$/, ""), steps: count(steps), bound, flag });
 }
 
 function countsOf(what: "call" | "invocation", name: string, told: Told) {

@@ -46,11 +46,6 @@ export interface Prepared {
   readonly assumptions: readonly string[];
 }
 
-export const DUMP_IS_WHOLE = "the harness's dump shows the whole state of a node";
-
-/** What a host assumes of code that it has not built. */
-export const IS_CURRENT = "the code that runs is that of the current sources, and no older build";
-
 /** Nodes are numbered from 0, and requests from 1. */
 export type Input =
   | {

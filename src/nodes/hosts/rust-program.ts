@@ -2,8 +2,9 @@
 
 import { existsSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
+import { assume } from "../../explain/assumptions.ts";
 import { requireOptions } from "../../schema/arguments.ts";
-import { DUMP_IS_WHOLE, type Host, HostError } from "./host.ts";
+import { type Host, HostError } from "./host.ts";
 import { type Artifact, Cargo } from "./process/cargo.ts";
 import { isLibrary, keep } from "./process/executables.ts";
 import { type Built, ProgramHost } from "./process/program-host.ts";
@@ -29,24 +30,6 @@ export function rustProgram(options: RustProgramOptions): Host {
   requireOptions("rustProgram", options, ["folder", "bin", "features", "callSeconds", "assumptions"]);
   return new ProgramHost(() => oncePerRun(["rust", options], () => build(options)), options.callSeconds);
 }
-
-const ASSUMPTION =
-  "statics, the environment and files hold no state of a node, nor does what `Debug` leaves out: closures, channels, buffers, capacities, where a `VecDeque` wraps, which `Rc` share a value, what a `Weak` points to, the module and parameters of a type, and fields behind `..`";
-
-const ASSUMPTION_OF_EDITS =
-  "no state lies in a field that `without` names, in any struct, nor in the order within any unnamed braces that `sorted` gets; a `Debug` that is not derived pairs its quotes and its ( [ {, and has a comma after each field or entry but the last, and no other outside of those";
-
-const ASSUMPTION_OF_RELEASE =
-  "the code does the same in a release build: no `debug_assert!` or `cfg(debug_assertions)` changes a node";
-
-const ASSUMPTION_OF_JSON =
-  "serde's JSON keeps all that a node sends, stores and shows: no field is skipped, no `Some(None)`, `Some(())`, -0.0, NaN or infinity occurs, the order of no map matters, and no two untagged variants look alike";
-
-const ASSUMPTION_OF_PANICS =
-  "a panic that the code catches, as Tokio does for its tasks, or that ends another thread, is no defect by itself";
-
-const ASSUMPTION_OF_BUILD =
-  "the harness's manifest and lock file pick the versions, patches and features that you ship, and no input of the build has changed that Cargo is not told of: a file that a macro, the linker or a build script reads, the target of a symbolic link, an environment variable, or a tool";
 
 function build({ bin, features = [], assumptions = [], ...options }: RustProgramOptions): Built {
   const folder = folderAt(options.folder);
@@ -87,13 +70,13 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
     executableDigest,
     files,
     assumptions: [
-      DUMP_IS_WHOLE,
-      ASSUMPTION,
-      ASSUMPTION_OF_EDITS,
-      ASSUMPTION_OF_RELEASE,
-      ASSUMPTION_OF_JSON,
-      ASSUMPTION_OF_PANICS,
-      ASSUMPTION_OF_BUILD,
+      assume("whole-dump"),
+      assume("rust-state"),
+      assume("rust-dump-edits"),
+      assume("rust-release"),
+      assume("rust-json"),
+      assume("rust-panics"),
+      assume("rust-build"),
       ...assumptions,
     ],
   };

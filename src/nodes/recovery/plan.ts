@@ -13,6 +13,3 @@ export interface Plan {
   /** Whether the messages that are under way arrive. Only channels promise that. */
   readonly keepsMessages: boolean;
 }
-
-export const recoveryAssumption = ({ keepsMessages }: Plan): string =>
-  `for recovers, a bounded test from each state: faults stop, messages under way ${keepsMessages ? "arrive" : "are lost"}, a node hears that its latest send to each ${keepsMessages ? "peer that is down" : "peer"} has failed if that send can fail, all later messages arrive in order, and nodes that hear no leader time out one at a time; it is skipped if no node that is up knows any voters, it passes if the nodes change their voters meanwhile so that they need one that is down, and a request counts as appended once its place is compacted; docs/libraries.md describes the test`;

@@ -4,6 +4,7 @@
  * cluster.
  */
 
+import { remarkOn } from "../../explain/remarks.ts";
 import { BoundsError } from "../../model/model.ts";
 import { entry } from "../../schema/plain/entry.ts";
 import { numberIn } from "../calls/calls.ts";
@@ -33,13 +34,8 @@ export function deviationsRemark(
   { deviations, canCrash, queues }: ClusterRules,
   isSymmetric: boolean,
 ): string {
-  const calm =
-    queues.length > 0 ? "delivering messages and finishing jobs in one order" : "delivering in order";
-  return [
-    `only runs that depart at most ${deviations === 1 ? "once" : `${deviations} times`} from ${calm}, with inputs, faults and delayed or repeated messages only when all is quiet`,
-    `the nodes start together, in the order of their numbers${canCrash ? ", and restart at once" : ""}`,
-    ...(isSymmetric ? ["the first timer or failed send is at n1"] : []),
-  ].join("; ");
+  const times = deviations === 1 ? "once" : `${deviations} times`;
+  return remarkOn("deviations", { times, hasJobs: queues.length > 0, canCrash, isSymmetric });
 }
 
 /** What a step adds to what is due, and what becomes of the jobs there. */

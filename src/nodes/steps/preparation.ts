@@ -4,6 +4,7 @@
  */
 
 import { showOwner } from "../../ado/ado-r.ts";
+import { remarkOn } from "../../explain/remarks.ts";
 import { BoundsError } from "../../model/model.ts";
 
 /** Timers or `request`, each with the node that gets it. */
@@ -19,7 +20,9 @@ export function phaseOf(script: Script, used: number, isQuiet: boolean): number 
 }
 
 export const scriptRemark = (script: Script): string =>
-  `only runs that begin with ${script.map(([input, node]) => `${input} at ${showOwner(node)}`).join(", then ")}, each when all is quiet, with no fault, deviation or other input until all is quiet again, and in which no node meanwhile ignores a message that it would heed later`;
+  remarkOn("prepared", {
+    script: script.map(([input, node]) => `${input} at ${showOwner(node)}`).join(", then "),
+  });
 
 export const NEVER_PREPARED =
   "no run gets through the script of prepared=1, because the nodes never get quiet or its node is down: leave out prepared";

@@ -227,8 +227,8 @@ describe("a verdict tells of the runs that are left out for", () => {
 
   test("a property that is added from outside", async () => {
     const wrapped = withConjuncts(base, () => ({ added: () => true }));
-    expect(String(await check(wrapped, { properties: ["added"] }))).toContain("that a wrapper adds");
-    expect(String(await check(base))).not.toContain("that a wrapper adds");
+    expect(String(await check(wrapped, { properties: ["added"] }))).toContain("wrapper-runs");
+    expect(String(await check(base))).not.toContain("wrapper-runs");
   });
 
   test("a client without a choice", async () => {

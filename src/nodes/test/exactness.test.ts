@@ -2,10 +2,10 @@
 
 import { expect, test } from "vitest";
 import { check } from "../../embed/check.ts";
+import { assume } from "../../explain/assumptions.ts";
 import { sha256Of } from "../calls/checked-run.ts";
 import { contrast } from "../calls/difference.ts";
 import { lostInParsing, parseExactly, printExactly } from "../hosts/exact-json.ts";
-import { DUMP_IS_WHOLE } from "../hosts/host.ts";
 import { Wire } from "../hosts/javascript/wire.ts";
 import { textValue, Values } from "../hosts/wasm/values.ts";
 import { type Effect, type Host, type NodeOptions, nodeModel } from "../nodes.ts";
@@ -117,7 +117,7 @@ test("the verdict names what JSON has lost, a dump that comes late, and snapshot
   const host: Host = {
     ...plain,
     run: (inputs) => ({ ...plain.run(inputs), lost: ["vote.term"] }),
-    prepare: () => ({ digest: "", files: [], assumptions: [DUMP_IS_WHOLE] }),
+    prepare: () => ({ digest: "", files: [], assumptions: [assume("whole-dump")] }),
   };
   const { remarks } = await run(host, {
     without: ["refines-ado", "agreement", "committed-on-quorum", "log-match"],

@@ -1,5 +1,6 @@
 /** Finds what the calls of a search do where the properties cannot follow. The verdict assumes that it does not matter. */
 
+import { assume, assumeOf } from "../../explain/assumptions.ts";
 import { membersOf } from "../../refine/members.ts";
 import { committedCount, lengthOf } from "../../refine/observation.ts";
 import { NO_OP } from "../../refine/observed.ts";
@@ -8,32 +9,6 @@ import type { Calls, RememberedCall } from "../calls/calls.ts";
 import type { Local } from "../calls/values.ts";
 import type { ClusterRules } from "../steps/cluster.ts";
 import { unansweredMethods } from "./unanswered-methods.ts";
-
-const APPLIES_ITS_LOG =
-  "a node applies just the committed entries of its log, and its snapshot holds what the others commit, even if it commits and compacts in one call: only a list as `applied` would show that";
-const COMPACTS_THE_SAME =
-  "a node that compacts entries or installs a snapshot, even in the call that commits them, has had the entries that the others commit, terms included";
-const SNAPSHOT_IS_WHOLE =
-  "a snapshot holds all the values that it replaces, although a node lists fewer as `applied` than it has compacted entries";
-const COMMITS_NO_VALUE =
-  "no entry with a value is ever committed, as the observations say: `committed` must count entries, and is not an index from 0";
-const NO_OP_IS_NO_VALUE = `an entry with the value "${NO_OP}" equals one without a value`;
-const VOTERS_OF_FORMER_LEADERS =
-  "a node that has led a term takes up no wrong voters once it has stopped leading, as after a restart: they count as those of that term's leader";
-const CHANGE_IS_SAFE =
-  "leaders keep Adore's rules and commit among the right voters, from the point where one acts on a change of members later than it appends it, or in a call that starts or deposes it, also commits or appends another entry, or that a crash interrupts: a breach may then show only as a loss of data";
-const DEPOSED_IS_SAFE =
-  "a deposed leader keeps Adore's R2 and R3 once a later one has committed as many entries as it holds: only a loss of data would show a breach there";
-const ANSWERS_EARLY =
-  "where a node commits or takes the lead, and tells of it before a later store or send, a crash in between undoes nothing that it has told: only `object` and a later request would show that";
-const READS_BACK =
-  "a node that reads back what it has stored needs neither the order of its keys nor to tell a stored null from a missing key";
-const NO_SEND_FAILS =
-  "no send or call is reported as failed, although a node has some that can fail: only the option `sendFailed` would try that";
-const NEEDS_NO_ANSWER =
-  "these methods would give right results, which `linearizable` cannot tell, since it sees no answer to them";
-const READS_STAND_INS =
-  "the model's own properties and its object expect these values as the plain objects that traces show, on which `size`, `length`, `<` and `===` do not work";
 
 /** What looks at the values of a search, besides the observer. */
 interface Readers {
@@ -61,24 +36,26 @@ export function blindSpots(
   });
   const doMembersDiffer = haveOtherMembers(reached);
   const changes = (doMembersDiffer ? all : []).map(stepOf).filter(changesMembers);
-  const standIns = standInsOf(calls, reached, allEffects, readers).join(", ");
-  const unanswered = readers.hasObject ? unansweredMethods(calls, world.requests).join(", ") : "";
   return [
-    ...(doMembersDiffer ? [VOTERS_OF_FORMER_LEADERS] : []),
-    ...(unanswered === "" ? [] : [`${NEEDS_NO_ANSWER}: ${unanswered}`]),
-    ...(reached.some(hidesApplied) ? [APPLIES_ITS_LOG] : []),
-    ...(!reached.some(hidesApplied) && reached.some(({ compacted }) => compacted) ? [COMPACTS_THE_SAME] : []),
-    ...(reached.some(listsFewerThanCompacted) ? [SNAPSHOT_IS_WHOLE] : []),
-    ...(commitsOnlyNoOps(reached) ? [COMMITS_NO_VALUE] : []),
-    ...([NO_OP, null].every((value) => reached.some((one) => holds(one, value))) ? [NO_OP_IS_NO_VALUE] : []),
-    ...(changes.some((one) => stepsDown(one) || escapesRules(one) || (canCrash && one.after.leads))
-      ? [CHANGE_IS_SAFE]
+    ...(doMembersDiffer ? [assume("former-leaders")] : []),
+    ...assumeOf("unanswered-methods", readers.hasObject ? unansweredMethods(calls, world.requests) : []),
+    ...(reached.some(hidesApplied) ? [assume("applied-log")] : []),
+    ...(!reached.some(hidesApplied) && reached.some(({ compacted }) => compacted)
+      ? [assume("compaction")]
       : []),
-    ...(changesWhenOvertaken(changes, reached) ? [DEPOSED_IS_SAFE] : []),
-    ...(canCrash && all.some((call) => tellsEarly(stepOf(call), world)) ? [ANSWERS_EARLY] : []),
-    ...(!canCrash && hasStore ? [READS_BACK] : []),
-    ...(!hasFailingSends && reached.some(awaitsFailure) ? [NO_SEND_FAILS] : []),
-    ...(standIns === "" ? [] : [`${READS_STAND_INS}: ${standIns}`]),
+    ...(reached.some(listsFewerThanCompacted) ? [assume("whole-snapshot")] : []),
+    ...(commitsOnlyNoOps(reached) ? [assume("no-value-committed")] : []),
+    ...([NO_OP, null].every((value) => reached.some((one) => holds(one, value)))
+      ? [assume("no-op-value", { value: NO_OP })]
+      : []),
+    ...(changes.some((one) => stepsDown(one) || escapesRules(one) || (canCrash && one.after.leads))
+      ? [assume("member-changes")]
+      : []),
+    ...(changesWhenOvertaken(changes, reached) ? [assume("deposed-leaders")] : []),
+    ...(canCrash && all.some((call) => tellsEarly(stepOf(call), world)) ? [assume("early-answers")] : []),
+    ...(!canCrash && hasStore ? [assume("reading-back")] : []),
+    ...(!hasFailingSends && reached.some(awaitsFailure) ? [assume("failing-sends")] : []),
+    ...assumeOf("stand-ins", standInsOf(calls, reached, allEffects, readers)),
   ];
 }
 

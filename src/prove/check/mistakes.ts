@@ -3,12 +3,12 @@
  * all code that may make one, and that code is refused or named in the verdict.
  */
 
+import { type AssumptionId, assume, assumeOf } from "../../explain/assumptions.ts";
 import { type Instance, typesOf } from "../../model/instance.ts";
 import type { AnyType } from "../../schema/drafts/type.ts";
 import { isAskedByLibraries } from "../../schema/drafts/unknown-names.ts";
 import { typesIn } from "../../schema/parts.ts";
 import { RecordValueType } from "../../schema/types/record-values.ts";
-import { listing } from "../../verdict/proof.ts";
 import { type Absence, type Doubt, type Remains, Unprovable } from "../values/execution.ts";
 import type { Translation } from "./translation.ts";
 
@@ -20,38 +20,29 @@ export function assumedOf({ obligations, steps, system }: Translation, instance:
       .map(({ claim, action = "init", formula }) => ({ name: claim || action, formula })),
     ...obligations.before.map(([{ name }, formula]) => ({ name, formula })),
   ];
-  const about = (isMeant: (code: Remains) => boolean, text: string): string[] => {
+  const about = (isMeant: (code: Remains) => boolean, id: AssumptionId): string[] => {
     const names = new Set(all.filter(({ formula }) => isMeant(formula)).map(({ name }) => name));
-    return listing(text, [...names]);
+    return assumeOf(id, [...names]);
   };
   const has = (doubt: Doubt) => (code: Remains) => code.doubts.has(doubt);
   const mayBeMisspelt = spellingTest(instance);
   return [
     ...(system.namedTypes.some((type) => Object.hasOwn(type, "print"))
-      ? about(has("print"), "the `print` of a type only returns a text where these call it")
+      ? about(has("print"), "pure-print")
       : []),
-    ...listing("these functions, which a proof does not read, change nothing and do not throw", system.hooks),
-    ...(system.hasBareObject ? ["no code turns an object without a prototype into a string"] : []),
-    ...about(
-      has("identity"),
-      "these do not expect === or includes to compare the contents of a part of the state",
-    ),
-    ...about(
-      ({ doubts }) => doubts.has("same row") && doubts.has("replacement"),
-      "these use === or includes on no record that one of their steps replaces",
-    ),
-    ...about(
-      ({ doubts }) => doubts.has("chosen function") && doubts.has("replacement"),
-      "these choose no function that holds a part of the state which one of their steps replaces",
-    ),
-    ...about(has("unset"), "these read no variable whose declaration a jump has skipped"),
-    ...about(has("lost change"), "these change no object after the state has taken its last copy of it"),
-    ...about(has("next state"), "these return no promise and no next state, and assign none to a variable"),
-    ...about(has("declaration"), "these declare no type, action or property that `system` could not declare"),
+    ...assumeOf("pure-hooks", system.hooks),
+    ...(system.hasBareObject ? [assume("bare-objects")] : []),
+    ...about(has("identity"), "compared-identity"),
+    ...about(({ doubts }) => doubts.has("same row") && doubts.has("replacement"), "replaced-records"),
+    ...about(({ doubts }) => doubts.has("chosen function") && doubts.has("replacement"), "chosen-functions"),
+    ...about(has("unset"), "skipped-declarations"),
+    ...about(has("lost change"), "lost-changes"),
+    ...about(has("next state"), "returned-state"),
+    ...about(has("declaration"), "late-declarations"),
     ...about(
       // What `chosen` offers may be of any type.
       ({ absences, doubts }) => absences.some((one) => doubts.has("chosen object") || mayBeMisspelt(one)),
-      "these read no field that a value of the state lacks",
+      "missing-fields",
     ),
   ];
 }

@@ -1,9 +1,9 @@
 /** Has the solver find sizes and states for the branches that random states have missed, and compares the translation there. */
 
+import { assume, assumeOf } from "../../explain/assumptions.ts";
 import { type Assignments, assignmentsText } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
 import { distinct, isSame } from "../../schema/plain/same.ts";
-import { listing } from "../../verdict/proof.ts";
 import { type InState, isMissed, type Way } from "../check/coverage.ts";
 import { attempt, isOfType } from "../check/plain-steps.ts";
 import { MAX_NOTABLE_LENGTH } from "../check/random-values.ts";
@@ -25,9 +25,6 @@ const MAX = { branches: 48, thresholds: 256, sizes: 12, origins: 3 };
 
 /** The order in which they are sought. */
 const TURNS = { condition: 0, loop: 0, error: 1, value: 2, threshold: 3 };
-
-const STAYS_BELOW =
-  "no value gets past the large number that this code uses, since the check of the translation found no such state";
 
 /** Uses a small size, unless the model is too large to be written out there. */
 export type AtSmallSize = <T>(
@@ -92,10 +89,10 @@ export class MissedBranches {
       if (way.of === "threshold") thresholds.add(way.place.locate() ?? "a function without a file");
       else
         branches.push(
-          `the sizes are too small for this branch, since those like ${assignmentsText(size!)} are too large to check its translation: ${placed(way.place, way.outcome)}`,
+          assume("large-branch", { sizes: assignmentsText(size!), place: placed(way.place, way.outcome) }),
         );
     }
-    return [...branches, ...listing(STAYS_BELOW, [...thresholds])];
+    return [...branches, ...assumeOf("large-number", [...thresholds])];
   }
 
   /** Whether the check has had sizes and lists beyond all numbers of a way. If it is missed, that is then not for its numbers. */

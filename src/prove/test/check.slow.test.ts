@@ -79,7 +79,7 @@ describe("the check of a translation", () => {
   test("names a branch that no state takes", async () => {
     const result = await prove(modelWith("if (s.b > 10 * nodes) s.isOn = true;"), OPTIONS);
     expect(result.translation!.untaken).toEqual(["the condition is true"]);
-    expect(String(result)).toContain("no state took these branches:\n  - the condition is true\n");
+    expect(String(result)).toContain("; no state took one branch (--verbose)\n");
   });
 
   test("leaves out a size at which the real code would take too long", async () => {
@@ -192,8 +192,7 @@ describe("the check of a translation", () => {
 
 test("a proof of a model in hand prints once what it assumes", async () => {
   const printed = String(await prove(modelWith(""), OPTIONS));
-  expect(printed.match(/assumed: the model keeps nothing/g)).toHaveLength(1);
-  expect(printed.match(/assumed: arithmetic is exact/g)).toHaveLength(1);
+  expect(printed).toContain("rests on 2 assumptions: muchado explain exact-arithmetic stateless-model\n");
 });
 
 test("a proof prints the sizes that it leaves out", async () => {

@@ -28,7 +28,7 @@ describe("the assumption that no range overflows", () => {
     const result = await prove(model, IN_RANGE);
     expect(result).toMatchObject({ verdict: "proved", assumeInRange: true });
     expect(result.assumptions![0]).toMatch(/^no step gives a field a value outside its type: .*count/);
-    expect(String(result)).toContain(result.assumptions![0]);
+    expect(String(result)).toContain("not proved in range, by --assume-in-range: ");
     expect(result.repeat).toContain("assumeInRange: true");
   });
 

@@ -125,7 +125,7 @@ function suiteOfRun(run: Run, failures: readonly GateFailure[]): Suite {
       workers,
       repeat: run.repeat,
     },
-    output: runText(run, { width: undefined, paint: painter(false), hasCoverage: false }),
+    output: runText(run, { width: undefined, paint: painter(false), hasCoverage: false, isVerbose: true }),
   };
 }
 

@@ -17,6 +17,7 @@ export interface ProofReport
       | "seconds"
       | "repeat"
       | "assumptions"
+      | "assumed"
       | "warnings"
     > {
   /** For the verdict `violated`: what is violated, and the bounds and budgets of its trace. */
@@ -37,6 +38,7 @@ export function proofReport(run: Run): ProofReport {
     ...run.proof!,
     ...expectation,
     ...(run.assumptions && { assumptions: run.assumptions }),
+    ...(run.assumed && { assumed: run.assumed }),
     ...(run.warnings && { warnings: run.warnings }),
     violation,
     limit,

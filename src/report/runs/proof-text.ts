@@ -36,7 +36,11 @@ export function proofFigures({ conjuncts, obligations, recalled, solver }: Proof
 }
 
 /** The lines below the head of a run, without their indent. */
-export function proofLines(run: Run, proof: Proof, options: TraceOptions): string[] {
+export function proofLines(
+  run: Run,
+  proof: Proof,
+  options: TraceOptions & { readonly isVerbose?: boolean },
+): string[] {
   const { theorem, limit, vacuous } = run;
   const { verdict, free, properties, conjuncts, uncovered, unlimited, counterexample, open, refusal } = proof;
   const wrapped = (lines: readonly string[]): string[] =>
@@ -59,7 +63,7 @@ export function proofLines(run: Run, proof: Proof, options: TraceOptions): strin
           ? `vacuous: ${what}`
           : `vacuous: ${what}, in any state that the solver found`,
       ),
-      ...(proof.translation === null ? [] : translationLines(proof.translation)),
+      ...(proof.translation === null ? [] : translationLines(proof.translation, options.isVerbose)),
     ]);
   const cause =
     limit === null
@@ -117,8 +121,12 @@ function items(heading: string, lines: readonly string[]): string[] {
   return lines.length === 0 ? [] : [heading, ...shown.map((line) => `- ${line}`)];
 }
 
-function translationLines({ sizes, steps, branches, untaken }: TranslationTest): string[] {
+function translationLines({ sizes, steps, branches, untaken }: TranslationTest, isVerbose = false): string[] {
   const tested = `the formulas agree with the code on ${plural(steps, "step")} at ${plural(sizes, "size")}`;
+  if (untaken.length > 0 && !isVerbose)
+    return [
+      `${tested}; no state took ${untaken.length === 1 ? "one branch" : `${count(untaken.length)} branches`} (--verbose)`,
+    ];
   if (untaken.length > 0) return items(`${tested}; no state took these branches:`, untaken);
   return [branches === 0 ? tested : `${tested}, which take every branch`];
 }

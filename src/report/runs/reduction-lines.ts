@@ -5,7 +5,7 @@ import type { Run } from "../../verdict/run.ts";
 import { plural } from "../text/figures.ts";
 
 export function reductionLines(run: Run): string[] {
-  const { interchangeable, roles = [], reductions, reductionAdvice, assumptions = [], remarks = [] } = run;
+  const { interchangeable, roles = [], reductions, reductionAdvice, assumptions = [] } = run;
   return [
     ...interchangeable.map((ids) => `reduced by symmetry: ${ids.join(", ")}`),
     ...roles.map((role) => `reduced by roles: ${role.ids.join(", ")} in ${role.in.join(", ")}`),
@@ -13,7 +13,7 @@ export function reductionLines(run: Run): string[] {
     ...(reductions.includes("order")
       ? ["reduced by partial order: steps that commute are not searched in every order"]
       : []),
-    ...assumptions.map((assumption) => ASSUMED + assumption).filter((line) => !remarks.includes(line)),
+    ...assumptions.map((assumption) => ASSUMED + assumption),
     ...(reductionAdvice === undefined ? [] : [reductionAdvice]),
   ];
 }

@@ -4,6 +4,14 @@ import type { Growing } from "../../explore/search/growing.ts";
 import { assignmentsText } from "../../model/assignments.ts";
 import type { ProofVerdict } from "../../verdict/proof.ts";
 import { type LogFigures, lacksAnswer, type PropertyResult, type Run, undecided } from "../../verdict/run.ts";
+import {
+  briefLines,
+  ROOM_OF_CAVEATS,
+  ROOM_OF_PASS,
+  referenceLines,
+  without,
+} from "../caveats/brief-lines.ts";
+import { caveatsOf, propertyRemarks, remarksOf, untriedLines } from "../caveats/caveats.ts";
 import { bytes, count, duration, plural, rounded } from "../text/figures.ts";
 import { cutBy } from "../text/limit-text.ts";
 import { printable, printableLines } from "../text/printable.ts";
@@ -47,49 +55,88 @@ export const STATUS_COLOURS: { readonly [S in RunStatus]: "good" | "bad" | "doub
   failed: "bad",
 };
 
-/** One run: a line with the verdict and the figures, then indented lines. */
+/**
+ * One run: a line with the verdict and the figures, then indented lines. Unless `isVerbose`, its assumptions are only named, and a
+ * pass fits {@link ROOM_OF_PASS}, or one line if `isQuiet`.
+ */
 export function runText(run: Run, options: TextOptions): string {
-  const { paint } = options;
+  const { paint, width = Infinity, isVerbose = false, isQuiet = false } = options;
   const status = statusOf(run);
+  const isPass = status === "holds" || status === "proved";
+  const isOneLine = isPass && isQuiet && !isVerbose;
   const target = printable(run.target);
-  const head = wrap(
-    `${status} ${target}${configuration(run)}: ${figures(run)}`,
-    options.width ?? Number.POSITIVE_INFINITY,
-    4,
-  ).join("\n");
+  const head = `${status} ${target}${configuration(run)}: ${figures(run, isVerbose)}`;
+  const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
+  const wrapped = (lines: readonly string[]): string[] =>
+    indented(lines.flatMap((line) => wrap(printable(line), width - 2, 2)));
+  const body = isOneLine ? [] : bodyLines(run, status, options);
+  const recalled = run.isRecalled ? [RECALLED] : [];
+  const caveats = isOneLine ? [] : caveatLines(run, [head, ...body, ...recalled], options);
   const lines = [
-    head.replace(
+    (isOneLine
+      ? [head, ...(run.isRecalled ? ["as certified"] : []), ...caveatsOf(run)].join("; ")
+      : wrap(head, width, 4).join("\n")
+    ).replace(
       `${status} ${target}`,
       () => `${paint[STATUS_COLOURS[status]](status)} ${paint.strong(target)}`,
     ),
-    ...(run.proof && isInduction(run)
-      ? [
-          ...proofLines(run, run.proof, options),
-          ...fileLines(options.traceFiles?.get(run.proof.counterexample?.name ?? ""), paint),
-          ...inferredLines(run.proof, options),
-        ]
-      : statusLines(run, status as SearchStatus, options)
-    ).map((line) => `  ${line}`),
-    ...(run.sweep
-      ? sweepLines(run, run.sweep).flatMap((line) => wrap(line, (options.width ?? Infinity) - 2, 4))
-      : []
-    ).map((line) => `  ${line}`),
+    ...indented(body),
+    ...indented(run.proof && isInduction(run) ? inferredLines(run.proof, options) : []),
+    ...indented(run.sweep ? sweepLines(run, run.sweep).flatMap((line) => wrap(line, width - 2, 4)) : []),
     ...(run.warnings ?? []).map((warning) => `  warning: ${printable(warning)}`),
-    ...(run.isRecalled
-      ? [
-          "  as certified: neither the model nor Muchado has changed since, so nothing was searched (--fresh does it again)",
-        ]
-      : []),
-    ...reductionLines(run).flatMap((line) =>
-      wrap(printable(line), (options.width ?? Infinity) - 2, 2).map((part) => `  ${part}`),
-    ),
+    ...wrapped(isOneLine ? [] : [...recalled, ...caveats]),
     ...violationLines(run, options),
-    ...(run.simulation ? simulationLines(run.simulation, run).map((line) => `  ${line}`) : []),
+    ...indented(run.simulation ? simulationLines(run.simulation, run) : []),
+    ...indented(status === "violated" && !run.proof && !isVerbose ? undecidedBriefly(run) : []),
     ...(options.hasCoverage ? coverageLines(run.coverage) : []),
-    paint.faint(`  repeat: ${printable(run.repeat)}`),
+    ...(isVerbose || !(isPass || status === "swept")
+      ? [paint.faint(`  repeat: ${printable(run.repeat)}`)]
+      : []),
   ];
   return `${lines.join("\n")}\n`;
 }
+
+const RECALLED = "as certified: neither the model nor Muchado has changed since (--fresh searches again)";
+
+/** What the verdict means, without an indent. */
+function bodyLines(run: Run, status: RunStatus, options: TextOptions): string[] {
+  const { proof } = run;
+  if (proof === undefined || !isInduction(run)) return statusLines(run, status as SearchStatus, options);
+  const file = options.traceFiles?.get(proof.counterexample?.name ?? "");
+  return [...proofLines(run, proof, options), ...fileLines(file, options.paint)];
+}
+
+/**
+ * What a run leaves out and rests on, not yet printable.
+ * @param above the other lines of its report, which take up room
+ */
+function caveatLines(run: Run, above: readonly string[], { isVerbose, traceFiles }: TextOptions): string[] {
+  const status = statusOf(run);
+  const isViolated = run.verdict === "violated";
+  // A witness is one with any faults, so only a claim needs more to be tried.
+  const untried = status === "holds" && run.properties.some(isHeldClaim) ? untriedLines(run) : [];
+  if (isVerbose) {
+    const remarks = isViolated || status === "failed" ? [] : [...propertyRemarks(run), ...remarksOf(run)];
+    return [...remarks, ...untried, ...reductionLines(run), ...referenceLines(run)];
+  }
+  const advice = run.reductionAdvice === undefined ? [] : [run.reductionAdvice];
+  if (status === "failed") return advice;
+  // A violation rests on no assumption, but the properties that hold beside it do.
+  if (isViolated) return [...advice, ...(run.properties.some(isHeldClaim) ? referenceLines(run) : [])];
+  if (status !== "holds") return [...advice, ...briefLines(run, ROOM_OF_CAVEATS, [])];
+  const seen = isWitnessNeeded(run, traceFiles) ? [] : witnesses(run.properties);
+  return [
+    ...untried,
+    ...briefLines(run, without(ROOM_OF_PASS, [...above, ...untried]), [...advice, ...seen]),
+  ];
+}
+
+const isHeldClaim = ({ kind, verdict }: PropertyResult): boolean =>
+  verdict === "holds" && kind !== "sometimes";
+
+/** Whether the witnesses of a pass are all that it has checked, or were written to files. Otherwise they are a note like any other. */
+const isWitnessNeeded = ({ properties }: Run, files: TextOptions["traceFiles"]): boolean =>
+  !properties.some(isHeldClaim) || properties.some(({ name }) => files?.has(name));
 
 /** Whether the verdict is that of a proof, and not that of its search. */
 const isInduction = ({ proof, verdict, failure }: Partial<Run>): boolean =>
@@ -132,8 +179,9 @@ export function logFigures({ events, explained, filled }: LogFigures, seconds: n
   return `${all}, ${filled === 0 ? "no step" : plural(filled, "step")} filled in, ${duration(seconds)}`;
 }
 
-function figures(run: Run): string {
-  const { states, transitions, depth, seconds, bytes: used, workers, simulation, log } = run;
+function figures(run: Run, isVerbose: boolean): string {
+  const { states, transitions, depth, seconds, bytes: used, workers, simulation, log, reductions } = run;
+  const time = duration(seconds) + (isVerbose ? ` with ${plural(workers, "worker")}` : "");
   if (simulation !== undefined) {
     return [
       `seed ${simulation.seed}`,
@@ -141,7 +189,7 @@ function figures(run: Run): string {
       `${plural(states - simulation.runs, "step")} taken`,
       `${count(transitions)} looked at`,
       `longest run ${depth}`,
-      `${duration(seconds)} with ${plural(workers, "worker")}`,
+      time,
     ].join(", ");
   }
   const sweep = sweepWithoutViolation(run);
@@ -153,36 +201,31 @@ function figures(run: Run): string {
     plural(states, "state"),
     plural(transitions, "step"),
     `depth ${depth}`,
-    `${duration(seconds)} with ${plural(workers, "worker")}`,
-    ...(states < MIN_STATES_FOR_RATE ? [] : [`${rounded(states / seconds)} states/s`]),
-    bytes(used),
+    time,
+    ...(isVerbose && states >= MIN_STATES_FOR_RATE ? [`${rounded(states / seconds)} states/s`] : []),
+    ...(isVerbose ? [bytes(used)] : []),
+    ...(!isVerbose && reductions.length > 0 ? [`reduced by ${reductions.join(" and ")}`] : []),
   ].join(", ");
 }
 
-function statusLines(run: Run, status: SearchStatus, { traceFiles }: TextOptions): string[] {
-  const { failure, theorem, limit, growing = [], vacuous, properties, remarks = [] } = run;
+function statusLines(run: Run, status: SearchStatus, { traceFiles, isVerbose }: TextOptions): string[] {
+  const { failure, theorem, limit, growing = [], vacuous, properties } = run;
   switch (status) {
     case "failed":
       return failureLines(failure!);
     case "holds":
       return [
         ...theoremLines(theorem, properties),
-        ...properties.flatMap(({ name, remark }) =>
-          remark === undefined ? [] : [`${printable(name)}: ${remark}`],
-        ),
-        ...remarks.map(printable),
-        ...witnesses(properties, traceFiles),
+        ...(isVerbose || isWitnessNeeded(run, traceFiles) ? witnesses(properties, traceFiles) : []),
       ];
     case "vacuous":
       return [
         "nothing is violated, but this run says less than it seems to:",
         ...vacuous.map((what) => `vacuous: ${printable(what)}`),
-        ...remarks.map(printable),
       ];
     case "false":
       return [
         `false within these bounds, for no reachable state is a witness: ${printable(theorem ?? properties.map(({ name }) => name).join(", "))}`,
-        ...remarks.map(printable),
       ];
     case "swept":
       return [];
@@ -196,20 +239,30 @@ function statusLines(run: Run, status: SearchStatus, { traceFiles }: TextOptions
     case "refuted":
       return ["violated, as a counterexample should be:"];
     case "violated":
-      return run.proof ? [] : undecidedLines(run);
+      return run.proof || !isVerbose ? [] : undecidedLines(run);
   }
 }
 
 /** Lists the properties that a violated run left undecided, and how to decide them. */
 export function undecidedLines(run: Run): string[] {
-  const unsettled = unsettledLines(run.properties);
-  const names = undecided(run).filter((name) => !run.properties.some((one) => one.name === name && one.why));
-  if (names.length === 0) return unsettled;
-  const { limit, simulation } = run;
-  const end = limit === null ? "the search ended with the first violation; --all goes on" : cutBy(limit);
-  return simulation === undefined
-    ? [`undecided: ${names.map(printable).join(", ")} (${end})`, ...unsettled]
-    : [];
+  const names = stoppedProperties(run).map(printable).join(", ");
+  const end =
+    run.limit === null ? "the search ended with the first violation; --all goes on" : cutBy(run.limit);
+  return [...(names === "" ? [] : [`undecided: ${names} (${end})`]), ...unsettledLines(run.properties)];
+}
+
+/** Only counts them, since the violation matters more. */
+function undecidedBriefly(run: Run): string[] {
+  const { length } = stoppedProperties(run);
+  const others = length === 1 ? "one other property" : `${count(length)} other properties`;
+  const end = run.limit === null ? "--all goes on" : cutBy(run.limit);
+  return [...(length === 0 ? [] : [`undecided: ${others} (${end})`]), ...unsettledLines(run.properties)];
+}
+
+/** The properties that are undecided only because the search has stopped. A simulation decides none anyway. */
+function stoppedProperties(run: Run): readonly string[] {
+  if (run.simulation !== undefined) return [];
+  return undecided(run).filter((name) => !run.properties.some((one) => one.name === name && one.why));
 }
 
 /** What a complete search could not decide, and why. */

@@ -1,6 +1,7 @@
 /** Formats several runs as a table: a row for each run, grouped by what the runs show. */
 
 import { holdsFully, type Run } from "../../verdict/run.ts";
+import { caveatsOf } from "../caveats/caveats.ts";
 import { STATUS_COLOURS, statusOf } from "../runs/run-text.ts";
 import { count, plural } from "../text/figures.ts";
 import { cutBy } from "../text/limit-text.ts";
@@ -99,15 +100,12 @@ export function causeOf({ verdict, properties, limit, failure }: Run): string | 
 
 /** What makes a pass say less than it seems to. */
 function notesOn(run: Run): string[] {
-  if (!holdsFully(run) || run.proof) return [];
-  const { properties, reductions, usedUp = [], unchanged = [] } = run;
+  if (!holdsFully(run) || run.proof || run.log) return [];
+  const { reductions } = run;
   return [
     ...(run.warnings === undefined ? [] : ["with a warning above"]),
     ...(run.isRecalled ? ["as certified"] : []),
     ...(reductions.length === 0 ? [] : [`reduced by ${reductions.join(" and ")}`]),
-    ...(properties.length === 0 && !run.log ? ["no property was checked"] : []),
-    ...properties.flatMap(({ name, remark }) => (remark === undefined ? [] : `${name}: ${remark}`)),
-    ...unchanged.map((name) => `${name} never changes`),
-    ...usedUp.map((bound) => `${bound} ran out`),
+    ...caveatsOf(run),
   ];
 }

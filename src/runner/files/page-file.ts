@@ -40,7 +40,7 @@ export class PageFile {
     ].map((trace) => stored(withShownReason(trace)));
     const [first] = traces;
     const title = first === undefined ? "no trace to show" : `${first.target}: ${first.property.name}`;
-    const plain = { width: undefined, paint: painter(false), hasCoverage: true };
+    const plain = { width: undefined, paint: painter(false), hasCoverage: true, isVerbose: true };
     const data: TracePage = {
       traces,
       answer: this.#runs.map((run) => runText(run, plain)).join("\n"),

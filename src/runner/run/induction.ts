@@ -1,6 +1,7 @@
 /** The stages of a proof that follow its search. */
 
 import { setMaxListeners } from "node:events";
+import { assume, restingOn } from "../../explain/assumptions.ts";
 import { Difference } from "../../prove/check/translation.ts";
 import { Prover, type Script } from "../../prove/prove.ts";
 import { Queries } from "../../prove/solver/queries.ts";
@@ -15,8 +16,6 @@ import { translatePristine } from "./pristine.ts";
 import type { RunContext } from "./run-context.ts";
 
 const PROGRESS_MILLISECONDS = 250;
-/** A model in hand cannot be loaded again. */
-const KEEPS_NOTHING = "the model keeps nothing from one size to the next, as `options.quorum ??= …` would";
 
 /** Turns the result of a search into that of a proof.  @throws Error if the solver breaks */
 export async function induce(
@@ -76,9 +75,8 @@ export async function induce(
         .filter(({ name, mayBeAbsent }) => prover.neverEnabled.includes(name) && !mayBeAbsent)
         .map(({ name, budget }) => missing[budget === undefined ? "action" : "fault"](name)),
       ...(queries.hasLackedMemory && proof.verdict !== "proved" && { warnings: withLack(search.warnings) }),
-      ...(proof.verdict === "proved" && {
-        assumptions: [...prover.assumptions, ...(reference === undefined ? [KEEPS_NOTHING] : [])],
-      }),
+      ...(proof.verdict === "proved" &&
+        restingOn([...prover.assumptions, ...(reference === undefined ? [assume("stateless-model")] : [])])),
       workers: settings.workers,
       seconds: context.seconds,
     };
@@ -110,7 +108,7 @@ export const scripts = new WeakMap<Proof, readonly Script[]>();
 /** A search says nothing of all sizes, so only the proof decides the properties. */
 export function concluded(run: Run, proof: Proof): Run {
   const search = { ...run };
-  for (const name of ["growing", "remarks", "usedUp", "assumptions"] as const) delete search[name];
+  for (const name of ["growing", "remarks", "usedUp", "assumptions", "assumed"] as const) delete search[name];
   const { counterexample, properties } = proof;
   const verdict = proof.verdict === "proved" ? "holds" : "inconclusive";
   const results = search.properties

@@ -7,6 +7,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import { restingOn } from "../../explain/assumptions.ts";
 import { type Certificate, type CertifiedRun, certifiedProof } from "../../gate/certificate.ts";
 import type { GateRequirements } from "../../gate/gates.ts";
 import { engineFiles } from "../../model/bundling/engine-modules.ts";
@@ -53,7 +54,7 @@ export function recalled(plan: PlannedRun, certificate: Certificate): Run {
       why: null,
       trace: null,
     })),
-    ...(certificate.assumptions && { assumptions: certificate.assumptions }),
+    ...restingOn(certificate.assumptions ?? []),
     isRecalled: true,
   };
   return withTheorem(withShortfalls(run, instance), instance, properties);

@@ -1,6 +1,7 @@
 /** Carries out a sweep: searches one choice of bounds after another on each core, until one is violated or the time is up. */
 
 import { randomInt } from "node:crypto";
+import { restingOn } from "../../explain/assumptions.ts";
 import { Random } from "../../explore/steps/random.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
 import { foreignCodeIn } from "../../model/foreign-code.ts";
@@ -326,7 +327,7 @@ class Sweeper {
       ...fixedValues(this.#sweep.axes),
       theorem: null,
       limit: resources.signal.aborted ? "interrupted" : this.#clock.signal.aborted ? "time" : null,
-      ...(assumptions.length > 0 && { assumptions }),
+      ...restingOn(assumptions),
       sweep: { ...sweep, ...(unsettled.length > 0 && { unsettled }) },
     };
   }

@@ -87,7 +87,7 @@ theorem few: always Counter count < 2 given clients = 1, each add(), times = 2;`
   });
 
   test("takes a seed as every command does, and says that it changes nothing", async () => {
-    const words = ["check", "model.ts", "--seed", "3", "--quiet"];
+    const words = ["check", "model.ts", "--seed", "3", "--quiet", "--verbose"];
     const { exitCode, stdout, stderr } = await muchado(words, { cwd: folder({ "model.ts": counting() }) });
     expect(stderr).toMatch(/^muchado: --seed changes nothing: .*\n$/);
     expect(stdout).toContain("\n  repeat: muchado check model.ts --bound top=3\n");
@@ -125,7 +125,7 @@ theorem few: always Counter count < 2 given clients = 1, each add(), times = 2;`
   test("tells what was found of all runs that go on side by side at Ctrl-C", async () => {
     const endless = counting({ top: 50_000, properties: telling });
     const cwd = folder({ "a.ts": endless, "b.ts": endless });
-    const { exitCode, stdout } = await muchado(["check", "a.ts", "b.ts", "--workers", "2"], {
+    const { exitCode, stdout } = await muchado(["check", "a.ts", "b.ts", "--workers", "2", "--verbose"], {
       cwd,
       meanwhile(child) {
         child.stderr!.once("data", () => child.kill("SIGINT"));

@@ -10,7 +10,9 @@ const answerOf = (stdout: string): Document => JSON.parse(stdout) as Document;
 describe.concurrent("muchado check", () => {
   test("exits with 0 and says within which bounds a model holds", async () => {
     const cwd = folder({ "model.ts": counting() });
-    const { exitCode, stdout, stderr } = await muchado(["check", "model.ts", "--quiet"], { cwd });
+    const { exitCode, stdout, stderr } = await muchado(["check", "model.ts", "--quiet", "--verbose"], {
+      cwd,
+    });
     expect(stdout).toMatch(/^holds model\.ts \(top=3\): 16 states, 24 steps, depth 6, /);
     expect(stdout).toContain("\n  within these bounds: no hand goes too far\n");
     expect(stdout).toContain("\n  repeat: muchado check model.ts --bound top=3\n");
@@ -112,7 +114,7 @@ describe.concurrent("muchado check", () => {
 
   test("checks a model of the catalog by name, and only the properties that are asked for", async () => {
     const words = ["check", "two-phase-commit", "--property", "consistent", "--workers", "1", "--coverage"];
-    const { exitCode, stdout } = await muchado(words, { cwd: folder() });
+    const { exitCode, stdout } = await muchado([...words, "--verbose"], { cwd: folder() });
     expect(stdout).toMatch(/^holds two-phase-commit \(participants=3\): 288 states, 1,145 steps, depth 10, /);
     expect(stdout).toContain("\n     96  managerHearsPrepared\n");
     expect(stdout).toContain("--bound participants=3 --property consistent\n");

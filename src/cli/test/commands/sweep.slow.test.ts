@@ -48,7 +48,7 @@ describe.concurrent("muchado sweep", () => {
   test("ends with the largest bounds of each variant, and never says that the model holds", async () => {
     const cwd = project({ "m.js": counter(DEEP) });
     const words = ["sweep", "m.js", "--bound", "top=..2", "--faults", "reset=0..1"];
-    const { stdout, exitCode } = await muchado(words, { cwd });
+    const { stdout, exitCode } = await muchado([...words, "--verbose"], { cwd });
     expect(exitCode).toBe(0);
     expect(stdout).toMatch(/^swept m.js: \d+ choices of bounds searched/);
     expect(stdout.match(/\d+ states .*/g)?.sort()).toEqual([

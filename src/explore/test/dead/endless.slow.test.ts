@@ -52,7 +52,7 @@ const cwd = folder({
   "declared.ts": batches({ dead: "dead: { batch: () => true }," }),
 });
 const check = (file: string) =>
-  muchado(["check", file, "--reduce", "dead", "--quiet", "--step-seconds", PATIENCE], { cwd });
+  muchado(["check", file, "--reduce", "dead", "--quiet", "--verbose", "--step-seconds", PATIENCE], { cwd });
 
 async function expectRestart(file: string): Promise<void> {
   const { stdout, exitCode } = await check(file);

@@ -2,10 +2,11 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { assume } from "../../../explain/assumptions.ts";
 import { packageFolder } from "../../../model/stack.ts";
 import { requireOptions } from "../../../schema/arguments.ts";
 import type { Replacement } from "../../../toolchain/sources.ts";
-import { DUMP_IS_WHOLE, type Host, HostError } from "../host.ts";
+import { type Host, HostError } from "../host.ts";
 import { requireCommand } from "../process/program.ts";
 import { type Built, ProgramHost } from "../process/program-host.ts";
 import { digestOf, folderAt, oncePerRun, replacedIn, runTool } from "../process/toolchain.ts";
@@ -61,15 +62,15 @@ const KIT_OPTIONS = join(KIT, "jvm.options");
 const PATCH = join(packageFolder, "harness", "java-base");
 
 const ASSUMPTIONS = [
-  "static fields, system properties, files and what the harness omits hold no state of a node, and no other thread works for it",
-  "the code does not tell equal strings, numbers or records apart by `==`, nor equal constants",
-  DUMP_IS_WHOLE,
-  "other identity hash codes, orders of `Set.of` and `Map.of`, random numbers and clock readings than the kit's lead to no other behaviour, nor does running without assertions",
-  "tasks without a delay run in order before a node's next input, and others only when the harness fires them; each input and task begins uninterrupted",
-  "code that waits for a task holds no lock or thread that the task needs, and it does not matter that `getDelay` never falls",
-  "it does no harm that values travel and are compared as JSON: 1L may equal 1 and an enum its name, an object arrives as a new copy of its fields, even if it is a constant or is held twice, no `readResolve` or `readObject` runs, and a collection of the JDK keeps only its items",
-  "timers that are fired together run one by one, the shortest delay first, as if all were set at once, or by name after ignoreDelays; no other order matters, nor a delay that only a timer keeps, nor an input or a new timer between two of them",
-  "an exception in a future is no failure if the harness allows its class, if it is given to completeExceptionally, if another library's future or a FutureTask that the code runs itself catches it, if whenComplete's action throws it for a future that has failed, or if a stage throws a CompletionException or one whose stack trace is not from that stage",
+  assume("java-statics"),
+  assume("java-identity"),
+  assume("whole-dump"),
+  assume("java-chance"),
+  assume("java-tasks"),
+  assume("java-waiting"),
+  assume("java-json"),
+  assume("java-timer-order"),
+  assume("java-futures"),
 ];
 
 function built(options: JavaProgramOptions): Built {

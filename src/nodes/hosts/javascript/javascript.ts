@@ -3,9 +3,10 @@
 import { existsSync, mkdtempSync, readFileSync, realpathSync, writeSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { assume } from "../../../explain/assumptions.ts";
 import { requireOptions } from "../../../schema/arguments.ts";
 import { temporaryFolder } from "../../../toolchain/temporary-folder.ts";
-import { DUMP_IS_WHOLE, type Host, HostError, type Input, type Outcome } from "../host.ts";
+import { type Host, HostError, type Input, type Outcome } from "../host.ts";
 import { type Built, ProgramHost } from "../process/program-host.ts";
 import { oncePerRun, runTool } from "../process/toolchain.ts";
 import { type Building, bundleOf, type Describing, HIDDEN, type Setup } from "./setup.ts";
@@ -31,12 +32,6 @@ const ENVIRONMENT = { NODE_EXTRA_CA_CERTS: undefined };
 
 /** What a bundle has of CommonJS, `require` and `import()`. */
 const LOADS_BY_CALLS = /__commonJS\(|__require\(|[^$]createRequire\d*\(|\bimport\(/;
-const BEARS_BUNDLING =
-  "the files outside node_modules do the same in a bundle, where a file that is loaded by a computed path gets its own copies of those that it loads";
-
-const UNSHARED = "nodes change no module-level or global object";
-const NONE_UNSEEN =
-  "keep no state where a dump cannot see it, as in native or generated code, an async context, a function's name, a buffer's greatest size, a weak map keyed by a setting, or which of two equal objects outside them they hold";
 
 /**
  * The host for the harness that a JavaScript or TypeScript file exports as `node`.
@@ -133,16 +128,16 @@ function build(setup: Setup): BuiltHarness {
     env: ENVIRONMENT,
     ...code,
     assumptions: [
-      hasDump ? `${DUMP_IS_WHOLE}, and ${UNSHARED}` : `${UNSHARED}, and ${NONE_UNSEEN}`,
-      "no behaviour depends on when or how often a file loads, or on a change to a variable that a file makes as it loads, unless that is at the top level of your own ES module, imported by a plain path: some of the others cannot be kept apart for each node",
-      "other random numbers, process ids and clock readings than the host's lead to no other behaviour: a node's clock stands still until it first reads it, and neither garbage collection, free memory nor load has a say",
-      "ticks, promises, immediates and timers without a delay run before a node's next input, and it does not matter which of these kinds comes first",
-      "no time passes between two inputs unless the harness advances the clock, so a short timer fires before a longer one that an earlier input has set",
-      "other timers run only when the harness fires them, their order within a millisecond and the drift of intervals do not matter, nor that no promise runs between two `env.fire` of one handler, no timer matters that a module sets as it loads, nor any immediate after the first 1,000 of these, and native code calls nothing back later",
-      "the code does the same in plain Node, where packages need not load before the files outside node_modules, a script among those need not be in strict mode, an ES module lacks `require` and `__dirname`, the console formats its arguments, clocks and random functions check all theirs and their `this`, Buffers are pooled and not zeroed, timers keep their async context, `refresh` revives no cleared timer, `clearTimeout` and `clearImmediate` cancel only their own kind, listeners on `process` run, an immediate has no `refresh`, a function shows its own source, a top-level `const` throws before its declaration, imports resolve and run by Node's rules, and no bundler renames a class or function or picks a package's `module` export",
-      "storage that a node awaits answers before its next input, unless the harness makes it wait for `env.storeLater` or a timer; storage and the network copy a value at once, and an object that it holds twice becomes two",
-      "it is no defect by itself if a handler awaits for ever, as on an `env.call`, which never fails, or if observed values differ only in their class, in the order of their keys, in what a weak map holds for them or in a field that is `undefined`",
-      ...(LOADS_BY_CALLS.test(readFileSync(bundleOf(setup), "utf8")) ? [BEARS_BUNDLING] : []),
+      assume(hasDump ? "js-dump" : "js-state"),
+      assume("js-loading"),
+      assume("js-chance"),
+      assume("js-microtasks"),
+      assume("js-time"),
+      assume("js-timers"),
+      assume("js-runtime"),
+      assume("js-storage"),
+      assume("js-waiting"),
+      ...(LOADS_BY_CALLS.test(readFileSync(bundleOf(setup), "utf8")) ? [assume("js-bundling")] : []),
     ],
     hasTold: new Int32Array(new SharedArrayBuffer(4)),
   };

@@ -3,10 +3,11 @@
 import { randomUUID } from "node:crypto";
 import { copyFileSync, existsSync, mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { assume } from "../../../explain/assumptions.ts";
 import { requireOptions } from "../../../schema/arguments.ts";
 import { cacheFolder, readCached, writeCached } from "../../../toolchain/cache.ts";
 import type { Replacement } from "../../../toolchain/sources.ts";
-import { DUMP_IS_WHOLE, type Host } from "../host.ts";
+import type { Host } from "../host.ts";
 import { type Executable, keep, keptPath } from "./executables.ts";
 import {
   digestOfPackage,
@@ -60,35 +61,21 @@ function requireFlags(flags: unknown): void {
   if (own !== undefined) throw new TypeError(`flags cannot have ${own}, which Muchado sets itself`);
 }
 
-const ASSUMPTIONS = [
-  "closures, values of methods and of generic functions, package variables, the environment and the omitted fields hold no state of a node",
-  "goroutines, timers, files and the omitted capacities hold no state of a node, nor does which of two equal objects outside it a pointer leads to",
-  "a node's goroutines and timers do nothing between its inputs",
-];
+const ASSUMPTIONS = [assume("go-globals"), assume("go-hidden-state"), assume("go-background")];
 const ASSUMPTIONS_OF_GOROUTINES = [
-  "closures, values of methods and of generic functions, package variables, the environment, files and the omitted fields and capacities hold no state of a node, nor does which of two equal objects outside it a pointer leads to",
-  "the locals of a blocked goroutine hold no state beyond where and for what it waits, and a call that the harness says no longer matters changes nothing",
-  "the open calls of a node to one peer fail all together: none gets its reply after a later call or a `TrySend` to that peer has failed",
-  "a reply finds its call by the contents of the request, so after a duplicate, a crash or an abandoned call it does not matter that a call may get the reply to an earlier equal one, and not its own",
-  "calls fail only as often as the bound sendFailed allows, and never with `callsFail: false`",
-  "no goroutine serves several nodes, as a worker does that is started once for the process",
-  "it does not matter that each node has its own clock, which begins in the year 2000, while files and the initialisation of packages have the real time",
-  "all goroutines block before a node's next input, so no input overtakes what an earlier one has started",
-  "one order of goroutines, select cases and maps is explored within an input, without preemption, and other orders and random numbers lead to no other behaviour",
-  "timers expire only when the harness fires them, each after a long time and while it is awaited, no time passes otherwise, a restart sets the clock back, and of a time it only matters whether it is past, now or future",
-  "the timers of one Fire expire one by one, the shortest delay first, as if all were set at once, or in any one order after IgnoreDelays; no other order matters, nor a delay that only a timer keeps, nor an input or a new timer between two of them",
-  "it is no defect by itself if a method ends by runtime.Goexit, or if any goroutine but that of an input blocks for ever, even that of a `Respond`",
+  assume("goroutine-globals"),
+  assume("goroutine-locals"),
+  assume("goroutine-calls-fail-together"),
+  assume("goroutine-replies"),
+  assume("goroutine-call-failures"),
+  assume("goroutine-sharing"),
+  assume("goroutine-clocks"),
+  assume("goroutine-blocking"),
+  assume("goroutine-order"),
+  assume("goroutine-timers"),
+  assume("goroutine-timer-order"),
+  assume("goroutine-stuck"),
 ];
-const ASSUMPTION_OF_DUMP = `${DUMP_IS_WHOLE}, also where an omission matches several types of one name, from any package or function, or both a field and a type; no \`sync.Map\` is copied, and no string or pointer that is made with \`unsafe\` shares memory with other data or reaches beyond its type`;
-const ASSUMPTION_OF_JSON =
-  "it does no harm that values travel and are compared as JSON, in which 1 equals 1.0, no two pointers lead to one object, and no escape, spelling of a number, sign of zero or repeated key is kept, nor the order of keys in an observed value";
-const ASSUMPTION_OF_RUNTIME =
-  "the code does the same with the versions and build tags that you ship, whatever GOMAXPROCS is, whatever `len` and `cap` say of a timer's channel, and whether or not a time has a monotonic reading";
-const ASSUMPTION_OF_C = "the memory of C holds no state of a node";
-const ASSUMPTION_OF_HEADERS =
-  "`replace` need not change a file that C or assembly includes: their compilers may read the original";
-const assumptionOfOriginal = (module: string): string =>
-  `the original ${module} does the same as the library's replacement for it: the harness's go.mod lacks that \`replace\` line`;
 
 function built(options: GoProgramOptions): Built {
   const { replace = [], assumptions = [], flags = [], goroutines = false } = options;
@@ -114,12 +101,12 @@ function built(options: GoProgramOptions): Built {
     files: [...new Set([...watched, ...libraries])],
     assumptions: [
       ...(goroutines ? ASSUMPTIONS_OF_GOROUTINES : ASSUMPTIONS),
-      ASSUMPTION_OF_DUMP,
-      ASSUMPTION_OF_RUNTIME,
-      ASSUMPTION_OF_JSON,
-      ...(packages.some(usesC) ? [ASSUMPTION_OF_C] : []),
-      ...(changesOtherCode ? [ASSUMPTION_OF_HEADERS] : []),
-      ...go.lostReplacements(packages).map(assumptionOfOriginal),
+      assume("go-dump"),
+      assume("go-build"),
+      assume("go-json"),
+      ...(packages.some(usesC) ? [assume("go-c-memory")] : []),
+      ...(changesOtherCode ? [assume("go-included-files")] : []),
+      ...go.lostReplacements(packages).map((module) => assume("go-lost-replace", { module })),
       ...assumptions,
     ],
   };

@@ -2,9 +2,10 @@
 
 import { existsSync, statSync } from "node:fs";
 import { basename, isAbsolute, resolve } from "node:path";
+import { assume } from "../../../explain/assumptions.ts";
 import { requireOptions } from "../../../schema/arguments.ts";
 import { sourceAt } from "../../../toolchain/sources.ts";
-import { DUMP_IS_WHOLE, type Host, HostError, IS_CURRENT } from "../host.ts";
+import { type Host, HostError } from "../host.ts";
 import { type Built, ProgramHost } from "./program-host.ts";
 import { digestOf, filesAt, folderAt, oncePerRun, runTool } from "./toolchain.ts";
 
@@ -40,14 +41,6 @@ export function requireCommand(given: unknown, option: string): void {
     throw new TypeError(`${option} must list a program and its arguments, such as ["python3", "node.py"]`);
 }
 
-const SHARES_PROCESS =
-  "global variables, the environment and files hold no state of a node, not even what its first start sets: all nodes and their restarts share one process";
-const REPLIES_LAST = "a call has done all its work when the program replies, and nothing of it fails later";
-const AS_JSON =
-  "it does no harm that no escape, spelling of a number or repeated key of its JSON is kept, and that observed values are compared whatever the order of their keys";
-const BUILD_STAYS =
-  "nothing replaces what `build` has made before the search ends, not even the build of another target or of other bounds";
-
 function built({ command, build, assumptions = [], ...options }: ProgramOptions): Built {
   const folder = folderAt(options.folder ?? ".");
   const words = [...command, ...(build ?? [])];
@@ -63,12 +56,12 @@ function built({ command, build, assumptions = [], ...options }: ProgramOptions)
   // Watching what the build writes would start it again and again.
   const files = sources().filter((file) => !outputs.includes(file));
   const assumed = [
-    DUMP_IS_WHOLE,
-    IS_CURRENT,
-    SHARES_PROCESS,
-    REPLIES_LAST,
-    AS_JSON,
-    ...(build === undefined ? [] : [BUILD_STAYS]),
+    assume("whole-dump"),
+    assume("current-build"),
+    assume("program-globals"),
+    assume("program-replies"),
+    assume("program-json"),
+    ...(build === undefined ? [] : [assume("program-build")]),
     ...assumptions,
   ];
   return { command, folder, digest, files, assumptions: [...new Set(assumed)] };

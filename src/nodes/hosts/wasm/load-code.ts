@@ -8,8 +8,9 @@ import {
   type Sources,
   sourceFiles,
 } from "../../../compiled/compile.ts";
+import { assume } from "../../../explain/assumptions.ts";
 import { CompileError, sourceAt } from "../../../toolchain/sources.ts";
-import { HostError, IS_CURRENT } from "../host.ts";
+import { HostError } from "../host.ts";
 
 /** C or C++ sources, or a `.wasm` file as its bytes, URL or path. */
 export type Code = Sources | Uint8Array | URL | string;
@@ -21,15 +22,6 @@ export interface LoadedCode {
   readonly assumptions?: readonly string[];
 }
 
-/** Unless a module exports `__data_end`, the places of its data tell where its stack is. */
-const IS_AS_LINKED =
-  "the module exports __data_end, or no tool has rewritten its data since it was linked, as one that initialises it in advance does";
-
-const COPIES_SUFFICE =
-  "copies of the sources, and of the headers that they name in plain #include lines, compile as the originals do; and no other input of the compiler has changed since the last build, checkpoint or certificate";
-const ASSERTIONS_HOLD =
-  "no assertion would fail: the code or its options have a definition of NDEBUG, which turns them off whatever its value";
-
 const lacksAssertions = ({ defines = {}, options = [] }: Sources, texts: readonly string[]): boolean =>
   "NDEBUG" in defines ||
   options.some((option) => /(^|-D|[\s,=])NDEBUG\b/.test(option)) ||
@@ -38,7 +30,12 @@ const lacksAssertions = ({ defines = {}, options = [] }: Sources, texts: readonl
 /** @throws HostError if the file cannot be read, the sources do not compile, or there is no compiler */
 export function loadCode(code: Code): LoadedCode {
   if (code instanceof Uint8Array)
-    return { module: code, digest: codeDigest(code), files: [], assumptions: [IS_CURRENT, IS_AS_LINKED] };
+    return {
+      module: code,
+      digest: codeDigest(code),
+      files: [],
+      assumptions: [assume("current-build"), assume("wasm-linked")],
+    };
   if (typeof code === "string" || "href" in code) return readModule(sourceAt(code));
   try {
     const files = sourceFiles(code);
@@ -52,7 +49,10 @@ export function loadCode(code: Code): LoadedCode {
       module,
       digest: codeDigest(code, runtime),
       files,
-      assumptions: [COPIES_SUFFICE, ...(lacksAssertions(code, texts) ? [ASSERTIONS_HOLD] : [])],
+      assumptions: [
+        assume("wasm-sources"),
+        ...(lacksAssertions(code, texts) ? [assume("wasm-assertions")] : []),
+      ],
     };
   } catch (error) {
     throw error instanceof CompileError ? new HostError(error.message) : error;

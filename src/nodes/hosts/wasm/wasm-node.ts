@@ -3,6 +3,7 @@
 import { createHash } from "node:crypto";
 import { Halt } from "../../../compiled/trap.ts";
 import { EXPORTED } from "../../../compiled/wasm/instrument.ts";
+import { assume, assumeOf } from "../../../explain/assumptions.ts";
 import type { Observation } from "../../../refine/observation.ts";
 import { type Effect, HostError, type Input } from "../host.ts";
 import { linesOfDump } from "../process/dump-lines.ts";
@@ -42,19 +43,6 @@ function abort(): never {
   throw new Halt("a call of abort");
 }
 
-const POINTERS_ARE_TYPED =
-  "a pointer that leads to omitted fields points to a whole, live value of its declared type, and not of a derived class: it has no tag, and is not to a field of another struct, nor past the end of their array, nor to the head of a circular list, nor copied once they are freed, their memory never holds data of another type, nor does a block with a table of such pointers, and they are given back with `free`, not to a pool; a struct that a file only declares is the one of that name that another file defines, and no other class or union";
-const BLOCKS_ARE_ARRAYS =
-  "for a struct that is omitted with [], every block of malloc to whose start a pointer of that type leads is an array of it up to the last byte: no flexible array, derived class or other data follows";
-const NO_CONSTRUCTORS =
-  "it does not matter whether constructors of static variables run once, never, or before each handler (link with --export=__wasm_call_ctors to run them once)";
-const FIRST_GLOBAL_IS_STACK =
-  "the module's first global is its stack pointer, as LLVM's linker makes it (keep the names, or export __stack_pointer)";
-const ONE_CLOCK =
-  "a node's clock moves only when the harness advances it, and it does not matter that all clocks of all nodes, monotonic or not, begin with the same reading, in the year 2000";
-const CLOCK_STARTS_OVER =
-  "a restart sets a node's clock back to its first reading, and the node compares no earlier time with it, unless muchado_on_start advances it as far again";
-
 export class WasmNode {
   /** What the values of its calls have lost so far. */
   readonly lost = new Set<string>();
@@ -88,31 +76,24 @@ export class WasmNode {
   /** What a snapshot holds. */
   get assumptionOfState(): string {
     const { bottom, top } = this.#sandbox.stack;
-    const stack =
-      top > bottom
-        ? `, nor at the addresses from ${bottom} up to ${top}, which are taken for the stack and reset after each call`
-        : "";
-    return `between inputs, a node's whole state lies in its memory and in the numbers of its globals: none in a table, a segment, a global of a vector or reference, or the bits of a NaN${stack}`;
+    return top > bottom ? assume("wasm-state-and-stack", { bottom, top }) : assume("wasm-state");
   }
 
   get assumptions(): string[] {
     const sandbox = this.#sandbox;
     return [
-      sandbox.exports(FINGERPRINT) && "the harness's fingerprint shows the whole state of a node",
-      sandbox.exports(FINGERPRINT) &&
-        sandbox.imports("advance_clock") &&
-        "the fingerprint includes the node's clock",
-      this.#omit.length > 0 && `the omitted fields hold no state of a node: ${this.#omit.join(", ")}`,
-      this.#omit.length > 0 &&
-        "an omitted name means all variables and structs of that name, in any file, function, class or namespace, and a typedef means all structs with the tag of its struct, under every name",
-      this.#omit.length > 0 && POINTERS_ARE_TYPED,
-      this.#omit.some((name) => name.includes("[]")) && BLOCKS_ARE_ARRAYS,
-      sandbox.imports("clock_time_get") && ONE_CLOCK,
-      sandbox.imports("clock_time_get") && sandbox.imports("advance_clock") && CLOCK_STARTS_OVER,
-      "other random numbers and seeds of hash maps lead to no other behaviour, nor do equal ones: C's `rand` gives each node its own numbers, whatever its seed",
-      sandbox.isStackGuessed && FIRST_GLOBAL_IS_STACK,
-      sandbox.exports("_start") && "nothing depends on `_start` or `main`, which do not run",
-      this.#mayMissConstructors && NO_CONSTRUCTORS,
+      sandbox.exports(FINGERPRINT) && assume("wasm-fingerprint"),
+      sandbox.exports(FINGERPRINT) && sandbox.imports("advance_clock") && assume("wasm-fingerprint-clock"),
+      ...assumeOf("wasm-omitted", this.#omit),
+      this.#omit.length > 0 && assume("wasm-omitted-names"),
+      this.#omit.length > 0 && assume("wasm-omitted-pointers"),
+      this.#omit.some((name) => name.includes("[]")) && assume("wasm-omitted-arrays"),
+      sandbox.imports("clock_time_get") && assume("wasm-clock"),
+      sandbox.imports("clock_time_get") && sandbox.imports("advance_clock") && assume("wasm-clock-restart"),
+      assume("wasm-chance"),
+      sandbox.isStackGuessed && assume("wasm-stack-pointer"),
+      sandbox.exports("_start") && assume("wasm-main"),
+      this.#mayMissConstructors && assume("wasm-constructors"),
     ].filter((assumption) => assumption !== false);
   }
 

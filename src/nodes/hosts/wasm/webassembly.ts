@@ -2,6 +2,7 @@
 
 import { assumptionsOfRust } from "../../../compiled/assumptions.ts";
 import { Trap } from "../../../compiled/trap.ts";
+import { assume } from "../../../explain/assumptions.ts";
 import { requireOptions } from "../../../schema/arguments.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
 import { type KnownState, KnownStates } from "./known-states.ts";
@@ -30,17 +31,6 @@ const MAX_ROUNDS = 2 ** 31 - 1;
 /** For the snapshots of one thread. */
 const CACHE_BYTES = 64 * 2 ** 20;
 
-/** The standard libraries return an error without asking the host, and the code may ignore that. */
-const ASSUMPTION_OF_SYSTEM =
-  "the code does the same where files open, threads start, memory grows beyond 256 MB, a wait blocks, and a held lock blocks or refuses; here none of them does";
-
-const ASSUMPTION_OF_MEMORY =
-  "the code uses no memory that is unset, freed, of a function that has returned, beyond its block or the size of its container, or at NULL, writes to no constant, gives `memcpy` no ranges that overlap, keeps no `muchado_value` beyond its handler, relies on no spacing, escape, spelling of a number or repeated key in JSON, nor on the order of keys in an observed value, and defines each `extern` variable";
-
-/** Rust's `HashMap` has one fixed order here, without asking the host for random numbers. */
-const ASSUMPTION_OF_TARGET =
-  "the code does the same as you ship it: without assertions, with 64-bit pointers and longs, at other addresses, with the compiler, C library, macros, `char` and environment variables of your system, and with its hash maps in any order";
-
 /**
  * The host for a harness that is compiled to WebAssembly.
  * @throws HostError if `callSeconds` is not positive
@@ -62,10 +52,10 @@ export function webassembly(options: WebAssemblyOptions): Host {
     const node = new WasmNode(module, Math.min(MAX_ROUNDS, Math.ceil(callSeconds * ROUNDS_PER_SECOND)), omit);
     const assumptions = [
       ...node.assumptions,
-      ASSUMPTION_OF_SYSTEM,
-      ASSUMPTION_OF_MEMORY,
+      assume("wasm-system"),
+      assume("wasm-memory"),
       node.assumptionOfState,
-      ASSUMPTION_OF_TARGET,
+      assume("wasm-target"),
       ...assumptionsOfRust(module),
       ...ofCode,
     ];

@@ -1,7 +1,8 @@
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
+import { assume } from "../../../explain/assumptions.ts";
 import { checkedRun } from "../../calls/checked-run.ts";
-import { DUMP_IS_WHOLE, HostError, IS_CURRENT } from "../../hosts/host.ts";
+import { HostError } from "../../hosts/host.ts";
 import { linesOfDump } from "../../hosts/process/dump-lines.ts";
 import { causeIn } from "../../hosts/process/last-words.ts";
 import { program } from "../../hosts/process/program.ts";
@@ -52,8 +53,8 @@ describe("a program", () => {
   test("adds its assumptions to the one about dumps", () => {
     const { assumptions } = program({ command, assumptions: ["the disk works"] }).prepare!();
     expect(assumptions).toEqual([
-      DUMP_IS_WHOLE,
-      IS_CURRENT,
+      assume("whole-dump"),
+      assume("current-build"),
       expect.stringMatching(/^global variables/),
       expect.stringMatching(/^a call has done/),
       expect.stringMatching(/of its JSON is kept/),

@@ -64,7 +64,7 @@ const plain = (text: Partial<Run>): string => runText({ ...run, ...text }, optio
 
 describe("the text of a run", () => {
   test("tells verdict, figures, theorem, witnesses and the command that repeats it", () => {
-    expect(plain({})).toBe(
+    expect(runText(run, { ...options, isVerbose: true })).toBe(
       `holds lamp (uses=3; faults: crash=1): 1,234,567 states, 7,654,321 steps, depth 12, 1.50 s with 2 workers, 823 k states/s, 5.00 MiB
   within these bounds: the lamp burns
   witnessed: late (after 3 steps)

@@ -42,8 +42,8 @@ function run(checked: Model, options: ExploreHereOptions = {}): Run {
 
 const verdicts = ({ properties }: Run): string[] =>
   properties.map(({ name, verdict }) => `${name} ${verdict}`);
-const text = (told: Run): string =>
-  runText(told, { width: undefined, paint: painter(false), hasCoverage: false });
+const text = (told: Run, isVerbose = false): string =>
+  runText(told, { width: undefined, paint: painter(false), hasCoverage: false, isVerbose });
 
 describe("a run that ends with a violation", () => {
   test("says what is undecided, and how to decide it", () => {
@@ -51,7 +51,8 @@ describe("a run that ends with a violation", () => {
     expect(verdicts(first)).toEqual([
       ...["two violated", "five inconclusive", "ten inconclusive", "end inconclusive", "seven inconclusive"],
     ]);
-    expect(text(first)).toContain(
+    expect(text(first)).toContain("\n  undecided: 4 other properties (--all goes on)\n  repeat: ");
+    expect(text(first, true)).toContain(
       "\n  undecided: five, ten, end, seven (the search ended with the first violation; --all goes on)\n",
     );
   });
@@ -72,7 +73,7 @@ describe("a run that ends with a violation", () => {
 
   test("says what a limit left undecided", () => {
     const cut = run(counter(false), { pastViolations: true, maxDepth: 3 });
-    expect(text(cut)).toContain(
+    expect(text(cut, true)).toContain(
       "\n  undecided: five, ten, end, seven (stopped at the limit of depth (--max-depth))\n",
     );
   });

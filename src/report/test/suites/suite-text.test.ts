@@ -86,8 +86,7 @@ describe("a row", () => {
     [{ reductions: ["symmetry"] }, "reduced by symmetry"],
     [{ properties: [] }, "no property was checked"],
     [{ properties: [{ ...run().properties[0]!, remark: "nothing ends" }] }, "lit: nothing ends"],
-    [{ usedUp: ["times"] }, "times ran out"],
-    [{ unchanged: ["inside"] }, "inside never changes"],
+    [{ assumptions: ["all is well"] }, "assumes 1 of its own"],
     [{ isRecalled: true }, "as certified"],
   ])("has what makes a pass say less: %o", (differences, note) => {
     expect(textOf([run(differences)])).toContain(`10 states, ${note}\n`);

@@ -1,0 +1,24 @@
+/** `muchado explain`: prints what an assumption, a built-in property or a rule of the ADO means. */
+
+import { explainText, topicsText, unknownTopicText } from "../../report/explanations/explain-text.ts";
+import { topicNamed } from "../../report/explanations/topics.ts";
+import { painter } from "../../report/text/paint.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
+import type { Typed } from "../options/command-line.ts";
+import { hasColor, print, terminalWidth } from "../output/streams.ts";
+
+/** Longer lines of prose are hard to read. */
+const MAX_WIDTH = 100;
+
+/** @returns the exit code.  @throws UsageError */
+export function explain(typed: Typed): number {
+  const topics = typed.targets.map((word) => {
+    const topic = topicNamed(word);
+    if (topic === undefined) throw new UsageError(unknownTopicText(word));
+    return topic;
+  });
+  const width = Math.min(MAX_WIDTH, terminalWidth() ?? MAX_WIDTH);
+  const layout = { width, paint: painter(hasColor(typed.has("no-color"))) };
+  print(topics.length === 0 ? topicsText(layout) : explainText([...new Set(topics)], layout));
+  return 0;
+}

@@ -1,0 +1,76 @@
+/** The remarks on a verdict that a brief report shortens, and among them the restrictions, which leave runs out of a search. */
+
+import type { Entry } from "./entries.ts";
+import { fill, type Particulars } from "./template.ts";
+
+interface Restriction extends Entry {
+  /** The template of its sentence in a run's `remarks`. */
+  readonly sentence: string;
+  /** The template of a few words that follow "only runs with". */
+  readonly brief: string;
+}
+
+export const RESTRICTIONS = {
+  deviations: {
+    summary: "only runs that are close to a calm schedule are searched",
+    sentence:
+      "only runs that depart at most {times} from {hasJobs?delivering messages and finishing jobs in one order|delivering in order}, with inputs, faults and delayed or repeated messages only when all is quiet; the nodes start together, in the order of their numbers{canCrash?, and restart at once}{isSymmetric?; the first timer or failed send is at n1}",
+    brief: "a calm schedule, left at most {times}",
+    example: "A defect needs three delayed messages, and the bound allows two.",
+    remedy: "Raise `--bound deviations`, or set it to 0 to search all runs.",
+  },
+  inputs: {
+    summary: "only runs with few timers, requests and failed sends are searched",
+    sentence: "only runs with at most {most} of all timers, requests and failed sends together",
+    brief: "inputs limited to {most}",
+    example: "A defect needs two elections and two requests, and the bound allows three inputs.",
+    remedy: "Raise `--bound inputs`, or set it to 0 to leave each input to its own bound.",
+  },
+  prepared: {
+    summary: "only runs that begin with the model's script are searched",
+    sentence:
+      "only runs that begin with {script}, each when all is quiet, with no fault, deviation or other input until all is quiet again, and in which no node meanwhile ignores a message that it would heed later",
+    brief: "a prepared start",
+    example: "Two candidates compete in the very first election.",
+    remedy: "Also search without `--bound prepared=1`.",
+  },
+  "empty-requests": {
+    summary: "a client with nothing to ask holds up all later ones",
+    sentence: "only runs without the requests from {id} on, since `requests({id})` is empty",
+    brief: "no requests from number {id} on",
+    example: "Only the third client reads, and the second has nothing to ask, so no read is ever made.",
+    remedy: "Have `requests` return at least one request for each id.",
+  },
+} satisfies { readonly [id: string]: Restriction };
+
+interface Remark {
+  readonly sentence: string;
+  /** The template of its line in a brief report, if it has one. */
+  readonly note?: string;
+  /** The template of a few words for a report of one line, if it weakens the verdict. */
+  readonly brief?: string;
+}
+
+const OTHERS = {
+  "bounds-off": { sentence: "off, unless --bound raises them: {names}" },
+  omissions: { sentence: "omitted from the dump: {names}", note: "omitted from the dump: {names}" },
+  "call-ends": { sentence: "steps that end a call: {counts}" },
+  unchanged: {
+    sentence: "no step changes {name}, which the claim reads",
+    note: "no step changes {name}, which the claim reads",
+    brief: "{name} never changes",
+  },
+  "ran-out": {
+    sentence: "steps that find no {one} left: {steps}; with more {bound} there may be more to see{flag}",
+    note: "{bound} ran out: with more there may be more to see{flag}",
+    brief: "{bound} ran out",
+  },
+} satisfies { readonly [id: string]: Remark };
+
+const BY_ID = { ...RESTRICTIONS, ...OTHERS };
+
+export const REMARKS: { readonly [id: string]: Remark } = BY_ID;
+
+/** The sentence of a remark. */
+export const remarkOn = (id: keyof typeof BY_ID, particulars: Particulars): string =>
+  fill(BY_ID[id].sentence, particulars);

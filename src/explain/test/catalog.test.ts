@@ -1,0 +1,63 @@
+import { expect, test } from "vitest";
+import { ASSUMPTIONS, assume, assumeOf, identify, restingOn } from "../assumptions.ts";
+import { REMARKS } from "../remarks.ts";
+import { fill, outline, type Particulars, recognize } from "../template.ts";
+
+/** A value for each place of a template, with characters that mean something in a pattern. */
+const particularsFor = (template: string, choice: boolean): Particulars =>
+  Object.fromEntries(
+    [...template.matchAll(/\{(\w+)(\?)?/g)].map(([, name, isChoice]) => [
+      name,
+      isChoice ? choice : ` (${name}[*].$&)`,
+    ]),
+  );
+
+test.for([true, false])(
+  "each sentence leads back to its entry and its particulars (choices: %s)",
+  (choice) => {
+    for (const entries of [ASSUMPTIONS, REMARKS])
+      for (const [id, { sentence, note = "" }] of Object.entries(entries)) {
+        const particulars = particularsFor(sentence, choice);
+        const found = recognize<{ sentence: string }>(fill(sentence, particulars), entries);
+        expect(found).toMatchObject({ id, particulars });
+        expect(() => fill(note, found!.particulars)).not.toThrow();
+      }
+  },
+);
+
+test("a summary is one short line, and an example and a remedy are sentences", () => {
+  for (const { summary, example, remedy } of Object.values(ASSUMPTIONS)) {
+    expect(summary).toMatch(/^.{1,75}$/);
+    expect([example, remedy]).toEqual([expect.stringMatching(/\.$/), expect.stringMatching(/\.$/)]);
+  }
+});
+
+test("a template shows its places to a reader, and refuses to leave one open", () => {
+  expect(outline("{ids} {up?rise|fall}{fast? fast}")).toBe("IDS [rise / fall][ fast]");
+  expect(() => assume("small-quorum", { size: 1 })).toThrow("needs nodes");
+});
+
+test("an assumption that several hosts share belongs to the contract that the run has", () => {
+  const contracts = (...sentences: string[]) => identify(sentences).map(({ contract }) => contract);
+  expect(contracts(assume("whole-dump"), assume("rust-json"))).toEqual(["rust", "rust"]);
+  expect(contracts(assume("whole-dump"), assume("observing"))).toEqual([undefined, "nodes"]);
+});
+
+test("a run has an id and a summary beside each sentence, and a model's own stays as it is", () => {
+  const assumptions = [
+    ...assumeOf("entry-fields", ["type", "time"]),
+    ...assumeOf("stand-ins", []),
+    "disks never lie",
+  ];
+  expect(restingOn(assumptions)).toEqual({
+    assumptions: [
+      "log entries with the same term and value are equal, whatever their type, time",
+      "disks never lie",
+    ],
+    assumed: [
+      { id: "entry-fields", summary: "log entries are compared by `term` and `value` alone" },
+      { id: null, summary: "disks never lie" },
+    ],
+  });
+  expect(restingOn([])).toEqual({});
+});
