@@ -169,7 +169,9 @@ async function check(request: CheckRequest, options: ChildOptions): Promise<Tool
   const reply = await checkInChild(request, options);
   if ("error" in reply) return { text: noticeLine(reply.error), isError: true };
   const { document, traceFiles, remarks, unwritten } = reply;
-  const style = { width: undefined, paint: painter(false), isVerbose: false, hasCoverage: false };
+  // An assistant may have no shell for `muchado explain`, so a single pass states its assumptions.
+  const isVerbose = document.runs.length === 1 && document.verdict === "holds";
+  const style = { width: undefined, paint: painter(false), isVerbose, hasCoverage: false };
   const runs = traceFiles.map((files, i) => textOfRun(document.runs[i]!, files, document.runs.length, style));
   const notices = unwritten === undefined ? remarks : remarks + noticeLine(unwritten);
   return { text: runs.join("") + textOfSummary(reply, style) + notices, isError: document.exitCode >= USAGE };

@@ -15,7 +15,7 @@ function commands(): string[][] {
 }
 
 /** Without what depends on the machine. */
-const steady = (text: string): string => text.replaceAll(/\d+\.\d+ s with .*/g, "");
+const steady = (text: string): string => text.replaceAll(/[\d.]+ s$/gm, "");
 
 test("the README's model does what the README says", async () => {
   const cwd = folder({ "lease.ts": block("ts") });
@@ -27,9 +27,10 @@ test("the README's model does what the README says", async () => {
   expect(holds.stdout).toMatch(/^holds /);
 });
 
-test("the README's commands leave a trace, show it, draw it and run it again", async () => {
+test("the README's commands draw the last violation, and run it again", async () => {
   const cwd = folder({ "lease.ts": block("ts") });
   const codes: (number | null)[] = [];
-  for (const words of commands()) codes.push((await muchado(words, { cwd })).exitCode);
-  expect(codes).toEqual([1, 0, 1, 1]);
+  for (const words of [["check", "lease.ts"], ...commands()])
+    codes.push((await muchado(words, { cwd })).exitCode);
+  expect(codes).toEqual([1, 0, 1]);
 });
