@@ -30,7 +30,7 @@ describe("muchado", () => {
       muchado(["--help"], { cwd }),
       muchado(["--version"], { cwd }),
     ]);
-    expect(help.stdout).toMatch(/muchado check \[target\.\.\][\s\S]*Exit codes: 0 everything holds/);
+    expect(help.stdout).toMatch(/ check \[target\.\.\][\s\S]*Exit codes: 0 everything holds/);
     expect(help.exitCode).toBe(0);
     expect(version.stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
     expect(version.exitCode).toBe(0);

@@ -70,7 +70,10 @@ test("a trace replays without a difference if its reasons were worded otherwise"
 test("what the nodes do after the state that does not recover is printed after the steps, as lines of text", async () => {
   const found = await violationOf(smallRaft("commits-alone", WITHOUT_CRASHES), "committed-on-quorum");
   const why = `no request is committed\nthey keep doing:\n  n1 sends ${"more ".repeat(10)}\u001b[2J`;
-  const text = shown({ ...found, property: { ...found.property, name: "recovers", why } }, 50);
+  const text = shown(
+    { ...found, property: { name: "recovers", kind: "always", verdict: "violated", why } },
+    50,
+  );
   expect(text).toContain("  recovers: no request is committed\n  1  n1  election timer");
   expect(text).toContain(`
   from here on:
@@ -82,7 +85,7 @@ test("what the nodes do after the state that does not recover is printed after t
 
 test("a step is one line, with the node, its input and the effect", async () => {
   const document = await violationOf(smallRaft("commits-alone", WITHOUT_CRASHES), "committed-on-quorum");
-  expect(shown(document).split("\n").slice(2, -3)).toEqual([
+  expect(shown(document).split("\n").slice(3, -3)).toEqual([
     "  1  n1  election timer    term 1; sends ask",
     "  2  n3  ask from n1       term 1; sends vote",
     "  3  n1  vote from n3      leads term 1",

@@ -28,7 +28,7 @@ import { releaseReservations } from "../process/release-memory.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { startWorkClock } from "./clock.ts";
 import { Overdue } from "./overdue.ts";
-import { plainFirst } from "./plain-first.ts";
+import { plainFirst } from "./race/plain-first.ts";
 import type { Resources, RunSettings } from "./run-context.ts";
 import { RunContext } from "./run-context.ts";
 import { search } from "./search.ts";
@@ -123,7 +123,7 @@ async function plainOrReduced(context: RunContext): Promise<Run> {
   const run = await plainFirst({
     searchPlainly: (own) => carryOut(plan, settings, own),
     async searchReduced(own) {
-      const reduced = await (await import("./reduced-plan.ts")).reducedPlan(plan, own.signal);
+      const reduced = await (await import("./race/reduced-plan.ts")).reducedPlan(plan, own.signal);
       return reduced && carryOut(reduced, settingsWithin(context), own);
     },
     resources: { ...resources, signal: ending },

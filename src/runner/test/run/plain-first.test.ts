@@ -2,8 +2,8 @@ import { setImmediate } from "node:timers/promises";
 import { describe, expect, test } from "vitest";
 import type { Progress } from "../../../explore/explore.ts";
 import type { Run } from "../../../verdict/run.ts";
-import { HEAD_START_SECONDS, plainFirst, SLICES_A_TURN } from "../../run/plain-first.ts";
 import { NO_PROGRESS } from "../../run/progress.ts";
+import { HEAD_START_SECONDS, plainFirst, SLICES_A_TURN } from "../../run/race/plain-first.ts";
 import { type Resources, wholeMachine } from "../../run/run-context.ts";
 
 const MAX_BYTES = 100;

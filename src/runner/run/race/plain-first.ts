@@ -6,11 +6,11 @@
  * by level, so a reduced one that is deeper has done more in the same time, and the plain one gives way for as long as that lasts.
  */
 
-import type { Progress } from "../../explore/explore.ts";
-import type { Run } from "../../verdict/run.ts";
-import { releaseMemory } from "../process/release-memory.ts";
-import { NO_PROGRESS } from "./progress.ts";
-import type { Resources } from "./run-context.ts";
+import type { Progress } from "../../../explore/explore.ts";
+import type { Run } from "../../../verdict/run.ts";
+import { releaseMemory } from "../../process/release-memory.ts";
+import { NO_PROGRESS } from "../progress.ts";
+import type { Resources } from "../run-context.ts";
 
 /** The processor time that the plain search has alone. Preparing the reductions of a small protocol takes about as long. */
 export const HEAD_START_SECONDS = 5;

@@ -1,9 +1,9 @@
 /** A thread that prepares the reductions of `--reduce all`. See `reduced-plan.ts`. */
 
-import { buildModel } from "../../explore/threads/model-task.ts";
-import { guarded } from "../../model/audit/audit.ts";
-import { payingReducers } from "../plan/paying-reductions.ts";
-import { serveTask } from "../process/task-thread.ts";
+import { buildModel } from "../../../explore/threads/model-task.ts";
+import { guarded } from "../../../model/audit/audit.ts";
+import { payingReducers } from "../../plan/paying-reductions.ts";
+import { serveTask } from "../../process/task-thread.ts";
 import type { PreparationReply, PreparationTask } from "./reduced-plan.ts";
 
 void serveTask(async function* (task: PreparationTask): AsyncGenerator<PreparationReply> {

@@ -1,11 +1,11 @@
 /** Prepares the reductions of `--reduce all` on a thread of its own, so that a search can be watched meanwhile, and can end it. */
 
-import { type ModelTask, modelTask } from "../../explore/threads/model-task.ts";
-import { type Instance, instantiate } from "../../model/instance.ts";
-import { reductionsOf } from "../../verdict/reductions.ts";
-import type { Plan } from "../plan/plan-model.ts";
-import type { Reducers } from "../plan/reductions.ts";
-import { runTask } from "../process/task-thread.ts";
+import { type ModelTask, modelTask } from "../../../explore/threads/model-task.ts";
+import { type Instance, instantiate } from "../../../model/instance.ts";
+import { reductionsOf } from "../../../verdict/reductions.ts";
+import type { Plan } from "../../plan/plan-model.ts";
+import type { Reducers } from "../../plan/reductions.ts";
+import { runTask } from "../../process/task-thread.ts";
 
 export interface PreparationTask extends ModelTask, Pick<Plan, "properties"> {}
 
