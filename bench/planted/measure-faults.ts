@@ -6,7 +6,7 @@
 import { spawnSync } from "node:child_process";
 import { type Profiler, Session } from "node:inspector/promises";
 import { fileURLToPath } from "node:url";
-import { Random } from "../../src/explore/steps/random.ts";
+import { Random } from "../../src/base/random.ts";
 import { allFaults, type Fault, PROVER } from "./faults.ts";
 import type { Finding, Job } from "./try-fault.ts";
 

@@ -1,6 +1,6 @@
 /** Hashes of a client's role in a condensed object. They ignore client numbers, so symmetry reduction can sort clients by them. */
 
-import { hashText } from "../schema/plain/hash-text.ts";
+import { hashText } from "../base/hash-text.ts";
 import type { CacheId } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
 import { type Condensed, countOf, ownerOf } from "./condensed.ts";

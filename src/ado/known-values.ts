@@ -1,4 +1,4 @@
-import { entry } from "../schema/plain/entry.ts";
+import { entry } from "../base/entry.ts";
 import type { Method } from "./ado-r.ts";
 
 /** An interned value: equal values share one such object. */

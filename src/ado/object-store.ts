@@ -1,6 +1,6 @@
 /** Interns condensed objects, and converts between their plain values and the trees that operations work on. */
 
-import { entry } from "../schema/plain/entry.ts";
+import { entry } from "../base/entry.ts";
 import { type CacheId, extend, NO_OWNER, parentOf, timeOf } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
 import { ANY_TIMES, type Condensed, ownerOf, type RemainingUse } from "./condensed.ts";

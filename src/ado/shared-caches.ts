@@ -3,7 +3,7 @@
  * a time is represented by the number of open times at or before it.
  */
 
-import { entry } from "../schema/plain/entry.ts";
+import { entry } from "../base/entry.ts";
 import { type InternedValue, ValueInterner } from "./known-values.ts";
 
 /** The clients positioned at one place, in ascending order, each with the time of its next cache. */

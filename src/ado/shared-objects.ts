@@ -3,7 +3,7 @@
  * identity and serializes each once. Arguments and results are plain values, and equal results are the same object.
  */
 
-import { entry } from "../schema/plain/entry.ts";
+import { entry } from "../base/entry.ts";
 import type { CacheId } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
 import { type Condensed, type RemainingUse, timesAfter } from "./condensed.ts";

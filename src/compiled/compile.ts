@@ -6,9 +6,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
+import { isLeadingThread } from "../base/leading-thread.ts";
 import { foreignFiles } from "../model/foreign-code.ts";
 import { requireOptions } from "../schema/arguments.ts";
-import { isLeadingThread } from "../schema/plain/leading-thread.ts";
 import { isFile, readWithIncludes } from "../toolchain/c-sources.ts";
 import { readCached, writeCached } from "../toolchain/cache.ts";
 import { brokerAddress } from "../toolchain/processes/broker.ts";

@@ -4,8 +4,8 @@
  */
 
 import { inspect } from "node:util";
+import { didYouMean } from "../base/suggestion.ts";
 import type { CheckFileOptions, ProveOptions, SweepOptions } from "../runner/plan/request.ts";
-import { didYouMean } from "../schema/plain/suggestion.ts";
 
 type Rule = readonly [wanted: string, accepts: (value: unknown) => boolean];
 

@@ -1,8 +1,8 @@
 /** Validates a configuration against its JSON schema, and words the first error. */
 
 import { Ajv2020, type ErrorObject, type ValidateFunction } from "ajv/dist/2020.js";
-import { tellingError } from "../schema/plain/schema-error.ts";
-import { didYouMean } from "../schema/plain/suggestion.ts";
+import { tellingError } from "../base/schema-error.ts";
+import { didYouMean } from "../base/suggestion.ts";
 import schema from "./config.schema.json" with { type: "json" };
 
 export interface Problem {

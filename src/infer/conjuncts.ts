@@ -1,6 +1,6 @@
 /** Writes clauses as conjuncts that a person can read: with the model's names, and merged where they have the same quantifiers. */
 
-import { entry } from "../schema/plain/entry.ts";
+import { entry } from "../base/entry.ts";
 import type { InferredConjunct } from "../verdict/proof.ts";
 import { codeOf, keyCode, quantifierCode, type Style, taggedBody } from "./language/code.ts";
 import {

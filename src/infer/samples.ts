@@ -1,12 +1,12 @@
 /** The states in which every clause must hold, and the search for a violation among them. */
 
-import { Random } from "../explore/steps/random.ts";
+import { firstDefined } from "../base/first-defined.ts";
+import { Random } from "../base/random.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { isSameState, type PlainStep, steps } from "../model/plain.ts";
 import type { StepProperty } from "../model/property.ts";
 import { violationAt } from "../model/violation.ts";
 import { spend } from "../prove/logic/work.ts";
-import { firstDefined } from "../schema/plain/first-defined.ts";
 import type { ProofScope } from "../verdict/proof.ts";
 import { Signature } from "./language/signature.ts";
 import { beam, type Reached } from "./separate/beam.ts";

@@ -1,9 +1,9 @@
 /** Discharges duties at small sizes. The solver gets a clause only once a counterexample has shown that it is needed. */
 
-import { Random } from "../explore/steps/random.ts";
+import { entry } from "../base/entry.ts";
+import { Random } from "../base/random.ts";
 import { withinSteps } from "../prove/logic/work.ts";
 import { Unprovable } from "../prove/values/execution.ts";
-import { entry } from "../schema/plain/entry.ts";
 import type { Proof } from "../verdict/proof.ts";
 import type { Refinement } from "./language/refinement.ts";
 import type { Duty, Support } from "./proof-graph.ts";

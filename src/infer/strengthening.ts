@@ -7,8 +7,8 @@
  * else is left is a clause *trusted*, and supported at any cost.
  */
 
+import { entry } from "../base/entry.ts";
 import { withinSteps } from "../prove/logic/work.ts";
-import { entry } from "../schema/plain/entry.ts";
 import { type Duty, type Goal, ProofGraph, type Support } from "./proof-graph.ts";
 import type { Sampling } from "./samples.ts";
 import { type Clause, excludes, hasInnerQuantifier, needsTree } from "./separate/clause.ts";

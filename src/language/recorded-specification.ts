@@ -1,11 +1,11 @@
 /** Turns an ADO in a user's program into a specification for recorded histories. */
 
+import { didYouMean } from "../base/suggestion.ts";
 import type { Specification } from "../history/objects/specifications.ts";
 import type { History } from "../history/operations/history.ts";
 import { recordingOf, type Shape } from "../history/operations/recording.ts";
 import type { SequentialObject } from "../history/operations/sequential-object.ts";
 import { canonicalText, type Value as HistoryValue, isList } from "../history/operations/value.ts";
-import { didYouMean } from "../schema/plain/suggestion.ts";
 import { type CompiledAdo, compileAdo, withDeclared } from "./compile/flow.ts";
 import { callOf, specificationOf } from "./compile/specification.ts";
 import type { Value } from "./compile/values.ts";

@@ -1,6 +1,6 @@
 /** Selects the properties that a run checks: the requested ones, or the model's defaults. */
 
-import { didYouMean } from "../schema/plain/suggestion.ts";
+import { didYouMean } from "../base/suggestion.ts";
 import { type Instance, propertiesNamed } from "./instance.ts";
 
 /** The names of the selected properties, in declaration order. */

@@ -17,7 +17,6 @@ import { StrictValues } from "./audit/strict/strict-values.ts";
 import { type Blame, blameAction } from "./blame.ts";
 import type { ParameterValues } from "./choice.ts";
 import type { Instance, Transition } from "./instance.ts";
-import type { System } from "./model.ts";
 import { thrownText } from "./thrown.ts";
 
 /** The readable name of a step. */
@@ -40,43 +39,6 @@ export interface PlainStep {
   readonly label: StepLabel;
   readonly after: object;
 }
-
-/** A step in a few words: who, what, and its effect. */
-export interface StepSummary {
-  /** The node or client that takes it. */
-  readonly actor?: string;
-  /** What happens: `vote from n2`, `lk.pull()`. Absent if the label says it. */
-  readonly cause?: string;
-  /** `leads term 2`, `push: commits [v1]` */
-  readonly effects: readonly string[];
-  /** In a program, the call that begins together with the operation. */
-  readonly call?: string;
-  /** In a program, the operation that gets its answer. */
-  readonly operation?: {
-    readonly kind: "pull" | "invoke" | "push";
-    readonly object: string;
-    readonly answer: string;
-  };
-}
-
-/** A line of a program. */
-export interface SourceLine {
-  /** As the user has named it, but never an absolute path. */
-  readonly file: string;
-  /** @minimum 1 */
-  readonly line: number;
-  /** Without its indentation. */
-  readonly text: string;
-}
-
-/** Words a step that is taken in the plain state `before`. */
-export type Summarize = (
-  before: object,
-  step: PlainStep,
-) => { readonly summary: StepSummary; readonly source?: SourceLine };
-
-/** For each system that words its own steps, how. A field would be copied to systems with other actions. */
-export const summarizers = new WeakMap<System<unknown>, Summarize>();
 
 /** An action that threw, named with its choice and the state it was in. */
 export class ActionError extends Error {

@@ -1,11 +1,11 @@
 /** Validates the options of `nodeModel`, which may not have been type-checked, and derives the model's bounds from them. */
 
 import { types } from "node:util";
+import { didYouMean } from "../base/suggestion.ts";
 import { builtInSpecifications } from "../history/objects/specifications.ts";
 import type { SequentialObject } from "../history/operations/sequential-object.ts";
 import type { Bound } from "../model/model.ts";
 import { noField, show } from "../schema/drafts/errors.ts";
-import { didYouMean } from "../schema/plain/suggestion.ts";
 import { atBounds } from "./at-bounds.ts";
 import { BUILT_IN_PROPERTIES, type Budget, type NodeOptions } from "./node-options.ts";
 import type { Script } from "./steps/preparation.ts";

@@ -1,5 +1,6 @@
 /** Builds a model whose nodes are black boxes: foreign code that a host runs. */
 
+import { entry } from "../base/entry.ts";
 import type { SequentialObject } from "../history/operations/sequential-object.ts";
 import { blackBoxes, blackBoxesOfFields } from "../model/black-box.ts";
 import { faultNames, isOff } from "../model/chosen-bounds.ts";
@@ -11,13 +12,12 @@ import {
 } from "../model/foreign-code.ts";
 import { BoundsError, type Model, type System, system, type Vocabulary, vocabulary } from "../model/model.ts";
 import { packedSteps } from "../model/packed-steps.ts";
-import { summarizers } from "../model/plain.ts";
 import { isOfProgress, type Property } from "../model/property.ts";
+import { summarizers } from "../model/step-summary.ts";
 import { explainers } from "../model/violation.ts";
 import { majorityOf } from "../refine/members.ts";
 import type { Observation } from "../refine/observation.ts";
 import { drawObserved, observerProperties, observerType, unlessObjected } from "../refine/observer-parts.ts";
-import { entry } from "../schema/plain/entry.ts";
 import { asJson } from "../schema/plain/json.ts";
 import { possibleOf } from "../schema/types/counters.ts";
 import { InboxType } from "../schema/types/inbox.ts";

@@ -3,6 +3,7 @@
 export type { Members } from "../refine/members.ts";
 export type { Entry, Observation } from "../refine/observation.ts";
 export { type ConformanceTest, conformanceTests } from "./hosts/conformance.ts";
+export { type GoProgramOptions, goProgram } from "./hosts/go/go-program.ts";
 export {
   type Effect,
   type Host,
@@ -16,9 +17,8 @@ export {
 export { type JavaProgramOptions, javaProgram } from "./hosts/java/java-program.ts";
 export { defineNode, type Env, type Harness, type Observed } from "./hosts/javascript/harness.ts";
 export { type JavaScriptOptions, javascript } from "./hosts/javascript/javascript.ts";
-export { type GoProgramOptions, goProgram } from "./hosts/process/go-program.ts";
 export { type ProgramOptions, program } from "./hosts/process/program.ts";
-export { type RustProgramOptions, rustProgram } from "./hosts/rust-program.ts";
+export { type RustProgramOptions, rustProgram } from "./hosts/rust/rust-program.ts";
 export { type WebAssemblyOptions, webassembly } from "./hosts/wasm/webassembly.ts";
 export { nodeModel } from "./node-model.ts";
 export type { Budget, ByBounds, NodeOptions, NodeState, Recovery } from "./node-options.ts";

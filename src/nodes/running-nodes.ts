@@ -1,20 +1,14 @@
 /** The nodes of one instance on one thread: their remembered calls, their steps, and what a run asks of them. */
 
+import { entry } from "../base/entry.ts";
 import { assume } from "../explain/assumptions.ts";
 import { Disagreement, type Path } from "../explore/paths/find-paths.ts";
 import type { BlackBox, NodeInput, SkimmedStep, Stepper } from "../model/black-box.ts";
 import { ASSUMED } from "../model/foreign-code.ts";
 import type { Instance } from "../model/instance.ts";
 import type { PackedSteps } from "../model/packed-steps.ts";
-import {
-  draftOf,
-  initialStates,
-  type PlainStep,
-  type StepLabel,
-  type StepSummary,
-  stepsOf,
-} from "../model/plain.ts";
-import { entry } from "../schema/plain/entry.ts";
+import { draftOf, initialStates, type PlainStep, type StepLabel, stepsOf } from "../model/plain.ts";
+import type { StepSummary } from "../model/step-summary.ts";
 import { isSame } from "../schema/plain/same.ts";
 import { RecordPlace } from "../schema/types/record.ts";
 import { Calls, type Nodes, numberIn } from "./calls/calls.ts";

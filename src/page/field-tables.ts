@@ -1,6 +1,6 @@
 /** Arranges the fields of a state in tables, so that the same field of all nodes is in one row. */
 
-import { entry } from "../schema/plain/entry.ts";
+import { entry } from "../base/entry.ts";
 
 /** A table with a column for each index: the cell of a row and a column is the field at `paths[column]`. */
 export interface FieldTable {

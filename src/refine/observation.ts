@@ -1,9 +1,9 @@
 /** What a harness or a model tells about one node. Muchado derives the ADO from these observations alone. */
 
 import type { Method } from "../ado/ado-r.ts";
+import { entry } from "../base/entry.ts";
+import { nearestTo } from "../base/suggestion.ts";
 import { noField, show } from "../schema/drafts/errors.ts";
-import { entry } from "../schema/plain/entry.ts";
-import { nearestTo } from "../schema/plain/suggestion.ts";
 import { type Members, membersOf } from "./members.ts";
 
 /** A node as its own code sees it. All fields are optional, and further fields show in traces and properties. */

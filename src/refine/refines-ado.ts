@@ -19,10 +19,10 @@ import {
   showRound,
 } from "../ado/ado-r.ts";
 import { drawTree } from "../ado/tree.ts";
+import { firstDefined } from "../base/first-defined.ts";
 import { type Explanation, type Specification, viewComparison } from "../model/property.ts";
 import { ONE_OBJECT, requireNoMore, requireSpelling } from "../schema/arguments.ts";
 import { requireArity } from "../schema/drafts/callbacks.ts";
-import { firstDefined } from "../schema/plain/first-defined.ts";
 import { isSameData } from "../schema/plain/same.ts";
 import { type AdoView, type Answered, requireAdoView, wrongCommit } from "./ado-view.ts";
 

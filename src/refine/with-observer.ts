@@ -1,12 +1,12 @@
 /** Checks an ordinary model against the ADO by observing its nodes, as a harness does. */
 
+import { entry } from "../base/entry.ts";
 import { assume } from "../explain/assumptions.ts";
 import { wrapped } from "../model/declared.ts";
 import { noteForeignAssumptions } from "../model/foreign-code.ts";
 import { type Action, type System, type Vocabulary, vocabulary } from "../model/model.ts";
 import { ONE_OBJECT, requireFlag, requireNoMore, requireSpelling } from "../schema/arguments.ts";
 import { requireArity } from "../schema/drafts/callbacks.ts";
-import { entry } from "../schema/plain/entry.ts";
 import { asJson } from "../schema/plain/json.ts";
 import { requireLimit } from "../schema/types/capacity.ts";
 import type { NodeType } from "../schema/types/values.ts";

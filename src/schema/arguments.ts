@@ -1,9 +1,9 @@
 /** Rejects arguments of declarations that would otherwise be ignored. A model may not have been type-checked. */
 
+import { didYouMean, nearestTo } from "../base/suggestion.ts";
 import { isCallback, show } from "./drafts/errors.ts";
 import type { AnyType } from "./drafts/type.ts";
 import { equal } from "./equal.ts";
-import { didYouMean, nearestTo } from "./plain/suggestion.ts";
 
 /** Returns `type`.  @throws TypeError if `call` got an extra argument that differs from the type's initial value */
 export function withoutInitial<T extends AnyType>(call: string, type: T, more: readonly unknown[]): T {

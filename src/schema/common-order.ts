@@ -4,9 +4,9 @@
  * already. Codes do not change.
  */
 
+import { entry } from "../base/entry.ts";
 import { type AnyType, Scalar } from "./drafts/type.ts";
 import { internedIn, typesIn } from "./parts.ts";
-import { entry } from "./plain/entry.ts";
 import { RecordPlace } from "./types/record.ts";
 import { RecordValueType } from "./types/record-values.ts";
 import { SubsetType } from "./types/subset.ts";

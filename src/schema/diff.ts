@@ -1,8 +1,8 @@
 /** Lists the differences between two values of a type, as a trace shows them for each step. */
 
+import { startsWithRest, without, withoutCommonEnds } from "../base/without.ts";
 import { join } from "./drafts/errors.ts";
 import type { AnyType } from "./drafts/type.ts";
-import { startsWithRest, without, withoutCommonEnds } from "./plain/without.ts";
 import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
 import { InternedType } from "./types/interned.ts";
 import { ListPlace } from "./types/list.ts";

@@ -1,12 +1,12 @@
 /** The basis of symmetry reduction: computes how swapping two interchangeable ids changes a packed state. */
 
+import { entry } from "../base/entry.ts";
 import type { BitPosition } from "./drafts/layout.ts";
 import { Scalar } from "./drafts/type.ts";
 import type { Unit } from "./drafts/unit.ts";
 import type { Leaf } from "./leaves.ts";
 import { type Image, type MovedIds, renamedCode, type ValueIds } from "./moved-ids.ts";
 import { internedIn } from "./parts.ts";
-import { entry } from "./plain/entry.ts";
 import { exchanging } from "./renaming.ts";
 import { InternedType } from "./types/interned.ts";
 import { SetPlace } from "./types/set.ts";

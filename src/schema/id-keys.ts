@@ -6,6 +6,8 @@
  * ids by key yields the canonical representative of all symmetric states.
  */
 
+import { entry } from "../base/entry.ts";
+import { hashText } from "../base/hash-text.ts";
 import { maskOf } from "./drafts/bits.ts";
 import type { BitPosition } from "./drafts/layout.ts";
 import { Scalar } from "./drafts/type.ts";
@@ -14,8 +16,6 @@ import { type CodeMap, codeMap, isTabular, mapSource, tableOf } from "./exchange
 import type { Leaf } from "./leaves.ts";
 import type { MovedIds, ValueIds } from "./moved-ids.ts";
 import { internedIn } from "./parts.ts";
-import { entry } from "./plain/entry.ts";
-import { hashText } from "./plain/hash-text.ts";
 import { exchanging } from "./renaming.ts";
 import { InternedType } from "./types/interned.ts";
 import { SetPlace } from "./types/set.ts";

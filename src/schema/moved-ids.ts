@@ -3,9 +3,9 @@
  * ids at all sites. A symmetry of one role, such as the acceptors of Paxos, moves them at some sites only.
  */
 
+import { entry } from "../base/entry.ts";
 import type { Scalar } from "./drafts/type.ts";
 import { type Leaf, valuesIn } from "./leaves.ts";
-import { entry } from "./plain/entry.ts";
 import { mentions, rename, type Sort, sortOf } from "./renaming.ts";
 import { RecordValueType } from "./types/record-values.ts";
 import { unwrapped } from "./types/wide.ts";

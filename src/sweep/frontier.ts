@@ -8,7 +8,7 @@
  * the time goes to probes.
  */
 
-import { Random } from "../explore/steps/random.ts";
+import { Random } from "../base/random.ts";
 import { type Axis, type Choice, canRestrict, covers, hasFeature, isAtLeast, isFeature } from "./axes.ts";
 import { type Cost, Growth } from "./growth.ts";
 import { Probes } from "./probes.ts";

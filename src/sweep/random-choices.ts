@@ -1,6 +1,6 @@
 /** The choices at which a sweep makes random runs. Their budgets are generous, since each run uses only what it draws. */
 
-import type { Random } from "../explore/steps/random.ts";
+import type { Random } from "../base/random.ts";
 import { type Axis, type Choice, clamped, isInUse, type Switches } from "./axes.ts";
 import { MIN_SHARE_SECONDS, type Turn } from "./turn.ts";
 

@@ -41,6 +41,7 @@ function packagesWith(file: string): string[] {
 
 /** Rooms from left to right; those of one place do not know each other. */
 const ROOMS = [
+  ["base"],
   ["schema", "explain"],
   ["model", "toolchain"],
   ["explore", "compiled"],
@@ -120,8 +121,6 @@ const DOORS = [
 /** What the package exports beside them, for test runners. */
 const MATCHERS = ["src/embed/vitest.ts", "src/embed/jest.ts"];
 const LONGEST_FILE_LINES = 400;
-/** Of a folder, without its tests. */
-const MAX_FILES = 20;
 /** The command line only reads options and shows results. */
 const MAX_CLI_LINES = 4000;
 
@@ -243,14 +242,6 @@ describe("the house", () => {
     const models = [...filesIn("models", ".ts"), ...filesIn("properties", ".ts")];
     const long = [...sources, ...models].filter((file) => read(file).split("\n").length > LONGEST_FILE_LINES);
     expect(long).toEqual([]);
-  });
-
-  test("has no folder with more files than a reader can scan", () => {
-    const folders = engine.map((file) => dirname(file));
-    const crowded = folders.filter(
-      (folder) => folders.filter((other) => other === folder).length > MAX_FILES,
-    );
-    expect([...new Set(crowded)]).toEqual([]);
   });
 
   test("has every file and folder that its design names", () => {

@@ -24,7 +24,7 @@ import {
 import { homedir, tmpdir, userInfo } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
-import { isLeadingThread } from "../schema/plain/leading-thread.ts";
+import { isLeadingThread } from "../base/leading-thread.ts";
 import { temporaryFolder } from "./temporary-folder.ts";
 
 /** The contents of a file in the cache; `undefined` if there is none that can be trusted. */

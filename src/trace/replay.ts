@@ -1,5 +1,6 @@
 /** Replays a trace by its step labels, on the plain implementation of the current model. */
 
+import { without } from "../base/without.ts";
 import { reasonOf } from "../liveness/describe-run.ts";
 import { Constraints } from "../liveness/fairness.ts";
 import { checkLasso } from "../liveness/lasso.ts";
@@ -22,7 +23,6 @@ import { explainViolation } from "../refine/explain-violation.ts";
 import { muted } from "../schema/drafts/alarm.ts";
 import { fieldLine, type PrintedField, printedFields } from "../schema/fields.ts";
 import { typesIn } from "../schema/parts.ts";
-import { without } from "../schema/plain/without.ts";
 import { SetPlace } from "../schema/types/set.ts";
 import { WideType } from "../schema/types/wide.ts";
 import { eventsOf, linesOfView, viewOf } from "./abstraction.ts";

@@ -9,15 +9,16 @@ import {
   showMethod,
   showPosition,
 } from "../ado/ado-r.ts";
+import { without } from "../base/without.ts";
 import { type Instance, SPENT, systemOf } from "../model/instance.ts";
-import { type PlainStep, type Summarize, summarizers } from "../model/plain.ts";
+import type { PlainStep } from "../model/plain.ts";
 import type { Refines } from "../model/property.ts";
+import { type Summarize, summarizers } from "../model/step-summary.ts";
 import { type AdoView, requireAdoView } from "../refine/ado-view.ts";
 import { diff } from "../schema/diff.ts";
 import { join } from "../schema/drafts/errors.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
 import { isSameData } from "../schema/plain/same.ts";
-import { without } from "../schema/plain/without.ts";
 import { CellsPlace, elementPath, RowsPlace } from "../schema/types/array.ts";
 import { ListPlace } from "../schema/types/list.ts";
 import { RecordPlace } from "../schema/types/record.ts";

@@ -3,9 +3,9 @@
 import { createRequire } from "node:module";
 import type { Ajv2020, ErrorObject, ValidateFunction } from "ajv/dist/2020.js";
 import type { Packr } from "msgpackr";
-import { firstDefined } from "../schema/plain/first-defined.ts";
+import { firstDefined } from "../base/first-defined.ts";
+import { tellingError } from "../base/schema-error.ts";
 import { jsonText } from "../schema/plain/json-text.ts";
-import { tellingError } from "../schema/plain/schema-error.ts";
 import type { Shape } from "../schema/shape.ts";
 import { LONG_VERSION, restored, type StoredTrace, stored } from "./stored-trace.ts";
 import schema from "./trace.schema.json" with { type: "json" };

@@ -7,8 +7,8 @@
 
 import type { Loop } from "../liveness/describe-run.ts";
 import type { NodeInput } from "../model/black-box.ts";
-import type { SourceLine, StepSummary } from "../model/plain.ts";
 import type { CacheTree, DrawnObject } from "../model/property.ts";
+import type { SourceLine, StepSummary } from "../model/step-summary.ts";
 import type { PrintedField } from "../schema/fields.ts";
 
 /** A path through the state space. Each state is plain data and comes with its printed forms. */

@@ -1,6 +1,6 @@
 /** Numbers the messages of a trace, and tracks when each is sent, received, lost or duplicated. */
 
-import { startsWithRest, without, withoutCommonEnds } from "../schema/plain/without.ts";
+import { startsWithRest, without, withoutCommonEnds } from "../base/without.ts";
 import type { Mailbox } from "./networks.ts";
 import type { Transfer } from "./trace.ts";
 

@@ -1,10 +1,10 @@
 /** A draft of a plain state that reports what a body reads. */
 
+import { entry } from "../base/entry.ts";
 import type { Instance } from "../model/instance.ts";
 import { draftOf } from "../model/plain.ts";
 import { join } from "../schema/drafts/errors.ts";
 import { type AnyType, Scalar } from "../schema/drafts/type.ts";
-import { entry } from "../schema/plain/entry.ts";
 import { isSameData } from "../schema/plain/same.ts";
 import { CellsPlace, elementPath, RowsPlace } from "../schema/types/array.ts";
 import { type ListDraft, ListPlace } from "../schema/types/list.ts";

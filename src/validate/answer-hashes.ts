@@ -1,7 +1,7 @@
 /** Keeps a hash of the mapping's answer for each event, to detect a different answer when the log is read again. */
 
+import { hashText } from "../base/hash-text.ts";
 import { grown } from "../explore/steps/words.ts";
-import { hashText } from "../schema/plain/hash-text.ts";
 
 export class AnswerHashes {
   #numbers = new Int32Array(1024);

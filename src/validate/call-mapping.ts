@@ -3,9 +3,9 @@
  * event, the easier it is to explain, so ignoring a malformed answer could accept a wrong log.
  */
 
+import { didYouMean } from "../base/suggestion.ts";
 import { thrownText } from "../model/thrown.ts";
 import { kindOf } from "../schema/drafts/errors.ts";
-import { didYouMean } from "../schema/plain/suggestion.ts";
 import type { LoggedEvent } from "./mapping.ts";
 import { type Known, type KnownSequence, type Mapping, MappingError, type Reading } from "./mapping.ts";
 

@@ -1,8 +1,8 @@
 /** Enumerates the steps of a model that match an event, and the steps that may be filled in between events. */
 
+import { didYouMean } from "../base/suggestion.ts";
 import type { Instance, Transition } from "../model/instance.ts";
 import { attempts, isSameState, type PlainStep, Stage, type StepLabel, stepsOf } from "../model/plain.ts";
-import { didYouMean } from "../schema/plain/suggestion.ts";
 import type { ModelEvent } from "./log.ts";
 import { isSequence, type Known, type KnownSequence, MappingError, type Reading } from "./mapping.ts";
 import { withRecent } from "./old-messages.ts";

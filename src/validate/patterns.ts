@@ -1,9 +1,9 @@
 /** Matches parameter values against a mapping's patterns. A pattern is a value, some of its fields, or a predicate. */
 
+import { partitionPoint } from "../base/long-list.ts";
 import type { Domain } from "../schema/domain.ts";
 import { join, OutOfRange } from "../schema/drafts/errors.ts";
 import type { Scalar } from "../schema/drafts/type.ts";
-import { partitionPoint } from "../schema/plain/long-list.ts";
 import { isSame } from "../schema/plain/same.ts";
 import { InternedType } from "../schema/types/interned.ts";
 import { RecordValueType, VariantType } from "../schema/types/record-values.ts";

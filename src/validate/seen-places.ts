@@ -1,6 +1,6 @@
 /** The visited set of the search for a run. Each entry is a cut of the log and a state. */
 
-import { hashText } from "../schema/plain/hash-text.ts";
+import { hashText } from "../base/hash-text.ts";
 import { isSame } from "../schema/plain/same.ts";
 import { sharedPart, type Trunk } from "../schema/plain/shared-list.ts";
 

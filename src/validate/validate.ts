@@ -1,11 +1,11 @@
 /** Trace validation: decides whether the log of a real system is a run of a model. */
 
+import { withArrays } from "../base/long-list.ts";
 import { finish, Interrupted, type Interruptible } from "../explore/paths/interruptible.ts";
 import { auditPath } from "../model/audit/audit.ts";
 import { type Instance, instantiatePlainly } from "../model/instance.ts";
 import { BoundsError, type Model } from "../model/model.ts";
 import { ActionError, type PlainStep } from "../model/plain.ts";
-import { withArrays } from "../schema/plain/long-list.ts";
 import { requireMapping } from "./call-mapping.ts";
 import { firstStates } from "./first-states.ts";
 import { KnownSteps, partsOf } from "./known-steps.ts";

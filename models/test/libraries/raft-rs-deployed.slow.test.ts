@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { folder, muchado } from "../../../src/cli/test/fixtures/command.ts";
 import { instantiate, simulate } from "../../../src/index.ts";
-import { Cargo } from "../../../src/nodes/hosts/process/cargo.ts";
 import { folderAt } from "../../../src/nodes/hosts/process/toolchain.ts";
+import { Cargo } from "../../../src/nodes/hosts/rust/cargo.ts";
 import { nodeModel } from "../../../src/nodes/nodes.ts";
 import raftRs, { crate, type Precaution, withFeatures } from "../../libraries/raft-rs-deployed.ts";
 import { findings } from "../../libraries/raft-rs-findings.ts";

@@ -1,5 +1,6 @@
 /** `muchado show`: prints a trace step by step, or exports it. */
 
+import { didYouMean } from "../../base/suggestion.ts";
 import { showText } from "../../report/runs/show-text.ts";
 import { painter } from "../../report/text/paint.ts";
 import { isPartOf, pathsOf, type Selection } from "../../report/traces/trace-selection.ts";
@@ -8,7 +9,6 @@ import { PageFile } from "../../runner/files/page-file.ts";
 import { checkWritable } from "../../runner/files/writable.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { jsonPieces } from "../../schema/plain/json-text.ts";
-import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { stored } from "../../trace/stored-trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import type { Typed } from "../options/command-line.ts";

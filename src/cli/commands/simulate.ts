@@ -16,7 +16,7 @@ export async function simulate(typed: Typed, loadCatalog: LoadCatalog): Promise<
   const options = simulateOptions(typed);
   const keep = typed.value("keep");
   if (keep !== undefined) {
-    const { keepRuns } = await import("../output/keep-runs.ts");
+    const { keepRuns } = await import("./keep-runs.ts");
     try {
       return await keepRuns(options, { keep, hasRuns: typed.value("runs") !== undefined }, loadCatalog);
     } catch (error) {

@@ -1,8 +1,8 @@
 /** Parses the command line into a command and its options, or throws a one-line error. */
 
 import yargs, { type Options } from "yargs";
+import { didYouMean } from "../../base/suggestion.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { type Command, type CommandInfo, commandForm, commands, commandWord, isCommand } from "./flags.ts";
 import { optionWords } from "./option-words.ts";
 

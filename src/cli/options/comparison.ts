@@ -1,10 +1,10 @@
 /** Reads what `muchado linearize` checks histories against: a specification or an isolation level. */
 
+import { didYouMean } from "../../base/suggestion.ts";
 import { includedLevels, isolationLevels, levelNamed } from "../../history/isolation/isolation-level.ts";
 import type { Comparison } from "../../runner/histories/history-judge.ts";
 import { findSpecification } from "../../runner/histories/specification-source.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { didYouMean } from "../../schema/plain/suggestion.ts";
 import type { Typed } from "./command-line.ts";
 
 const LINEARIZABLE = "linearizable";

@@ -1,10 +1,10 @@
 /** Reads and validates the options of `muchado simulate`. Those shared with `check` mean the same. */
 
 import { randomInt } from "node:crypto";
+import { didYouMean } from "../../base/suggestion.ts";
 import { DEFAULT_RUNS, DEFAULT_STEPS } from "../../runner/plan/defaults.ts";
 import type { SimulationSettings } from "../../runner/plan/settings.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
-import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { MAX_RUNS, MAX_SEED } from "../../simulate/shared.ts";
 import { STRATEGIES, type StrategyName } from "../../simulate/strategy.ts";
 import { type CheckOptions, checkOptions } from "./check-options.ts";

@@ -2,6 +2,7 @@
 
 import { appendFileSync, existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
+import { didYouMean } from "../../base/suggestion.ts";
 import { nearest } from "../../model/stack.ts";
 import { annotations } from "../../report/pipeline/annotations.ts";
 import { outcomeDocument } from "../../report/pipeline/ci-json.ts";
@@ -13,7 +14,6 @@ import { writeAtomically } from "../../runner/files/atomic-write.ts";
 import { checkFolder, checkWritable } from "../../runner/files/writable.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
-import { didYouMean } from "../../schema/plain/suggestion.ts";
 import type { Asked } from "../options/ci-options.ts";
 import { writePages } from "./report-pages.ts";
 import { print } from "./streams.ts";

@@ -2,7 +2,7 @@
 
 import { type Debugger, type Runtime, Session } from "node:inspector";
 import { runInThisContext } from "node:vm";
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { MappedScript } from "./source-position.ts";
 
 /** The remote objects of this group are released after each question. */

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { SourceMap } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 
 /** A position in a file. Lines and columns count from 0. */
 export interface FilePosition {

@@ -1,12 +1,12 @@
 /** Watches one call of a body for accesses to the parts that are dead in its state. */
 
+import { entry } from "../../base/entry.ts";
 import { muted, unswallowed } from "../../schema/drafts/alarm.ts";
 import { addBits, bitsOf, differ, isWithin, meets, type WordMasks } from "../../schema/drafts/bits.ts";
 import type { Scalar } from "../../schema/drafts/type.ts";
 import type { SetWatcher, Watcher } from "../../schema/drafts/watcher.ts";
 import { codeMap } from "../../schema/exchange.ts";
 import { valuesIn } from "../../schema/leaves.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import type { Activity } from "../steps/activity.ts";
 import { offHeap } from "../steps/words.ts";
 import type { AppliedRule } from "./applied-rules.ts";

@@ -1,11 +1,11 @@
 /** Turns a model's declarations of dead values into rules, by asking each about all values of the fields that it reads. */
 
+import { didYouMean } from "../../base/suggestion.ts";
 import { pack } from "../../model/instance.ts";
 import type { IsDead } from "../../model/model.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { muted } from "../../schema/drafts/alarm.ts";
 import { meets } from "../../schema/drafts/bits.ts";
-import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { View } from "../steps/view.ts";
 import { type Cell, codesOf, countValuations, setCode } from "./cells.ts";
 import { resetsGuard } from "./guess-rules.ts";

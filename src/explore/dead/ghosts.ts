@@ -3,8 +3,8 @@
  * each of them is put back as a *ghost*, and no action may do anything with it.
  */
 
+import { entry } from "../../base/entry.ts";
 import type { ParameterValues } from "../../model/choice.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { partAt } from "../../schema/received.ts";
 import type { SetPlace } from "../../schema/types/set.ts";
 import type { Sent } from "../../schema/types/set-drafts.ts";

@@ -3,8 +3,8 @@
  * part. The part is dead in each valuation from which no observed steps lead to a need for it, unless they overwrite it.
  */
 
+import { entry } from "../../base/entry.ts";
 import { addBits, bitsOf, differ, isWithin, type WordMasks } from "../../schema/drafts/bits.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { type Cell, codesOf, countValuations, setCode, valuationIn } from "./cells.ts";
 import { concerns, type Needs, needsOf } from "./needs.ts";
 import { type ResetPart, type Rule, revived } from "./rules.ts";

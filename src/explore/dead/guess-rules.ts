@@ -1,7 +1,7 @@
 /** Guesses which parts of a model's states are dead, and when. */
 
+import { entry } from "../../base/entry.ts";
 import { meets } from "../../schema/drafts/bits.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { sortOf } from "../../schema/renaming.ts";
 import { type Cell, codeIn, valuationIn } from "./cells.ts";
 import { BETTER, type Guessed, guessRule, subsets } from "./guess-guards.ts";

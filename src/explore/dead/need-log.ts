@@ -1,6 +1,6 @@
 /** Records in which sampled states a step needs each part, and what else that step has read. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { hasField } from "../../schema/types/record-values.ts";
 import type { FieldValues, ResetPart } from "./rules.ts";
 import type { StateMap } from "./state-map.ts";

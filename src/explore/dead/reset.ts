@@ -1,8 +1,8 @@
 /** Generates the code that finds the dead parts of a state, and resets them. */
 
+import { entry } from "../../base/entry.ts";
 import { Unit } from "../../schema/drafts/unit.ts";
 import { codeMap, mapSource } from "../../schema/exchange.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 import type { Elements } from "../../schema/types/set-drafts.ts";
 import type { AppliedRule } from "./applied-rules.ts";

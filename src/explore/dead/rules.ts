@@ -3,8 +3,8 @@
  * dead while a few other fields, its *guards*, have certain values. Rules are guesses: `proof.ts` checks them.
  */
 
-import { withAncestors } from "../../schema/plain/ancestors.ts";
-import { entry } from "../../schema/plain/entry.ts";
+import { withAncestors } from "../../base/ancestors.ts";
+import { entry } from "../../base/entry.ts";
 
 /** What a rule resets, in the leaf with this number. */
 export type ResetPart =

@@ -1,12 +1,12 @@
 /** A map of an instance's states for dead-value reduction: its leaves and cells, their bits, and who draws from them. */
 
+import { entry } from "../../base/entry.ts";
 import { type Instance, SPENT } from "../../model/instance.ts";
 import { bitsOf, maskOf, type WordMasks } from "../../schema/drafts/bits.ts";
 import type { BitPosition } from "../../schema/drafts/layout.ts";
 import { Scalar } from "../../schema/drafts/type.ts";
 import type { Leaf } from "../../schema/leaves.ts";
 import { internedIn, typesIn } from "../../schema/parts.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { hasField, RecordValueType } from "../../schema/types/record-values.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 import { OptionType } from "../../schema/types/values.ts";

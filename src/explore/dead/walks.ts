@@ -1,10 +1,10 @@
 /** Gathers the evidence for dead values on random walks through the model as written. The walks are the same each time. */
 
+import { entry } from "../../base/entry.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import type { Property } from "../../model/property.ts";
 import { muted } from "../../schema/drafts/alarm.ts";
 import { Unforeseen } from "../../schema/drafts/replaced.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { Interner } from "../steps/interner.ts";
 import { firstStates, randomBelow } from "../steps/sample.ts";
 import { View } from "../steps/view.ts";

@@ -9,8 +9,8 @@
  * small search stays small, and no buffer has to pass between threads while the search runs.
  */
 
+import { reservableBytes } from "../../base/address-space.ts";
 import type { Instance } from "../../model/instance.ts";
-import { reservableBytes } from "../../schema/plain/address-space.ts";
 import type { InternedType } from "../../schema/types/interned.ts";
 import { activityWords } from "../steps/activity.ts";
 import { LINE, shared } from "../steps/words.ts";

@@ -3,6 +3,7 @@
  * witnesses.
  */
 
+import { entry } from "../../base/entry.ts";
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import {
   type Always,
@@ -16,7 +17,6 @@ import {
   type Step,
   viewComparison,
 } from "../../model/property.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import type { Activity } from "../steps/activity.ts";
 import { PairMemo, StateMemo } from "../steps/memo.ts";
 import { type Ask, type PropertyCall, PropertyCalls } from "../steps/property-calls.ts";

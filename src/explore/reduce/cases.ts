@@ -6,9 +6,9 @@
  * "tested", or to a node with more fields. Fields count in all rows, since a permutation moves bits from row to row.
  */
 
+import { entry } from "../../base/entry.ts";
 import type { Instance } from "../../model/instance.ts";
 import { bitsOf, meets, type WordMasks } from "../../schema/drafts/bits.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { type Images, mixed } from "./images.ts";
 import { leavesIn } from "./symmetry.ts";
 

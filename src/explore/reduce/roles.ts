@@ -3,10 +3,10 @@
  * does as an acceptor does not depend on its ballots: the ids can be exchanged in the fields of that role alone.
  */
 
+import { entry } from "../../base/entry.ts";
 import type { Instance } from "../../model/instance.ts";
 import { bitsOf, differ, maskOf } from "../../schema/drafts/bits.ts";
 import { indexSite, type MovedIds, sitesOf } from "../../schema/moved-ids.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { sortsOf } from "../../schema/renaming.ts";
 import { EnabledSteps, type Successor } from "../steps/enabled-steps.ts";
 import { firstStates, sample, stepsOf } from "../steps/sample.ts";

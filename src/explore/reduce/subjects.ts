@@ -1,10 +1,10 @@
 /** The things whose symmetry is tested: single actions and properties. Each is run on the images of a state or a step. */
 
+import { entry } from "../../base/entry.ts";
 import { type Instance, locate } from "../../model/instance.ts";
 import { isFine, isWitness, type Property, type Refines, viewIn } from "../../model/property.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { checkFirstView, checkViewStep } from "../../model/violation.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { DictionaryFull } from "../../schema/types/interned.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { StateMemo } from "../steps/memo.ts";

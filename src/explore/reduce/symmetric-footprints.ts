@@ -3,12 +3,12 @@
  * only the first ones in a representative, though its result depends on all of them alike.
  */
 
+import { entry } from "../../base/entry.ts";
 import type { Instance } from "../../model/instance.ts";
 import { maskOf } from "../../schema/drafts/bits.ts";
 import type { Leaf } from "../../schema/leaves.ts";
 import { type Image, type MovedIds, renamedCode } from "../../schema/moved-ids.ts";
 import { internedIn } from "../../schema/parts.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { exchanging, mentions, rename } from "../../schema/renaming.ts";
 import { SetPlace } from "../../schema/types/set.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";

@@ -1,8 +1,8 @@
 /** Compares whole states with their images under exchanges of ids. Each test returns the reason for a failure, or `undefined`. */
 
+import { firstDefined } from "../../base/first-defined.ts";
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { muted } from "../../schema/drafts/alarm.ts";
-import { firstDefined } from "../../schema/plain/first-defined.ts";
 import { EnabledSteps } from "../steps/enabled-steps.ts";
 import { Images } from "./images.ts";
 import type { Tour } from "./permutations.ts";

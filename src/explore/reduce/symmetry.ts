@@ -7,12 +7,12 @@
  * exchanges that it makes necessary.
  */
 
+import { entry } from "../../base/entry.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { BitPosition } from "../../schema/drafts/layout.ts";
 import { keysOf } from "../../schema/id-keys.ts";
 import { type Leaf, leavesOf } from "../../schema/leaves.ts";
 import { MovedIds } from "../../schema/moved-ids.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { type Sort, sortsOf } from "../../schema/renaming.ts";
 import { InternedType } from "../../schema/types/interned.ts";
 import { copy } from "../steps/words.ts";

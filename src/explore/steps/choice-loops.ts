@@ -1,10 +1,10 @@
 /** Generates the loops over the choices of an action's parameters. */
 
+import { entry } from "../../base/entry.ts";
 import { type Instance, locate, type Transition } from "../../model/instance.ts";
 import { isUntyped, type StepLabel } from "../../model/plain.ts";
 import type { Address } from "../../schema/drafts/layout.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";
-import { entry } from "../../schema/plain/entry.ts";
 
 /**
  * Generates nested loops over a transition's parameters, in the order of its choices. `body` gets the name of the

@@ -1,6 +1,6 @@
 /** Builds a history from records that each hold a whole operation with its timestamps. */
 
-import { nearestTo } from "../../schema/plain/suggestion.ts";
+import { nearestTo } from "../../base/suggestion.ts";
 import { type Call, type HistoryInText, HistoryRecorder } from "../operations/history-recorder.ts";
 import { nameOfKey, type RecordedMethod, type Recording } from "../operations/recording.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";

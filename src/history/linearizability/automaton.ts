@@ -1,6 +1,6 @@
 /** Numbers the states of a sequential object and caches its transitions for the search. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { type Operation, resultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { distinctText, isSame, type Value } from "../operations/value.ts";

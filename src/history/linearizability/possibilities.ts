@@ -1,7 +1,7 @@
 /** An online linearizability checker that advances one event at a time. */
 
-import { entry } from "../../schema/plain/entry.ts";
-import { hashText } from "../../schema/plain/hash-text.ts";
+import { entry } from "../../base/entry.ts";
+import { hashText } from "../../base/hash-text.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, isSame, type Value } from "../operations/value.ts";
 

@@ -1,6 +1,6 @@
 /** Nests the stays of the items of a stack, in n log n time. */
 
-import { partitionPoint } from "../../schema/plain/long-list.ts";
+import { partitionPoint } from "../../base/long-list.ts";
 import { Minima } from "./minima.ts";
 import { heldCounts, type Stay, type Window } from "./stays.ts";
 

@@ -1,6 +1,6 @@
 /** Decides the history of a queue with distinct items in n log n time. */
 
-import { partitionPoint } from "../../schema/plain/long-list.ts";
+import { partitionPoint } from "../../base/long-list.ts";
 import {
   type Decision,
   type Effect,

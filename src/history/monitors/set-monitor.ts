@@ -1,6 +1,6 @@
 /** Decides the history of a set as one of transactions: each value is a register that says whether it is a member. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { demandsOf } from "../isolation/isolation-level.ts";
 import { orderTransactions } from "../isolation/order-transactions.ts";
 import { identityOf, type Transaction } from "../isolation/transaction.ts";

@@ -1,6 +1,6 @@
 /** The history of a queue or a stack as the stays of its items: when each may have entered, and when it may have left. */
 
-import { partitionPoint } from "../../schema/plain/long-list.ts";
+import { partitionPoint } from "../../base/long-list.ts";
 import type { Operation } from "../operations/history.ts";
 import { canonicalText, type Value } from "../operations/value.ts";
 

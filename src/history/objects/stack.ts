@@ -1,6 +1,6 @@
 /** The sequential specification of a stack. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { withTraits } from "../operations/traits.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";

@@ -4,8 +4,8 @@
  */
 
 import type { AnyNode } from "acorn";
+import { entry } from "../../base/entry.ts";
 import type { Instance } from "../../model/instance.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { childrenOf, nodesIn } from "../../schema/plain/function-source.ts";
 import { functionsIn, lastName, type ModelFunction, opened } from "./model-functions.ts";
 

@@ -1,8 +1,8 @@
 /** Reads the arithmetic in a model's guards and helpers, such as `votes * 2 > nodes` and `(ballot - 1) % nodes`. */
 
 import type { AnyNode } from "acorn";
+import { entry } from "../../base/entry.ts";
 import type { Instance } from "../../model/instance.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { childrenOf } from "../../schema/plain/function-source.ts";
 import type { Formula } from "./expression.ts";
 import { boundCode, formulaOf, type Probes } from "./formulas.ts";

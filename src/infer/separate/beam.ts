@@ -1,12 +1,12 @@
 /** Samples states by a beam and by random runs. */
 
+import { entry } from "../../base/entry.ts";
+import type { Random } from "../../base/random.ts";
 import { EnabledSteps } from "../../explore/steps/enabled-steps.ts";
-import type { Random } from "../../explore/steps/random.ts";
 import { firstStates } from "../../explore/steps/sample.ts";
 import { variantOf } from "../../model/audit/row-watch.ts";
 import { type Instance, instantiate, pack } from "../../model/instance.ts";
 import { spend } from "../../prove/logic/work.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { loaderOf, mixed } from "./loader.ts";
 import type { Sample, Size } from "./sizes.ts";
 

@@ -3,8 +3,8 @@
  * costs 1, and a clause may have one quantified literal, which costs 1 to 6.
  */
 
+import { entry } from "../../base/entry.ts";
 import { spend, stepsTaken } from "../../prove/logic/work.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { type Expression, mentions, negated } from "../language/expression.ts";
 import { mayHaveReports } from "../language/quantified.ts";
 import type { Signature } from "../language/signature.ts";

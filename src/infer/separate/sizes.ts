@@ -1,12 +1,12 @@
 /** The small sizes at which states are sampled and induction is tried. */
 
 import { branch, exists } from "../../ado/ado-r.ts";
+import { entry } from "../../base/entry.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { type Instance, instantiateUnpacked, systemOf } from "../../model/instance.ts";
 import { draftOf } from "../../model/plain.ts";
 import type { AdoView } from "../../refine/ado-view.ts";
 import { show } from "../../schema/drafts/errors.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { distinct, isSameData } from "../../schema/plain/same.ts";
 import { valuesOf } from "../language/expression.ts";
 import { formsIn } from "../language/forms.ts";

@@ -1,8 +1,8 @@
 /** The atoms of a template as a table. A *row* is one state with a value for each variable, and has a bit for each atom. */
 
+import { entry } from "../../base/entry.ts";
 import { spend } from "../../prove/logic/work.ts";
 import { bitCount } from "../../schema/drafts/layout.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { distinct } from "../../schema/plain/same.ts";
 import { type Atom, atomsOf } from "../language/atoms.ts";
 import { type Group, groupsOf, MAX_CONJUNCTS, type Member } from "../language/quantified.ts";

@@ -1,7 +1,7 @@
 /** Boolean circuits of `and` and `not`. A *wire* is twice the number of a gate or an input, and one more for its negation. */
 
+import { entry } from "../../base/entry.ts";
 import { tick } from "../../prove/logic/work.ts";
-import { entry } from "../../schema/plain/entry.ts";
 
 export type Wire = number;
 

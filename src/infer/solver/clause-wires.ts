@@ -1,7 +1,7 @@
 /** Evaluates expressions in a state that depends on wires. The prover's interpreter could, but takes a hundred times as long. */
 
+import { entry } from "../../base/entry.ts";
 import type { Assignments } from "../../model/assignments.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { taggedBody } from "../language/code.ts";
 import {
   type Comparison,

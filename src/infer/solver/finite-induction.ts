@@ -1,6 +1,7 @@
 /** Induction at one small size, as questions about a circuit. The prover translates the model's steps and properties. */
 
 import { branch, exists, type Position } from "../../ado/ado-r.ts";
+import { entry } from "../../base/entry.ts";
 import { type Instance, systemOf } from "../../model/instance.ts";
 import { field } from "../../prove/code/members.ts";
 import { and, not as negation } from "../../prove/logic/formulas.ts";
@@ -13,7 +14,6 @@ import { call } from "../../prove/values/callable.ts";
 import { execute, isDefined } from "../../prove/values/execution.ts";
 import type { Value } from "../../prove/values/value.ts";
 import type { AdoView } from "../../refine/ado-view.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import type { Proof } from "../../verdict/proof.ts";
 import type { Expression } from "../language/expression.ts";
 import type { Refinement, Replay } from "../language/refinement.ts";

@@ -1,5 +1,6 @@
 /** Turns the prover's terms and values at a small size into wires. */
 
+import { entry } from "../../base/entry.ts";
 import type { Literal } from "../../prove/logic/data.ts";
 import { opened } from "../../prove/logic/quantifiers.ts";
 import { type FunctionSymbol, literal, type Term } from "../../prove/logic/term.ts";
@@ -7,7 +8,6 @@ import { refuse } from "../../prove/values/execution.ts";
 import { isListed } from "../../prove/values/list.ts";
 import { Fields } from "../../prove/values/record.ts";
 import { casesOf, type Single, Thing, type Value } from "../../prove/values/value.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import type { Primitive } from "../language/expression.ts";
 import { productOf } from "../language/terms.ts";
 import { always, type Cases, type Circuit, not, OFF, ON, truthCases, type Wire } from "./circuit.ts";

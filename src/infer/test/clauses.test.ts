@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { Random } from "../../explore/steps/random.ts";
+import { Random } from "../../base/random.ts";
 import { instantiate, propertiesNamed } from "../../model/instance.ts";
 import { draftOf } from "../../model/plain.ts";
 import type { Always } from "../../model/property.ts";

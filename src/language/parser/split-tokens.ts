@@ -1,6 +1,6 @@
 /** Splits the token stream into declarations and members, so that each is parsed on its own. */
 
-import { nearestTo } from "../../schema/plain/suggestion.ts";
+import { nearestTo } from "../../base/suggestion.ts";
 import { as, declarationWords, type Token } from "../syntax/tokens.ts";
 
 /** The tokens of one declaration. */

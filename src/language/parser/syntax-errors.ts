@@ -1,6 +1,6 @@
 /** Composes the messages and hints for unexpected tokens. */
 
-import { didYouMean } from "../../schema/plain/suggestion.ts";
+import { didYouMean } from "../../base/suggestion.ts";
 import { shortened } from "../syntax/lexer.ts";
 import { declarationWords, type Token, words } from "../syntax/tokens.ts";
 

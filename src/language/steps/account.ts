@@ -1,8 +1,8 @@
 /** The events that a theorem's steps count, and the remarks and vacuity warnings that a complete run derives from the counts. */
 
+import { count } from "../../base/count.ts";
 import { remarkOn } from "../../explain/remarks.ts";
 import type { Account } from "../../model/model.ts";
-import { count } from "../../schema/plain/count.ts";
 import { type Code, type Instruction, successorsOf } from "../compile/code.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { fail, isAborted, isFail, nothingValue, type Value } from "../compile/values.ts";

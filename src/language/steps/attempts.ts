@@ -3,7 +3,7 @@
 import type { Method } from "../../ado/ado-r.ts";
 import { ANY_TIMES, type Condensed, countOf, ownerOf } from "../../ado/condensed.ts";
 import type { CondenseResult, SharedObjects } from "../../ado/shared-objects.ts";
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import type { CompiledCall, CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { CompiledObject } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";

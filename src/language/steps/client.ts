@@ -1,7 +1,7 @@
 /** The state machine of a client that runs a theorem's workload. */
 
 import type { RemainingUse } from "../../ado/condensed.ts";
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { type Code, partsOfTerm, type Term } from "../compile/code.ts";
 import type { CompiledCall, CompiledTheorem } from "../compile/compile-theorem.ts";
 import { followedBy, type Use, union, usesOf } from "../compile/ownership.ts";

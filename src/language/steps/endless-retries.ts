@@ -4,7 +4,7 @@
  * a search endless, but no verdict wrong.
  */
 
-import { Random } from "../../explore/steps/random.ts";
+import { Random } from "../../base/random.ts";
 import { isSameData } from "../../schema/plain/same.ts";
 import { type Code, successorsOf } from "../compile/code.ts";
 import type { ClientState, Intent } from "./client.ts";

@@ -1,6 +1,6 @@
 /** A memo table keyed by two object identities and a string. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 
 /** Caches values under two objects, compared by identity, and a string. */
 export class Memo<V> {

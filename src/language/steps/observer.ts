@@ -1,5 +1,6 @@
 /** Tracks whether the clients' calls remain linearizable with respect to a specification. */
 
+import { entry } from "../../base/entry.ts";
 import {
   abandoned,
   invoked,
@@ -13,7 +14,6 @@ import {
 } from "../../history/linearizability/possibilities.ts";
 import type { SequentialObject } from "../../history/operations/sequential-object.ts";
 import type { Value as HistoryValue } from "../../history/operations/value.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import type { CompiledAdo } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
 import { callOf, specificationOf } from "../compile/specification.ts";

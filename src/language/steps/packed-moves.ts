@@ -4,11 +4,11 @@
  */
 
 import type { Condensed, RemainingUse } from "../../ado/condensed.ts";
+import { entry } from "../../base/entry.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { PackedSteps } from "../../model/packed-steps.ts";
 import type { Address, BitPosition } from "../../schema/drafts/layout.ts";
 import type { AnyType, Scalar } from "../../schema/drafts/type.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import type { RecordPlace } from "../../schema/types/record.ts";
 import { part } from "../../schema/types/record.ts";
 import type { CallEvent, Kind } from "./attempts.ts";

@@ -2,7 +2,7 @@
 
 import type { Method } from "../../ado/ado-r.ts";
 import { ANY_TIMES, type Condensed, untouched } from "../../ado/condensed.ts";
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { type CompiledTheorem, withoutOpenTimes } from "../compile/compile-theorem.ts";
 import { type ClientState, clientsOf, type Intent } from "./client.ts";
 import { Memo } from "./memo.ts";

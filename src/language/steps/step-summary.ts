@@ -1,7 +1,7 @@
 /** Words a step of a program in one line, and finds its place in the source. */
 
 import { basename, isAbsolute } from "node:path";
-import type { SourceLine, StepSummary, Summarize } from "../../model/plain.ts";
+import type { SourceLine, StepSummary, Summarize } from "../../model/step-summary.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { printValue, type Value } from "../compile/values.ts";
 import { errorAt } from "../syntax/errors.ts";

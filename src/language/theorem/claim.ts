@@ -1,9 +1,9 @@
 /** Translates a theorem's claim into properties for the model checker. */
 
+import { entry } from "../../base/entry.ts";
 import type { Vocabulary } from "../../model/model.ts";
 import type { Answer, Property } from "../../model/property.ts";
 import { explainers } from "../../model/violation.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { type CompiledTheorem, evaluatePredicate, type Predicate } from "../compile/compile-theorem.ts";
 import type { PredicateView } from "../compile/evaluate.ts";
 import type { Value } from "../compile/values.ts";

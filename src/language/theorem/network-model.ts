@@ -12,7 +12,8 @@ import {
   system,
   type Vocabulary,
 } from "../../model/model.ts";
-import { draftOf, summarizers } from "../../model/plain.ts";
+import { draftOf } from "../../model/plain.ts";
+import { summarizers } from "../../model/step-summary.ts";
 import { byNode, byObject, interned, range, record } from "../../schema/schema.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { printState } from "../compile/print-state.ts";

@@ -1,6 +1,6 @@
 /** Type-checks the statements of methods and procedures. */
 
-import { didYouMean } from "../../schema/plain/suggestion.ts";
+import { didYouMean } from "../../base/suggestion.ts";
 import type { Expression, Name, Procedure, Statement } from "../syntax/ast.ts";
 import { assignedNames, expressionsIn, statementsIn } from "../syntax/visit.ts";
 import type { Checking } from "./checking.ts";

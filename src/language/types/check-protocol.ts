@@ -1,7 +1,7 @@
 /** Validates the protocols that theorems name and the bounds given for them. */
 
+import { didYouMean } from "../../base/suggestion.ts";
 import type { Over } from "../../model/implementation.ts";
-import { didYouMean } from "../../schema/plain/suggestion.ts";
 import type { Setting, Theorem } from "../syntax/ast.ts";
 import { errorAt, type LanguageError } from "../syntax/errors.ts";
 import type { TypedProgram } from "./typed.ts";

@@ -1,6 +1,6 @@
 /** Type-checks the claim, settings and workloads of a theorem. */
 
-import { didYouMean } from "../../schema/plain/suggestion.ts";
+import { didYouMean } from "../../base/suggestion.ts";
 import {
   type CheckItem,
   type Expression,

@@ -1,6 +1,6 @@
 /** The type checker's shared state: inferred types, deferred constraints and errors. */
 
-import { didYouMean } from "../../schema/plain/suggestion.ts";
+import { didYouMean } from "../../base/suggestion.ts";
 import type { Expression, Program, Span, Theorem, TypeExpression } from "../syntax/ast.ts";
 import { errorAt, type LanguageError } from "../syntax/errors.ts";
 import type { Names } from "../syntax/names.ts";

@@ -1,6 +1,6 @@
 /** Infers the types of calls to built-in functions, procedures and methods. */
 
-import { didYouMean } from "../../schema/plain/suggestion.ts";
+import { didYouMean } from "../../base/suggestion.ts";
 import type { Expression, OperationCall, Span } from "../syntax/ast.ts";
 import { builtInOperations, builtIns } from "../syntax/names.ts";
 import { type Checking, counted } from "./checking.ts";

@@ -1,6 +1,6 @@
 /** Infers the types of record literals, field accesses and indexing. */
 
-import { didYouMean } from "../../schema/plain/suggestion.ts";
+import { didYouMean } from "../../base/suggestion.ts";
 import type { Expression, Name } from "../syntax/ast.ts";
 import { builtInStatuses } from "../syntax/names.ts";
 import { type Checking, counted } from "./checking.ts";

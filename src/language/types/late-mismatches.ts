@@ -4,7 +4,7 @@
  * run-time error. The exceptions are types that the run cannot tell apart.
  */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { basicTypes } from "./checking.ts";
 import type { LateMismatch, TypedProgram } from "./typed.ts";
 import type { Type } from "./types.ts";

@@ -1,8 +1,8 @@
 /** Detects a body that assigns the next state to its own parameter, as in `s = { ...s, count: 1 }`. That changes nothing. */
 
 import type { AnyNode } from "acorn";
+import { entry } from "../../base/entry.ts";
 import { Misread } from "../../schema/drafts/errors.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { type AnyFunction, parameterOf, sourceOf, type Use } from "../../schema/plain/function-source.ts";
 
 const LOST =

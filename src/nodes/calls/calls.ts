@@ -6,8 +6,8 @@
  * another's call, and each can reach any local state by replaying the calls that first led to it.
  */
 
+import { entry } from "../../base/entry.ts";
 import { unwatched } from "../../model/audit/built-ins/patch.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { DictionaryFull, type InternedType } from "../../schema/types/interned.ts";
 import { type Effect, type Host, HostError, type Json, type Stored, type TimerUses } from "../hosts/host.ts";
 import { checkedRun } from "./checked-run.ts";

@@ -1,6 +1,6 @@
 /** Outcomes that the instances of one thread share, so that a search at other bounds need not repeat the calls of earlier ones. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import type { Host, Json } from "../hosts/host.ts";
 import type { Shown } from "./outcome.ts";
 import { asInput, type Delivery, type Local } from "./values.ts";

@@ -3,8 +3,8 @@
  * there. A request does: entries that differ would count as equal.
  */
 
+import { entry } from "../../base/entry.ts";
 import { lengthOf } from "../../refine/observation.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { isSame, isSameData } from "../../schema/plain/same.ts";
 import { HostError, type Input, type Json } from "../hosts/host.ts";
 import type { Result, Unread } from "./checked-run.ts";

@@ -1,11 +1,11 @@
 /** The values that a system of black-box nodes numbers as they appear, and how traces print them. */
 
 import { showOwner } from "../../ado/ado-r.ts";
+import { entry } from "../../base/entry.ts";
 import { membersOf, showMembers } from "../../refine/members.ts";
 import type { Observation } from "../../refine/observation.ts";
 import { showEntries } from "../../refine/observed.ts";
 import type { Scalar } from "../../schema/drafts/type.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { InternedType } from "../../schema/types/interned.ts";
 import type { Input, Json, Stored } from "../hosts/host.ts";
 import type { OpenInput } from "./open-inputs.ts";

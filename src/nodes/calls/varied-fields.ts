@@ -1,6 +1,6 @@
 /** Names the fields that make a search long. Statistics, times and random ids have many values, and seldom matter. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import type { Calls } from "./calls.ts";
 import { fieldsAfter } from "./description.ts";
 

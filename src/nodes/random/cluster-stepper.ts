@@ -1,6 +1,6 @@
 /** Takes single steps of a cluster on packed states, for random runs. */
 
-import { Random } from "../../explore/steps/random.ts";
+import { Random } from "../../base/random.ts";
 import type { Stepper } from "../../model/black-box.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { NamedStep } from "../../model/plain.ts";

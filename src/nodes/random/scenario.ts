@@ -4,7 +4,7 @@
  * get through three elections with work between them.
  */
 
-import type { Random } from "../../explore/steps/random.ts";
+import type { Random } from "../../base/random.ts";
 import type { StepLabel } from "../../model/plain.ts";
 import { committedCount } from "../../refine/observation.ts";
 import type { RememberedCall } from "../calls/calls.ts";

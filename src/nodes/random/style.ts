@@ -3,7 +3,7 @@
  * differ find more than runs that all have some of each.
  */
 
-import type { Random } from "../../explore/steps/random.ts";
+import type { Random } from "../../base/random.ts";
 
 /** Whom a node reaches. A `handover` is a minority with the former leader, or those two. Other groups leave that leader out. */
 export type Reach = "all" | "majority" | "minority" | "handover";

@@ -1,6 +1,6 @@
 /** Draws the turns of a scenario. It takes the first timer for the one that starts an election; if that is wrong, only the odds suffer. */
 
-import type { Random } from "../../explore/steps/random.ts";
+import type { Random } from "../../base/random.ts";
 import { majorityOf } from "../../refine/members.ts";
 import { type Cluster, RESTART } from "../steps/cluster.ts";
 import { REACHES, type Reach, type Reign, type Style } from "./style.ts";

@@ -1,8 +1,8 @@
 /** One attempt to recover: leaders keep alive and get a request, and the others time out in a given order. */
 
+import { entry } from "../../base/entry.ts";
 import { membersOf, votersOf } from "../../refine/members.ts";
 import { committedCount, lengthOf } from "../../refine/observation.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { type Delivery, type Local, observationOf } from "../calls/values.ts";
 import { CalmCluster, type CalmInput, type Start } from "./calm-cluster.ts";

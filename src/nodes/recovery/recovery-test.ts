@@ -3,8 +3,8 @@
  * reaches all members that are up. The answer depends only on the nodes that are up, so most states find it remembered.
  */
 
+import { entry } from "../../base/entry.ts";
 import type { Answer } from "../../model/property.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import type { Calls } from "../calls/calls.ts";
 import type { Delivery } from "../calls/values.ts";
 import { HostError } from "../hosts/host.ts";

@@ -4,7 +4,7 @@
  */
 
 import { showOwner } from "../../ado/ado-r.ts";
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import type { Calls } from "../calls/calls.ts";
 import { explain, shownAfter } from "../calls/mismatch.ts";
 import { areAlike, type Shown } from "../calls/outcome.ts";

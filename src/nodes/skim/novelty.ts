@@ -4,8 +4,8 @@
  * (after Lipovetzky and Geffner, "Width and serialization of classical planning problems", 2012).
  */
 
+import { hashText } from "../../base/hash-text.ts";
 import { mixed } from "../../explore/reduce/images.ts";
-import { hashText } from "../../schema/plain/hash-text.ts";
 import { observationOf } from "../calls/values.ts";
 import { type Cluster, REQUESTS } from "../steps/cluster.ts";
 import { MemoTable } from "../steps/memo-table.ts";

@@ -1,9 +1,9 @@
 /** The steps of a cluster as actions and faults with named choices, for traces, replays and random runs. */
 
 import { showOwner } from "../../ado/ado-r.ts";
+import { entry } from "../../base/entry.ts";
 import type { Action, Parameters } from "../../model/model.ts";
 import type { StepLabel } from "../../model/plain.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { Chosen } from "../../schema/received.ts";
 import { printJson } from "../calls/print-json.ts";

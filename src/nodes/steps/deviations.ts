@@ -4,9 +4,9 @@
  * cluster.
  */
 
+import { entry } from "../../base/entry.ts";
 import { remarkOn } from "../../explain/remarks.ts";
 import { BoundsError } from "../../model/model.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { numberIn } from "../calls/calls.ts";
 import type { OpenInput } from "../calls/open-inputs.ts";
 import {

@@ -1,6 +1,6 @@
 /** Turns calls into moves: what a step does to its node, the network, the clients and the observer, with or without a crash. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { type Calls, isIgnored, type RememberedCall } from "../calls/calls.ts";
 import { storedAfter } from "../calls/outcome.ts";
 import { MemoTable } from "./memo-table.ts";

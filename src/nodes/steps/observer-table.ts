@@ -1,9 +1,9 @@
 /** The observer on numbers, memoized. */
 
+import { entry } from "../../base/entry.ts";
 import { type Observed, objecting } from "../../refine/observed.ts";
 import { holdsLog, isHeldByQuorum, withQuorumChecked } from "../../refine/observed-commits.ts";
 import { mayBeExcused, observe, type Sight } from "../../refine/observer.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import type { InternedType } from "../../schema/types/interned.ts";
 import { numberIn } from "../calls/calls.ts";
 import { type LocalType, observationOf } from "../calls/values.ts";

@@ -1,7 +1,8 @@
 /** Words a step of black-box nodes in one line: the node, its input, and what it does. */
 
 import { showOwner } from "../../ado/ado-r.ts";
-import type { StepLabel, StepSummary } from "../../model/plain.ts";
+import type { StepLabel } from "../../model/plain.ts";
+import type { StepSummary } from "../../model/step-summary.ts";
 import { membersOf, showMembers } from "../../refine/members.ts";
 import { type Entry, lengthOf } from "../../refine/observation.ts";
 import { methodOf } from "../../refine/observed.ts";

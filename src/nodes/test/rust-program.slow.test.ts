@@ -15,7 +15,7 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import { TEST_FOLDER } from "../../test/fixtures/folder.ts";
 import { sliceOf } from "../../test/fixtures/length.ts";
 import type { Input } from "../hosts/host.ts";
-import { rustProgram } from "../hosts/rust-program.ts";
+import { rustProgram } from "../hosts/rust/rust-program.ts";
 import { lacksCargo } from "./fixtures/cargo.ts";
 import { testHost } from "./fixtures/host-suite.ts";
 

@@ -7,9 +7,9 @@
  */
 
 import { showOwner } from "../../ado/ado-r.ts";
+import { entry } from "../../base/entry.ts";
+import { without } from "../../base/without.ts";
 import { randomBelow } from "../../explore/steps/sample.ts";
-import { entry } from "../../schema/plain/entry.ts";
-import { without } from "../../schema/plain/without.ts";
 import { type Calls, numberIn, type RememberedCall } from "../calls/calls.ts";
 import { firstIn, isOpenInput } from "../calls/open-inputs.ts";
 import { type Local, printDelivery } from "../calls/values.ts";

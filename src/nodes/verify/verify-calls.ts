@@ -1,7 +1,7 @@
 /** Tests, after a complete search, that a node's dump and its input determine what it does. */
 
+import { entry } from "../../base/entry.ts";
 import { randomBelow } from "../../explore/steps/sample.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import type { Calls, RememberedCall } from "../calls/calls.ts";
 import type { Json } from "../hosts/host.ts";
 

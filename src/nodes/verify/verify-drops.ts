@@ -1,7 +1,7 @@
 /** Checks, after a complete search, that dropped messages stay ignored. */
 
-import { withAncestors } from "../../schema/plain/ancestors.ts";
-import { entry } from "../../schema/plain/entry.ts";
+import { withAncestors } from "../../base/ancestors.ts";
+import { entry } from "../../base/entry.ts";
 import { type Calls, isIgnored } from "../calls/calls.ts";
 
 /** The local states that a node can reach from one in a step, crashes included. */

@@ -1,7 +1,7 @@
 /** What a step changed, field by field. */
 
+import { without } from "../../base/without.ts";
 import type { PrintedField } from "../../schema/fields.ts";
-import { without } from "../../schema/plain/without.ts";
 import type { DisplayedPath } from "./story.ts";
 
 export type Difference =

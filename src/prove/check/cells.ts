@@ -1,6 +1,6 @@
 /** A plain state as the values of the symbols of a symbolic one. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import { type Datum, keyOf } from "../logic/data.ts";
 import { equals, not } from "../logic/formulas.ts";

@@ -1,6 +1,6 @@
 /** Makes sure that the obligations of a step do not reason in a circle. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import type { Hypothesis, Obligation } from "../system/obligations.ts";
 
 /**

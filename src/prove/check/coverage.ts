@@ -1,6 +1,6 @@
 /** Which branches of the model's code the compared states have taken. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import { blankDatum, Sequence } from "../logic/data.ts";
 import type { Loop } from "../logic/loop.ts";

@@ -1,6 +1,6 @@
 /** Tests what the solver is told about symbols against their meanings. One false fact would let it prove anything. */
 
-import type { Random } from "../../explore/steps/random.ts";
+import type { Random } from "../../base/random.ts";
 import { narrowest } from "../evaluate/candidates.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import { binding, type Node, nodeOf } from "../evaluate/node.ts";

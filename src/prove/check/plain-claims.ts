@@ -1,12 +1,12 @@
 /** The claims of a proof on plain states, as a search decides them. They have the names that `system/claims.ts` gives them. */
 
+import { entry } from "../../base/entry.ts";
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { Stage } from "../../model/plain.ts";
 import { explanationOf, type Refines, type StepProperty, viewIn } from "../../model/property.ts";
 import { checkFirstView, checkViewStep, violationAt } from "../../model/violation.ts";
 import type { AdoView } from "../../refine/ado-view.ts";
 import { adoOptionsOf, type RefinesAdoOptions } from "../../refine/refines-ado.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import type { ProofScope } from "../../verdict/proof.ts";
 import * as rules from "../ado/rules.ts";
 

@@ -1,6 +1,6 @@
 /** Single steps of the plain implementation, with a given choice of parameters. */
 
-import type { Random } from "../../explore/steps/random.ts";
+import type { Random } from "../../base/random.ts";
 import { BROKEN, Breach } from "../../model/audit/breach.ts";
 import type { Instance, Transition } from "../../model/instance.ts";
 import { choiceOn, labelOf, partWithin, Stage, type StepLabel } from "../../model/plain.ts";

@@ -3,7 +3,7 @@
  * often than an even choice would give them.
  */
 
-import type { Random } from "../../explore/steps/random.ts";
+import type { Random } from "../../base/random.ts";
 import { muted } from "../../schema/drafts/alarm.ts";
 import { type AnyType, type Scalar, valueFrom } from "../../schema/drafts/type.ts";
 import { CellsPlace, RowsPlace } from "../../schema/types/array.ts";

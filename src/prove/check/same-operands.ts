@@ -4,8 +4,8 @@
  * although the formulas leave it out, such as the body of a loop over an array that is misread as empty.
  */
 
+import { entry } from "../../base/entry.ts";
 import { elementsOf } from "../../schema/drafts/collection.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import { withinSteps } from "../logic/work.ts";
 import { UNKNOWN } from "../values/concrete.ts";

@@ -1,9 +1,9 @@
 /** The size, the state and the step that are being compared. */
 
+import { entry } from "../../base/entry.ts";
 import type { Instance } from "../../model/instance.ts";
 import { isThrownByEngine } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import type { Term } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";

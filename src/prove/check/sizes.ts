@@ -1,8 +1,8 @@
 /** Chooses the sizes at which a translation is checked. */
 
+import { entry } from "../../base/entry.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import type { Instance } from "../../model/instance.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { distinct } from "../../schema/plain/same.ts";
 import { atMost } from "../logic/formulas.ts";
 import { ifExact } from "../logic/sums.ts";

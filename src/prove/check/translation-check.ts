@@ -3,7 +3,7 @@
  * compares them with the plain implementation. That is a test: it can show that the translation is wrong, but not that it is right.
  */
 
-import { Random } from "../../explore/steps/random.ts";
+import { Random } from "../../base/random.ts";
 import { type Assignments, totalOf } from "../../model/assignments.ts";
 import { type Instance, typesOf } from "../../model/instance.ts";
 import { distinct } from "../../schema/plain/same.ts";

@@ -3,7 +3,7 @@
  * into the code; random ones fail them in every way; and changes to a state that has taken a rare branch find more of them.
  */
 
-import type { Random } from "../../explore/steps/random.ts";
+import type { Random } from "../../base/random.ts";
 import type { Instance, Transition } from "../../model/instance.ts";
 import { INEXACT, InexactNumber } from "../logic/sums.ts";
 import { spend, stepsTaken, Unbounded, withinSteps } from "../logic/work.ts";

@@ -5,6 +5,7 @@
 
 import { types } from "node:util";
 import type { AnyNode } from "acorn";
+import { entry } from "../../base/entry.ts";
 import { wrapped } from "../../model/declared.ts";
 import type { Instance, Transition } from "../../model/instance.ts";
 import type { Model } from "../../model/model.ts";
@@ -12,7 +13,6 @@ import type { Answer, Property } from "../../model/property.ts";
 import type { ChangeCode } from "../../schema/domain.ts";
 import { Place, Scalar } from "../../schema/drafts/type.ts";
 import { equal } from "../../schema/equal.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { childrenOf, nodesIn } from "../../schema/plain/function-source.ts";
 import { outerWriteIn } from "../code/outer-writes.ts";
 import { type RealFunction, type Reflection, reflect } from "../code/reflection.ts";

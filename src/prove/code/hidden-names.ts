@@ -6,8 +6,8 @@
 
 import type { Debugger } from "node:inspector";
 import { type AnyNode, parse } from "acorn";
+import { entry } from "../../base/entry.ts";
 import { inspecting, post } from "../../explore/calls/own-inspector.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { namesIn, nodesIn } from "../../schema/plain/function-source.ts";
 
 interface NamedExpression {

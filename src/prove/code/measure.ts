@@ -4,7 +4,7 @@
  */
 
 import type { AnyNode, DoWhileStatement, Expression, ForStatement, WhileStatement } from "acorn";
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { namesIn, nodesIn } from "../../schema/plain/function-source.ts";
 import { atMost, greatest, ite } from "../logic/formulas.ts";
 import { linear, minus, plus, shifted, times } from "../logic/sums.ts";

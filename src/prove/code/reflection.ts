@@ -2,11 +2,11 @@
 
 import { isAbsolute } from "node:path";
 import { type Function as FunctionNode, type Node, type Property, parseExpressionAt } from "acorn";
+import { entry } from "../../base/entry.ts";
+import { hashText } from "../../base/hash-text.ts";
 import { type FunctionFacts, factsOf, scriptAt } from "../../explore/calls/own-inspector.ts";
 import { sourceOf } from "../../model/audit/probes.ts";
 import { isEngineFile, nearest } from "../../model/stack.ts";
-import { entry } from "../../schema/plain/entry.ts";
-import { hashText } from "../../schema/plain/hash-text.ts";
 import type { CodeLocation } from "../values/execution.ts";
 import { isWithin, namesOfScript } from "./hidden-names.ts";
 

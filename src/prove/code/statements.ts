@@ -12,7 +12,7 @@ import type {
   SwitchStatement,
   VariableDeclaration,
 } from "acorn";
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { childrenOf, namesIn } from "../../schema/plain/function-source.ts";
 import { and, equals, given, not, or } from "../logic/formulas.ts";
 import { minus } from "../logic/sums.ts";

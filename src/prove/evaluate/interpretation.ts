@@ -3,7 +3,7 @@
  * it can check that. It never rounds, but throws `InexactNumber`.
  */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { blankDatum, type Datum, isSameDatum, keyOf } from "../logic/data.ts";
 import { exact } from "../logic/sums.ts";
 import type { FunctionSymbol, Sort, Term, TermValues } from "../logic/term.ts";

@@ -3,7 +3,7 @@
  * slow: hence the loops with indices.
  */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import type { Datum } from "../logic/data.ts";
 import type { FunctionSymbol, Operator, Term } from "../logic/term.ts";
 

@@ -1,6 +1,6 @@
 /** Connectives and comparisons, which simplify as they build. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { linear, minus, sum } from "./sums.ts";
 import { compareTerms, FALSE, literal, make, type Term, TRUE } from "./term.ts";
 import { spend } from "./work.ts";

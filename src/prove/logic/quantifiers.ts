@@ -1,6 +1,6 @@
 /** Quantifiers and substitution. Bound variables get canonical names, so formulas that differ only in those are equal. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { and, atMost, conjunctsOf, equals, ite, not } from "./formulas.ts";
 import { numbersOf } from "./names.ts";
 import { linear, minus, modulo, quotient, sum, times } from "./sums.ts";

@@ -6,7 +6,7 @@
  * set that a query names outside of quantifiers. Only at the highest level is every set an anchor.
  */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { type Datum, FiniteSet, type Literal } from "./data.ts";
 import { define } from "./definitions.ts";
 import { and, atMost, below, conjunctsOf, equals, greatest, implies, not, or } from "./formulas.ts";

@@ -1,7 +1,7 @@
 /** Terms of many-sorted first-order logic. Equal terms are one object, so `===` compares them. */
 
-import { entry } from "../../schema/plain/entry.ts";
-import { hashText } from "../../schema/plain/hash-text.ts";
+import { entry } from "../../base/entry.ts";
+import { hashText } from "../../base/hash-text.ts";
 import type { Datum, Literal } from "./data.ts";
 import { tick } from "./work.ts";
 

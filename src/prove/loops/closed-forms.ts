@@ -1,6 +1,6 @@
 /** The variables of a loop whose values a formula can spell out: counters, the last of some assignments, and growing sequences. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { and, conjunctsOf, equals, ite, not, or } from "../logic/formulas.ts";
 import type { Handed } from "../logic/loop.ts";
 import { assuming, substitution } from "../logic/quantifiers.ts";

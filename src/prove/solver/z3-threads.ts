@@ -1,8 +1,8 @@
 /** Runs scripts on the package `z3-solver` in worker threads. Z3 takes longer to start than a small proof takes, so proofs pass them on. */
 
 import type { Piscina } from "piscina";
+import { isConfined } from "../../base/address-space.ts";
 import { workerPool } from "../../explore/threads/worker-pool.ts";
-import { isConfined } from "../../schema/plain/address-space.ts";
 
 /** How long idle threads wait for another proof. They hold their memory meanwhile, but do not keep the process alive. */
 const SPARE_MILLISECONDS = 10_000;

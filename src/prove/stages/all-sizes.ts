@@ -1,7 +1,7 @@
 /** Induction at all sizes: the obligations of a proof, and how far the solver has come with each. */
 
+import { entry } from "../../base/entry.ts";
 import type { Model } from "../../model/model.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import type { ProofScope } from "../../verdict/proof.ts";
 import type { Translation } from "../check/translation.ts";
 import { and, not, or } from "../logic/formulas.ts";

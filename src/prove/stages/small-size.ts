@@ -1,9 +1,9 @@
 /** One small size. Formulas have no quantifiers here, so the solver can find states. */
 
 import { setImmediate } from "node:timers/promises";
+import { entry } from "../../base/entry.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { type Instance, instantiateUnpacked } from "../../model/instance.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { distinct, isSame } from "../../schema/plain/same.ts";
 import type { InductionCounterexample } from "../../verdict/proof.ts";
 import { type InState, keyOfWay } from "../check/coverage.ts";

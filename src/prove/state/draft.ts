@@ -1,6 +1,6 @@
 /** What the drafts of a symbolic state have in common. A draft is a position in the state, so it sees later writes. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { allEqual, ite, not } from "../logic/formulas.ts";
 import type { Substitution } from "../logic/quantifiers.ts";
 import { literal, type Term } from "../logic/term.ts";

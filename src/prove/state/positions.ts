@@ -1,6 +1,6 @@
 /** The order of values that no term can compare, such as sequences. The solver only knows that each has some position. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { compareNumbers, type Datum } from "../logic/data.ts";
 import { FunctionSymbol, type Sort, type Term, type TermValues } from "../logic/term.ts";
 import { TooMuchWork } from "../logic/work.ts";

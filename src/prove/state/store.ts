@@ -1,6 +1,6 @@
 /** A symbolic state. Each *leaf* of the state's type is a function from indices to terms, and a write changes it at some of them. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import { allEqual, and, given, ite, or } from "../logic/formulas.ts";
 import { type Substitution, substitution } from "../logic/quantifiers.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";

@@ -1,6 +1,6 @@
 /** What a proof has to show of states and of steps: the conjuncts, the properties, and the rules of refinement. */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import {
   answersAreTrue,
   isOrdered,

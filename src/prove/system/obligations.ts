@@ -4,7 +4,7 @@
  * the rules assume come before them.
  */
 
-import { entry } from "../../schema/plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import type { ProofScope } from "../../verdict/proof.ts";
 import { positionOf } from "../ado/branches.ts";
 import { THEOREMS } from "../ado/theorems.ts";

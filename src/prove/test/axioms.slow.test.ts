@@ -1,7 +1,7 @@
 /** The check of a proof tries random instances of its facts. Here each kind of fact meets all values of a small universe. */
 
 import { expect, test } from "vitest";
-import { Random } from "../../explore/steps/random.ts";
+import { Random } from "../../base/random.ts";
 import { instantiate, instantiateUnpacked } from "../../model/instance.ts";
 import { cellsOf, load } from "../check/cells.ts";
 import { RandomValues } from "../check/random-values.ts";

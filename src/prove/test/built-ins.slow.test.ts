@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Random } from "../../explore/steps/random.ts";
+import { Random } from "../../base/random.ts";
 import { type Instance, instantiate } from "../../model/instance.ts";
 import type { Model } from "../../model/model.ts";
 import { seedsOf, sliceOf } from "../../test/fixtures/length.ts";

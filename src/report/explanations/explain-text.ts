@@ -1,6 +1,6 @@
 /** Formats explanations for a terminal. */
 
-import { nearestTo } from "../../schema/plain/suggestion.ts";
+import { nearestTo } from "../../base/suggestion.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";

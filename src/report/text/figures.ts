@@ -1,6 +1,6 @@
 /** Formats counts, sizes and durations for people. */
 
-import { count } from "../../schema/plain/count.ts";
+import { count } from "../../base/count.ts";
 
 export { count };
 

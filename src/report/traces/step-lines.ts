@@ -1,6 +1,6 @@
 /** Prints a trace with one line for each step: who, what, and its effect. */
 
-import type { SourceLine, StepSummary } from "../../model/plain.ts";
+import type { SourceLine, StepSummary } from "../../model/step-summary.ts";
 import { returnTo } from "../../trace/describe-loop.ts";
 import { firstLabel, type Trace, type TraceStep } from "../../trace/trace.ts";
 import { printable } from "../text/printable.ts";

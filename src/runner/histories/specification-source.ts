@@ -1,8 +1,8 @@
 /** Resolves the name of a specification: a built-in one, an ADO of a program, or an export of a module. */
 
 import { existsSync } from "node:fs";
+import { didYouMean } from "../../base/suggestion.ts";
 import { builtInSpecifications, type Specification } from "../../history/objects/specifications.ts";
-import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { extensionOf, pathAndExport } from "../files/extension.ts";
 import { readText } from "../files/text-file.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";

@@ -1,8 +1,8 @@
 /** Selects mutants from the catalog, and plans their runs. */
 
 import { extname } from "node:path";
+import { didYouMean } from "../../base/suggestion.ts";
 import type { CatalogEntry, Mutant, PinnedRun } from "../../model/catalog.ts";
-import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { Target } from "../targets/targets.ts";
 import { type PlannedRun, planRun, type RunOptions } from "./plan.ts";

@@ -1,8 +1,8 @@
 /** The settings of a check, and their defaults. Every entry point turns its own options into these. */
 
 import { availableParallelism } from "node:os";
+import { maxThreads } from "../../base/address-space.ts";
 import type { Assignments } from "../../model/assignments.ts";
-import { maxThreads } from "../../schema/plain/address-space.ts";
 import type { StrategyName } from "../../simulate/strategy.ts";
 import type { Ranges } from "../../sweep/summary.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";

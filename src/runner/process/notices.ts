@@ -1,8 +1,8 @@
 /** Tells the user what is not part of a result: remarks, and the reason why a process has no answer. */
 
+import { isConfined } from "../../base/address-space.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { printable, printableLines } from "../../report/text/printable.ts";
-import { isConfined } from "../../schema/plain/address-space.ts";
 import { sendCacheNoticesTo } from "../../toolchain/cache.ts";
 import { FAULT, USAGE } from "../../verdict/exit-codes.ts";
 import { ProgramError, ServiceError, UsageError } from "./usage-error.ts";

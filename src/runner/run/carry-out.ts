@@ -1,5 +1,6 @@
 /** Carries out one planned run, stage by stage. Every entry point reaches its verdicts through this file. */
 
+import { isConfined } from "../../base/address-space.ts";
 import { obstacleIn } from "../../explore/dead/find-dead-values.ts";
 import type { FinishedSearch } from "../../explore/explore.ts";
 import { auditBeforeSearch } from "../../explore/explore-briefly.ts";
@@ -7,7 +8,6 @@ import { TimedOut } from "../../explore/steps/within-time.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
 import { chosenProperties } from "../../model/chosen-properties.ts";
 import { instanceAt, isPlainOnly } from "../../model/instance.ts";
-import { isConfined } from "../../schema/plain/address-space.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import { withTheorem } from "../../verdict/blank-run.ts";
 import { brokenRun, unbegunRun } from "../../verdict/broken-run.ts";

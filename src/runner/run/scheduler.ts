@@ -3,8 +3,8 @@
  * workers on different runs. So each run begins with one worker, and gets more when cores become free.
  */
 
+import { isConfined } from "../../base/address-space.ts";
 import { SpareThreads } from "../../explore/threads/spare-threads.ts";
-import { isConfined } from "../../schema/plain/address-space.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { releaseMemory } from "../process/release-memory.ts";

@@ -1,6 +1,7 @@
 /** Plans the runs, proofs, sweeps, logs and mutants of a configuration. All are built and validated before the first search starts. */
 
 import { posix, resolve } from "node:path";
+import { didYouMean } from "../../base/suggestion.ts";
 import type {
   Budget,
   ConfiguredMutant,
@@ -13,7 +14,6 @@ import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../model/catalog.t
 import { propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
 import { nearest } from "../../model/stack.ts";
-import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { type PlannedLog, planConfiguredLogs } from "../logs/planned-logs.ts";
 import { type Generation, planGeneration } from "../mutants/plan-generation.ts";
 import { PROOF_STATES, SWEEP_SECONDS } from "../plan/defaults.ts";

@@ -1,5 +1,6 @@
 /** A thread that scouts one choice of bounds after another. It keeps a library's harness running, and remembers its calls. */
 
+import { isConfined } from "../../base/address-space.ts";
 import { type Exploration, explore } from "../../explore/explore.ts";
 import { countPermutations } from "../../explore/reduce/permutations.ts";
 import type { IdGroup } from "../../explore/reduce/symmetry.ts";
@@ -8,7 +9,6 @@ import { prepareLibraries } from "../../model/audit/audit.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
 import { type Instance, instantiate, propertiesNamed } from "../../model/instance.ts";
 import { loadModel, type ModelReference } from "../../model/load.ts";
-import { isConfined } from "../../schema/plain/address-space.ts";
 import { MAX_RUNS } from "../../simulate/shared.ts";
 import { simulate } from "../../simulate/simulate.ts";
 import type { SimulationOptions } from "../../simulate/simulation.ts";

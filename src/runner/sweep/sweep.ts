@@ -1,13 +1,13 @@
 /** Carries out a sweep: searches one choice of bounds after another on each core, until one is violated or the time is up. */
 
 import { randomInt } from "node:crypto";
+import { entry } from "../../base/entry.ts";
+import { Random } from "../../base/random.ts";
 import { restingOn } from "../../explain/assumptions.ts";
-import { Random } from "../../explore/steps/random.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
 import { foreignCodeIn } from "../../model/foreign-code.ts";
 import { propertiesNamed } from "../../model/instance.ts";
 import { isOfProgress } from "../../model/property.ts";
-import { entry } from "../../schema/plain/entry.ts";
 import { MAX_SEED } from "../../simulate/shared.ts";
 import { assignmentsOf, type Choice, isRestricted, type Switches } from "../../sweep/axes.ts";
 import { Frontier } from "../../sweep/frontier.ts";

@@ -3,10 +3,10 @@
 import { isAbsolute, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "esbuild";
+import { entry } from "../../base/entry.ts";
 import { engineFiles, engineNameOf } from "../../model/bundling/engine-modules.ts";
 import { manifestIn } from "../../model/bundling/manifest.ts";
 import { isEngineFile } from "../../model/stack.ts";
-import { entry } from "../../schema/plain/entry.ts";
 
 /** A module with what it imports. */
 export interface ModuleCode {

@@ -2,11 +2,11 @@
 
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import { didYouMean } from "../../base/suggestion.ts";
 import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../model/catalog.ts";
 import { loadModel, type ModelReference } from "../../model/load.ts";
 import type { Model } from "../../model/model.ts";
 import { nearest } from "../../model/stack.ts";
-import { didYouMean } from "../../schema/plain/suggestion.ts";
 import { extensionOf, pathAndExport } from "../files/extension.ts";
 import { readText, requireFile } from "../files/text-file.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";

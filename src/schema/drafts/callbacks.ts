@@ -1,7 +1,7 @@
 /** Refuses a model's function if it counts on an argument that it never gets, such as the index of an element of a set, or mistakes one. */
 
 import type { AnyNode } from "acorn";
-import { entry } from "../plain/entry.ts";
+import { entry } from "../../base/entry.ts";
 import {
   type AnyFunction,
   childrenOf,

@@ -3,14 +3,14 @@
  * a number when it first appears, so a large part of a state takes a few bits and equal parts are stored once.
  */
 
+import { addressSpace } from "../../base/address-space.ts";
+import { entry } from "../../base/entry.ts";
+import { hashText } from "../../base/hash-text.ts";
 import { noted } from "../drafts/alarm.ts";
 import { OutOfRange } from "../drafts/errors.ts";
 import { Scalar } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
-import { addressSpace } from "../plain/address-space.ts";
-import { entry } from "../plain/entry.ts";
 import { hashConsJson, isHashConsed } from "../plain/hash-consing.ts";
-import { hashText } from "../plain/hash-text.ts";
 import { asJson } from "../plain/json.ts";
 import { isSame, isSameData } from "../plain/same.ts";
 import type { NodeType } from "./values.ts";

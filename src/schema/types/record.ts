@@ -1,5 +1,6 @@
 /** Records: named fields, as a place (`s.leader.ballot = 2`) or, where another type holds them, as a value. */
 
+import { entry } from "../../base/entry.ts";
 import { noted } from "../drafts/alarm.ts";
 import { bitsOf, maskOf, type WordMasks } from "../drafts/bits.ts";
 import { hide } from "../drafts/collection.ts";
@@ -10,7 +11,6 @@ import { SpareDrafts } from "../drafts/replaced.ts";
 import { type AnyType, Place, Scalar, type Slot, targetSource, valueFrom } from "../drafts/type.ts";
 import type { Unit } from "../drafts/unit.ts";
 import { type Constants, recordPrototype, withConstants } from "../drafts/unknown-names.ts";
-import { entry } from "../plain/entry.ts";
 import { RecordValueType } from "./record-values.ts";
 import { asScalar, type NodeType, Volatile } from "./values.ts";
 import { stored, WideType } from "./wide.ts";

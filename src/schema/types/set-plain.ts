@@ -1,11 +1,11 @@
 /** The methods of a set or bag over plain data, which is a sorted array. They are the reference for the generated ones. */
 
+import { LongList, partitionPoint, spliced } from "../../base/long-list.ts";
 import { requireTest } from "../drafts/callbacks.ts";
 import { requireOneElement } from "../drafts/collection.ts";
 import { withoutSurplus } from "../drafts/surplus.ts";
 import type { Scalar, Slot } from "../drafts/type.ts";
 import { missing, overflow } from "../drafts/unit.ts";
-import { LongList, partitionPoint, spliced } from "../plain/long-list.ts";
 import { isSameData } from "../plain/same.ts";
 import type { Elements } from "./set-drafts.ts";
 import { matching } from "./set-match.ts";

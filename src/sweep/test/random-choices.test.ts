@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Random } from "../../explore/steps/random.ts";
+import { Random } from "../../base/random.ts";
 import { type Axis, fittedTo } from "../axes.ts";
 import { randomTurns } from "../random-choices.ts";
 

@@ -3,9 +3,9 @@
  * passes. `flat` and `flatMap` open only arrays, and keep a whole list or set as one element.
  */
 
+import { entry } from "../../../base/entry.ts";
 import { flatteningError } from "../../../schema/drafts/collection.ts";
 import { Misread } from "../../../schema/drafts/errors.ts";
-import { entry } from "../../../schema/plain/entry.ts";
 import { hasBlockBody } from "../../../schema/plain/function-source.ts";
 import { type AnyFunction, type Patch, watch } from "./patch.ts";
 

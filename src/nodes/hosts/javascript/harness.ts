@@ -1,6 +1,6 @@
 /** What a JavaScript harness exports as `node`, and what its handlers get. */
 
-import { didYouMean } from "../../../schema/plain/suggestion.ts";
+import { didYouMean } from "../../../base/suggestion.ts";
 import { HostError, type Json } from "../host.ts";
 
 /** The world of one node. Every handler of the node gets the same object. */

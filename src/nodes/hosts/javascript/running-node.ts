@@ -1,6 +1,6 @@
 /** One node, from its start to the end of a replay. */
 
-import { didYouMean } from "../../../schema/plain/suggestion.ts";
+import { didYouMean } from "../../../base/suggestion.ts";
 import type { Effect, Input, Outcome } from "../host.ts";
 import type { Blame } from "./blame.ts";
 import type { Dumps } from "./graph/dumps.ts";

@@ -1,8 +1,8 @@
 /** Converts JavaScript's values to JSON and back. What JSON lacks becomes an object with one key, as in `{"$Map":[[1,2]]}`. */
 
 import { types } from "node:util";
+import { entry } from "../../../base/entry.ts";
 import { OBSERVED } from "../../../refine/observation.ts";
-import { entry } from "../../../schema/plain/entry.ts";
 import type { Json } from "../host.ts";
 import { sourceOf } from "./graph/constants.ts";
 import { hidesPrivates } from "./graph/kinds.ts";

@@ -1,7 +1,7 @@
 /** The host of programs that speak the protocol of `docs/harness-programs.md`, however they are built. */
 
+import { entry } from "../../../base/entry.ts";
 import { foreignExecutables } from "../../../model/foreign-code.ts";
-import { entry } from "../../../schema/plain/entry.ts";
 import { brokerAddress } from "../../../toolchain/processes/broker.ts";
 import type { Launch, ProcessExit } from "../../../toolchain/processes/broker-process.ts";
 import { RunningProgram } from "../../../toolchain/processes/running-program.ts";

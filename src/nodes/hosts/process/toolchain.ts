@@ -13,7 +13,7 @@ import {
 } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
-import { isLeadingThread } from "../../../schema/plain/leading-thread.ts";
+import { isLeadingThread } from "../../../base/leading-thread.ts";
 import { cachedFolder, protectFiles } from "../../../toolchain/cache.ts";
 import { NOT_FOUND, runToEnd } from "../../../toolchain/processes/run-to-end.ts";
 import { type Replacement, replaceIn, sourceAt } from "../../../toolchain/sources.ts";

@@ -1,7 +1,7 @@
 /** The functions that a harness imports from the module `muchado`. The headers in `harness/c` describe them. */
 
+import { nearestTo } from "../../../base/suggestion.ts";
 import { Halt } from "../../../compiled/trap.ts";
-import { nearestTo } from "../../../schema/plain/suggestion.ts";
 import { lostInParsing, parseExactly } from "../exact-json.ts";
 import { type Effect, HostError, type Input, type Json, type Stored } from "../host.ts";
 import type { Imports, WasmCall } from "./call.ts";

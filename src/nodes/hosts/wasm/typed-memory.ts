@@ -1,9 +1,9 @@
 /** Reads a module's memory by the types of its source: from the static variables, along all typed pointers. */
 
 import { createHash } from "node:crypto";
+import { entry } from "../../../base/entry.ts";
 import { type CType, isCNumber } from "../../../compiled/debug/c-type.ts";
 import type { DebugInfo, DebugVariable } from "../../../compiled/debug/debug-info.ts";
-import { entry } from "../../../schema/plain/entry.ts";
 import { defined, Omissions } from "./omissions.ts";
 
 interface Part {

@@ -5,7 +5,7 @@ import { explore } from "../../../explore/explore.ts";
 import { instantiate } from "../../../model/instance.ts";
 import { isLong } from "../../../test/fixtures/length.ts";
 import { judge } from "../../../verdict/judge.ts";
-import { goProgram } from "../../hosts/process/go-program.ts";
+import { goProgram } from "../../hosts/go/go-program.ts";
 import { folderAt } from "../../hosts/process/toolchain.ts";
 import { nodeModel } from "../../node-model.ts";
 import { lacksGo } from "./fixtures/go.ts";

@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import Module from "node:module";
 import { types } from "node:util";
-import { entry } from "../../../../schema/plain/entry.ts";
+import { entry } from "../../../../base/entry.ts";
 import { Clock, Timer } from "../world/clock.ts";
 import { allFunctions } from "./inspect.ts";
 import { numberOfWeak, partsOfBound } from "./notes.ts";

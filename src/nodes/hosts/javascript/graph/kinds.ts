@@ -1,8 +1,8 @@
 /** Tells what the objects with a given prototype hold besides their properties. */
 
 import { isAbsolute } from "node:path";
+import { entry } from "../../../../base/entry.ts";
 import { factsOf, scriptAt } from "../../../../explore/calls/own-inspector.ts";
-import { entry } from "../../../../schema/plain/entry.ts";
 import { originalOf } from "../world/world.ts";
 import { type Constants, isNative, nameOf, sourceOf, textName } from "./constants.ts";
 import { hasInsertions } from "./probe.ts";

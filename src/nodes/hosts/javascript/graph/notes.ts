@@ -1,6 +1,6 @@
 /** Keeps notes of what built-in objects hide: the parts of bound functions, the entries of weak maps and sets, and new names of functions. */
 
-import { entry } from "../../../../schema/plain/entry.ts";
+import { entry } from "../../../../base/entry.ts";
 import { replaceClass } from "../world/world.ts";
 import { bindOnceListeners } from "./once-listeners.ts";
 

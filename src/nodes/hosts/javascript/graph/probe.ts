@@ -1,6 +1,6 @@
 /** Asks functions and classes for what they hide. `reveal.ts` has inserted the code that answers. */
 
-import { entry } from "../../../../schema/plain/entry.ts";
+import { entry } from "../../../../base/entry.ts";
 import { quietMap } from "./notes.ts";
 
 /** The global variable that the inserted code uses. */

@@ -1,7 +1,7 @@
 /** Finds the variables that each function and class of a file captures. */
 
 import type { AnyNode, Program } from "acorn";
-import { entry } from "../../../../schema/plain/entry.ts";
+import { entry } from "../../../../base/entry.ts";
 import { childrenOf, namesIn } from "../../../../schema/plain/function-source.ts";
 
 /** A declared name, `this`, `arguments` or `new.target`. */

@@ -3,8 +3,8 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { HostError } from "../host.ts";
-import { isLibrary, librariesIn } from "./executables.ts";
-import { digestOf } from "./toolchain.ts";
+import { isLibrary, librariesIn } from "../process/executables.ts";
+import { digestOf } from "../process/toolchain.ts";
 
 const FILE_LISTS = [
   ...["GoFiles", "CgoFiles", "CFiles", "CXXFiles", "HFiles", "SFiles", "EmbedFiles"],

@@ -8,7 +8,9 @@ import { requireOptions } from "../../../schema/arguments.ts";
 import { cacheFolder, readCached, writeCached } from "../../../toolchain/cache.ts";
 import type { Replacement } from "../../../toolchain/sources.ts";
 import type { Host } from "../host.ts";
-import { type Executable, keep, keptPath } from "./executables.ts";
+import { type Executable, keep, keptPath } from "../process/executables.ts";
+import { type Built, ProgramHost } from "../process/program-host.ts";
+import { digestOf, folderAt, oncePerRun, replacedIn } from "../process/toolchain.ts";
 import {
   digestOfPackage,
   filesOf,
@@ -21,8 +23,6 @@ import {
 } from "./go-packages.ts";
 import { GOROUTINES_TAG, runtimeTexts } from "./go-runtime.ts";
 import { GoTool, writeOverlay } from "./go-tool.ts";
-import { type Built, ProgramHost } from "./program-host.ts";
-import { digestOf, folderAt, oncePerRun, replacedIn } from "./toolchain.ts";
 
 /** The options of `goProgram`. */
 export interface GoProgramOptions {

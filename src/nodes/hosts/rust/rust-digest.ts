@@ -2,7 +2,7 @@
 
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { digestOf } from "./toolchain.ts";
+import { digestOf } from "../process/toolchain.ts";
 
 const OWN_SOURCES = fileURLToPath(new URL("../../../../../harness/rust/src", import.meta.url));
 

@@ -5,8 +5,8 @@ import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { toolCache } from "../../../toolchain/cache.ts";
 import { HostError } from "../host.ts";
-import { allLibrariesIn, librariesIn } from "./executables.ts";
-import { digestOf, isDeniedAccess, runTool } from "./toolchain.ts";
+import { allLibrariesIn, librariesIn } from "../process/executables.ts";
+import { digestOf, isDeniedAccess, runTool } from "../process/toolchain.ts";
 
 /** What Cargo reports of a crate that it has built. */
 export interface Artifact {

@@ -4,8 +4,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { packageFolder } from "../../../model/stack.ts";
 import { HostError } from "../host.ts";
+import { buildOnce, digestOf, filesAt, runTool } from "../process/toolchain.ts";
 import { type GoTool, writeOverlay } from "./go-tool.ts";
-import { buildOnce, digestOf, filesAt, runTool } from "./toolchain.ts";
 
 /** The build tag that connects the package `muchado/node` to the changed runtime. */
 export const GOROUTINES_TAG = "muchado_goroutines";

@@ -2,14 +2,14 @@
 
 import { existsSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
-import { assume } from "../../explain/assumptions.ts";
-import { requireOptions } from "../../schema/arguments.ts";
-import { type Host, HostError } from "./host.ts";
-import { type Artifact, Cargo } from "./process/cargo.ts";
-import { isLibrary, keep } from "./process/executables.ts";
-import { type Built, ProgramHost } from "./process/program-host.ts";
-import { digestOfCrate } from "./process/rust-digest.ts";
-import { digestOf, filesAt, folderAt, oncePerRun } from "./process/toolchain.ts";
+import { assume } from "../../../explain/assumptions.ts";
+import { requireOptions } from "../../../schema/arguments.ts";
+import { type Host, HostError } from "../host.ts";
+import { isLibrary, keep } from "../process/executables.ts";
+import { type Built, ProgramHost } from "../process/program-host.ts";
+import { digestOf, filesAt, folderAt, oncePerRun } from "../process/toolchain.ts";
+import { type Artifact, Cargo } from "./cargo.ts";
+import { digestOfCrate } from "./rust-digest.ts";
 
 /** The options of `rustProgram`. */
 export interface RustProgramOptions {

@@ -18,7 +18,7 @@ import { documentRun } from "../../trace/run-document.ts";
 import { encodeTrace } from "../../trace/trace-bytes.ts";
 import { INTERRUPTED } from "../../verdict/exit-codes.ts";
 import type { SimulateOptions } from "../options/simulate-options.ts";
-import { print } from "./streams.ts";
+import { print } from "../output/streams.ts";
 
 /** The default number of random runs. */
 const STANDARD_RUNS = 1000;

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect } from "vitest";
-import { testForAll } from "../../../test/fixtures/for-all.ts";
-import { type LongList, spliced } from "../../plain/long-list.ts";
+import { testForAll } from "../../test/fixtures/for-all.ts";
+import { type LongList, spliced } from "../long-list.ts";
 
 const sorted = Array.from({ length: 2500 }, (_, i) => 2 * i);
 

@@ -5,8 +5,8 @@ import { dirname, join, resolve, sep } from "node:path";
 import { packageFolder } from "../../../model/stack.ts";
 import { canWrite, toolCache } from "../../../toolchain/cache.ts";
 import { HostError } from "../host.ts";
+import { digestOf, isDeniedAccess, runTool } from "../process/toolchain.ts";
 import { isEditable, type Module, PACKAGE_FIELDS, type Package } from "./go-packages.ts";
-import { digestOf, isDeniedAccess, runTool } from "./toolchain.ts";
 
 const SETTINGS = ["GOMOD", "GOWORK", "GOFLAGS", "GOCACHE", "GOHOSTOS", "GOHOSTARCH"] as const;
 type Settings = { readonly [name in (typeof SETTINGS)[number]]: string };
