@@ -10,7 +10,7 @@ import { diff } from "../schema/diff.ts";
 import { fieldLine, printedFields } from "../schema/fields.ts";
 import { eventsOf, linesOfView } from "./abstraction.ts";
 import { objectionIn } from "./objections.ts";
-import { summarizerOf } from "./summarize-steps.ts";
+import { summarizerOf, withOvertakings } from "./summarize-steps.ts";
 import type { Trace, TraceStep } from "./trace.ts";
 
 /** The trace of a path, with the abstract level of `property` where it has one. */
@@ -57,7 +57,7 @@ export function* describing(
     });
     before = after;
   }
-  return { first, steps };
+  return { first, steps: withOvertakings(steps) };
 }
 
 /** The maximum number of first states to compare with. */

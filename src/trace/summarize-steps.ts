@@ -26,6 +26,7 @@ import { RecordValueType } from "../schema/types/record-values.ts";
 import { SequenceType } from "../schema/types/values.ts";
 import { eventsOf, linesOfView, viewOf } from "./abstraction.ts";
 import { areChannels } from "./networks.ts";
+import type { TraceStep } from "./trace.ts";
 
 type Refinement = Refines<unknown, unknown>;
 
@@ -36,7 +37,8 @@ export function summarizerOf(instance: Instance, refines: Refinement | undefined
   if (refines === undefined) return own;
   return (before, step) => {
     const told = own?.(before, step) ?? { summary: { effects: lossesIn(instance, before, step) } };
-    const effects = [...told.summary.effects, ...abstractEffects(instance, refines, before, step)];
+    const all = [...told.summary.effects, ...abstractEffects(instance, refines, before, step)];
+    const effects = all.length > 0 || own ? all : resetsIn(instance.root, before, step.after);
     return { ...told, summary: { ...told.summary, effects } };
   };
 }
@@ -47,6 +49,14 @@ function lossesIn({ root, transitions }: Instance, before: object, { label, afte
   return isFault
     ? diff(root, { ...before, [SPENT]: null }, { ...after, [SPENT]: null })
     : cutLists(root, before, after, "");
+}
+
+/** The changes that take a field back to its initial value, as when a node forgets its vote. */
+function resetsIn(root: AnyType, before: object, after: object): string[] {
+  const towardsInitial = diff(root, before, root.initial);
+  return diff(root, before, after).filter(
+    (change) => change.includes(" → ") && towardsInitial.includes(change),
+  );
 }
 
 /** `log: [1, 1] → [1]` for each list that does not keep all its items, other than a channel. */
@@ -126,4 +136,25 @@ function logAt(rounds: AdoR, position: Position): string {
     if (error instanceof RangeError) return `the unknown position ${showPosition(position)}`;
     throw error;
   }
+}
+
+const DELIVERY = /^receive\(message: ((n\d+→n\d+) .*)\)$/s;
+
+/** Adds to each delivery that a later message has overtaken when it was sent. Both messages may have the same words. */
+export function withOvertakings(steps: readonly TraceStep[]): TraceStep[] {
+  const latestByLink = new Map<string, number>();
+  return steps.map((step, i) => {
+    const [, message, link] = DELIVERY.exec(step.label) ?? [];
+    if (link === undefined || step.summary?.cause === undefined) return step;
+    const sent = steps
+      .slice(0, i)
+      .findLastIndex(({ changes }) => changes.some((one) => one.endsWith(`+ ${message}`)));
+    const latest = latestByLink.get(link) ?? sent;
+    latestByLink.set(link, Math.max(latest, sent));
+    if (sent < 0 || sent >= latest) return step;
+    return {
+      ...step,
+      summary: { ...step.summary, cause: `${step.summary.cause}, sent in step ${sent + 1}` },
+    };
+  });
 }

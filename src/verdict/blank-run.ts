@@ -86,6 +86,7 @@ function shortfallsOf(
 
 /** Attaches the theorem to a run only if the run checked all of the model's default properties. */
 export function withTheorem(run: Run, { defaultProperties }: Instance, checked: readonly string[]): Run {
-  const isWhole = checked.length > 0 && defaultProperties.every((name) => checked.includes(name));
-  return isWhole ? run : { ...run, theorem: null };
+  const uncheckedProperties = defaultProperties.filter((name) => !checked.includes(name));
+  if (uncheckedProperties.length > 0) return { ...run, theorem: null, uncheckedProperties };
+  return checked.length > 0 ? run : { ...run, theorem: null };
 }

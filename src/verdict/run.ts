@@ -198,6 +198,8 @@ export interface Run {
   readonly vacuous: readonly string[];
   readonly failure: Failure | null;
   readonly properties: readonly PropertyResult[];
+  /** The model's default properties that the run has left out. Absent if there are none. */
+  readonly uncheckedProperties?: readonly string[];
   /** Notes that accompany the verdict. */
   readonly remarks?: readonly string[];
   /** Doubts about the model itself, whatever the verdict is. Absent if there are none. */

@@ -58,6 +58,10 @@ const maxSeconds = {
   exclusiveMinimum: 0,
   description: `stop then; ${STANDARD_LIMITS.maxSeconds} unless given. More needs a longer timeout in the client`,
 };
+const verbose = {
+  type: "boolean",
+  description: "tell every assumption of a pass, and every field of a trace",
+};
 const trace = text("the file of a counterexample, as `check` or `prove` names it");
 
 export const TOOLS: readonly Tool[] = [
@@ -73,6 +77,7 @@ export const TOOLS: readonly Tool[] = [
         properties,
         reduce: { enum: ["none", "all", "symmetry", "order", "symmetry,order"], description: "search less" },
         all: { type: "boolean", description: "go on after a violation, until every property is decided" },
+        verbose,
         maxSeconds,
       },
       "target",
@@ -111,6 +116,7 @@ export const TOOLS: readonly Tool[] = [
           type: "boolean",
           description: "assume that no step gives a field a value outside its type",
         },
+        verbose,
         maxSeconds,
       },
       "target",
@@ -136,6 +142,7 @@ export const TOOLS: readonly Tool[] = [
     call: ({ trace, from, to, only }: TraceFields, { signal }) =>
       command(signal, [
         "show",
+        "--verbose",
         ...(from === undefined ? [] : [`--from=${from}`]),
         ...(to === undefined ? [] : [`--to=${to}`]),
         ...(only === undefined ? [] : [`--only=${only}`]),
@@ -159,18 +166,19 @@ export const TOOLS: readonly Tool[] = [
   },
 ];
 
-function checkInTime(request: CheckRequest, { folder, ...options }: ToolContext): Promise<ToolAnswer> {
+function checkInTime(
+  { verbose = false, ...request }: CheckRequest & { readonly verbose?: boolean },
+  { folder, ...options }: ToolContext,
+): Promise<ToolAnswer> {
   const { maxSeconds = STANDARD_LIMITS.maxSeconds } = request;
   const wholeSeconds = request.maxSeconds === undefined ? STANDARD_LIMITS.wholeSeconds : undefined;
-  return check({ ...request, maxSeconds, out: folder }, { ...options, wholeSeconds });
+  return check({ ...request, maxSeconds, out: folder }, { ...options, wholeSeconds }, verbose);
 }
 
-async function check(request: CheckRequest, options: ChildOptions): Promise<ToolAnswer> {
+async function check(request: CheckRequest, options: ChildOptions, isVerbose: boolean): Promise<ToolAnswer> {
   const reply = await checkInChild(request, options);
   if ("error" in reply) return { text: noticeLine(reply.error), isError: true };
   const { document, traceFiles, remarks, unwritten } = reply;
-  // An assistant may have no shell for `muchado explain`, so a single pass states its assumptions.
-  const isVerbose = document.runs.length === 1 && document.verdict === "holds";
   const style = { width: undefined, paint: painter(false), isVerbose, hasCoverage: false };
   const runs = traceFiles.map((files, i) => textOfRun(document.runs[i]!, files, document.runs.length, style));
   const notices = unwritten === undefined ? remarks : remarks + noticeLine(unwritten);

@@ -137,7 +137,7 @@ function ordersText<State>(
   const orders = alternatives.slice(0, MAX_NAMED).map(({ answer, earlier }) => {
     const last = earlier.slice(-MAX_NAMED).map((one) => callText(one, spelling));
     const calls = [...(earlier.length > last.length ? ["…"] : []), ...last].join(", then ");
-    return `${spelling.result(answer)} ${earlier.length === 0 ? "if this call comes first" : `after ${calls}`}`;
+    return `${spelling.result(answer)} ${earlier.length === 0 ? "before any other call" : `after ${calls}`}`;
   });
   if (orders.length === 0) return "";
   if (history.length === 1)

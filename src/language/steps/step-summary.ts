@@ -86,9 +86,17 @@ function operationOf(
   const common = { place: from, ...(began && { call: callText(began.procedure, began.arguments) }) };
   if (!outcome.startsWith(ANSWERS)) return { ...common, cause: asked + outcome };
   const object = application.objects[request.object]!.name;
-  const operation = { kind: request.kind, object, answer: outcome.slice(ANSWERS.length) };
+  const operation = { kind: request.kind, object, answer: answerWords(outcome.slice(ANSWERS.length)) };
   return { ...common, cause: asked, operation };
 }
+
+/** Stored traces replay by their labels, so these keep a count that reads like a value. */
+const answerWords = (answer: string): string =>
+  answer.replace(/, with (\d+|others) before it/, (_, count: string) =>
+    count === "others"
+      ? ", which also commits earlier calls"
+      : `, which also commits ${count} earlier call${count === "1" ? "" : "s"}`,
+  );
 
 function sourceAt({ application }: CompiledTheorem, { procedure, at }: Place): SourceLine | undefined {
   const { instructions } = application.procedures.get(procedure)!;

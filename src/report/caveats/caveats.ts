@@ -18,6 +18,7 @@ export function caveatsOf(run: Run): string[] {
   const unknown = remarks.filter((one) => !recognize(one, REMARKS) && !one.startsWith(ONLY_RUNS));
   return [
     ...(properties.length === 0 && proof === undefined ? ["no property was checked"] : []),
+    ...(run.uncheckedProperties ? [`not checked: ${listed(run.uncheckedProperties)}`] : []),
     ...restrictionLines(run),
     // The gist of a property's remark comes before its conclusion.
     ...propertyRemarks(run).map((remark) => remark.split(", so ")[0]!),

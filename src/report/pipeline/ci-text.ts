@@ -23,7 +23,9 @@ export function outcomeText(outcome: SuiteOutcome, seconds: number, options: Tex
   const gated = failures.flatMap(({ run }) => (run === null ? [] : runs[run]!));
   const more = [
     ...(mutants.length > 0 ? [plural(mutants.length, "mutant")] : []),
-    failures.length > 0 ? `${plural(failures.length, "gate")} failed` : "no gate failed",
+    failures.length > 0
+      ? `${plural(new Set(failures.map(({ gate }) => gate)).size, "gate")} failed`
+      : "no gate failed",
     ...(certified.length > 0 ? [`${plural(certified.length, "certificate")} written`] : []),
   ];
   return suiteText({ ...outcome, seconds, gated }, options, more) + gatesText(outcome, options);

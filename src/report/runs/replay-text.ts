@@ -36,7 +36,7 @@ const isWitness = (property: TraceDocument["property"]): boolean =>
   property.verdict === "holds" && !isJustRun({ property });
 
 function failingLines(
-  { step, why, difference }: Replay,
+  { step, why, explanation, difference }: Replay,
   { property, trace }: TraceDocument,
   heading: Heading,
 ): string[] {
@@ -46,11 +46,12 @@ function failingLines(
     return [`${paint.good("still a witness")} of ${name}: ${where}, after ${plural(all, "step")}`];
   const shown = shownReason(why, { trace }) ?? "";
   const { sentence, sequel } = reasonParts(property.name, shown);
-  // The stored explanation and steps are true of the model only as long as it does what it did.
-  const reason = { ...(why === property.why ? property : { name: property.name }), why: shown };
+  const reason = { name: property.name, why: shown, ...(explanation && { explanation }) };
+  // The stored steps are true of the model only as long as it does what it did. Any edit may move their lines.
+  const unplaced = { ...trace, steps: trace.steps.map(({ source: _, ...one }) => one) };
   const steps =
     difference === null && step === all
-      ? traceLines(trace, heading, property.kind === "refines" ? sentence : undefined)
+      ? traceLines(unplaced, heading, property.kind === "refines" ? sentence : undefined)
       : [];
   const when = step !== null && step < all ? `already at step ${step} of ${all}` : `at step ${step}`;
   return [

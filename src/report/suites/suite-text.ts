@@ -22,7 +22,7 @@ export interface EndedSuite extends Pick<Document, "runs" | "exitCode" | "compos
 
 /** @param more further results, such as those of mutants and gates */
 export function suiteText(suite: EndedSuite, options: TextOptions, more: readonly string[] = []): string {
-  const { runs, exitCode, composed = [], gated } = suite;
+  const { runs, exitCode, composed = [], gated = [] } = suite;
   const { width = Infinity, paint, isVerbose } = options;
   const wrapped = (lines: readonly string[]): string[] =>
     lines.flatMap((line) => wrap(printable(line), width, 2));
@@ -33,7 +33,7 @@ export function suiteText(suite: EndedSuite, options: TextOptions, more: readonl
     ...tableLines(runs, options, gated),
     ...wrapped(isVerbose ? composedInFull(composed) : composedBriefly(composed)),
     ...wrapped([result]).map(exitCode === 0 ? paint.good : paint.bad),
-    ...(exitCode === 0 ? [] : runs.flatMap((run) => failureLines(run, width))),
+    ...(exitCode === 0 ? [] : runs.flatMap((run) => (gated.includes(run) ? [] : failureLines(run, width)))),
   ];
   return `${lines.join("\n")}\n`;
 }

@@ -12,8 +12,8 @@ import { cacheFolder, readCached, writeCached } from "../../toolchain/cache.ts";
 import { documenting } from "../../trace/document-trace.ts";
 import { decodeTrace, encodeTrace, UnreadableTrace } from "../../trace/trace-bytes.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
-import type { Document } from "../../verdict/document.ts";
-import { tracesOf } from "../../verdict/run.ts";
+import { type Run, tracesOf } from "../../verdict/run.ts";
+import { readTool } from "../process/tool.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { withGrace } from "./clock.ts";
 
@@ -26,20 +26,15 @@ const MAX_PROJECTS = 100;
 const fileName = (): string => PREFIX + createHash("sha256").update(process.cwd()).digest("hex").slice(0, 32);
 
 /**
- * Keeps the first counterexample of the run in `document`. It never throws, since the run has its answer.
+ * Keeps the first counterexample of a run. It never throws, since the run has its answer.
  * @returns whether there is one, and it is kept
  */
-export async function keepViolation(
-  instance: Instance,
-  document: Document,
-  interrupt: AbortSignal,
-): Promise<boolean> {
-  const run = document.runs[0]!;
+export async function keepViolation(instance: Instance, run: Run, interrupt: AbortSignal): Promise<boolean> {
   const { findings, bounds, faults } = tracesOf(run);
   const finding = findings.find(({ verdict }) => verdict === "violated");
   if (finding === undefined) return false;
   const { target, repeat, simulation } = run;
-  const origin = { tool: document.tool, target, repeat, ...(simulation && { seed: simulation.seed }) };
+  const origin = { tool: readTool(), target, repeat, ...(simulation && { seed: simulation.seed }) };
   try {
     const signal = AbortSignal.any([withGrace(interrupt), AbortSignal.timeout(MAX_MILLISECONDS)]);
     const work = documenting(instanceAt(instance, bounds, faults), finding, origin);

@@ -61,7 +61,7 @@ export async function runJobs(
     const document = documentOf([run], settings, run.limit === "interrupted");
     traceFiles.push(await files.add(plan, document, signal));
     const isWanted: boolean = mayKeep && (jobs.length === 1 || run.expected === "holds");
-    const isKept: boolean = isWanted && (await keepViolation(plan.instance, document, signal));
+    const isKept: boolean = isWanted && (await keepViolation(plan.instance, run, signal));
     mayKeep &&= !isKept;
     onRun(run, traceFiles.at(-1)!, jobs.length, isKept);
   }

@@ -24,6 +24,7 @@ import type { PlannedRun } from "../plan/plan.ts";
 import { callSeconds } from "../process/call-limit.ts";
 import { readTool } from "../process/tool.ts";
 import { startClock, withGrace } from "../run/clock.ts";
+import { keepViolation } from "../run/last-violation.ts";
 import { BudgetTracker } from "./budget.ts";
 import type { Recalled } from "./certificate-gate.ts";
 import { recall, settle } from "./certificate-gate.ts";
@@ -67,10 +68,12 @@ export async function runSuite(
     failures.push(...own);
     listener.onRun(one.run, own);
   };
+  let isKept = false;
   for (const [i, entry] of suite.runs.entries()) {
     const { run, digest } = recalled[i]!;
     const one = await gateSearch(entry, { run: run ?? (await next()), digest }, settings, listener);
     add(one, await sourceOf(entry.plan, one.run, ending));
+    if (one.run.expected === "holds") isKept ||= await keepViolation(entry.plan.instance, one.run, signal);
   }
   for (const log of suite.logs) {
     const { run, place } = await runLog(log, { signal: ending, display });

@@ -113,7 +113,7 @@ describe.concurrent("certificates", () => {
     const cwd = folder({ "muchado.config.ts": config, "small.ts": small });
     const quick = ["ci", "--workers", "1"];
     const certified = await muchado([...quick, "--certify"], { cwd });
-    expect(certified.stdout).toContain("no gate failed, one certificate written: exit code 0\n");
+    expect(certified.stdout).toContain("; no gate failed; one certificate written\n");
     expect(readdirSync(join(cwd, "results/certificates"))).toEqual(["small.ts-top=3.json"]);
     const path = join(cwd, "results/certificates/small.ts-top=3.json");
     const written = readFileSync(path, "utf8");
@@ -127,7 +127,7 @@ describe.concurrent("certificates", () => {
     // Layout and comments are no change.
     writeFileSync(join(cwd, "small.ts"), `// A remark.\n\n${small.replaceAll("  ", " ")}`);
     const again = await muchado([...quick, "--certify"], { cwd });
-    expect(again.stdout).toContain("\nno gate failed: exit code 0\n");
+    expect(again.stdout).toContain("; no gate failed\n");
     expect(readFileSync(path, "utf8")).toBe(written);
 
     writeFileSync(join(cwd, "small.ts"), small.replace("<= top", "< top + 1"));
@@ -245,10 +245,10 @@ test("what is certified is searched again only where something changed, or is as
     writeFileSync(join(cwd, "muchado.config.json"), JSON.stringify({ runs, certificates: "kept" }));
     return (await muchado(["ci", "--workers", "1", ...words], { cwd })).stdout;
   };
-  const recalled = "as certified: neither the model nor Muchado has changed since";
+  const recalled = "16 states, as certified\n";
   expect(await answerOf({}, "--certify")).toContain("one certificate written");
   const again = await answerOf({});
-  expect(again).toMatch(/^holds small\.ts \(top=3\): 16 states, 24 steps/);
+  expect(again).toMatch(/^ {2}✓ small\.ts {2}top=3 {2}16 states/);
   expect(again).toContain(recalled);
   // Gates are held against what was found then.
   expect(await answerOf({ counts: { states: 17 } })).toContain("gate counts: states: 16, expected 17");

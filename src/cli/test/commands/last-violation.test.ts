@@ -31,6 +31,13 @@ describe.concurrent("show and replay without a file", () => {
     await expectRefused(["show"], /^no violation is kept for this folder: /, { ...here, cwd: folder() });
   });
 
+  test("take a violation that ci has found", async () => {
+    const here = project();
+    writeFileSync(join(here.cwd, "muchado.config.json"), '{ "runs": [{ "target": "model.ts" }] }');
+    await muchado(["ci", "--workers", "1"], here);
+    expect((await muchado(["show"], here)).stdout).toMatch(/^violated model\.ts /);
+  });
+
   test("refuse a kept violation that is damaged", async () => {
     const here = project();
     await muchado(["simulate", "model.ts", "--workers", "1", "--seed", "1"], here);

@@ -61,7 +61,7 @@ test("an assistant gets the whole list of models, and a default limit below its 
   const cwd = folder();
   const { ask, call, close } = await connect(cwd);
   const wordsOf = (text: string): string[] => text.trim().split(/\s+/);
-  const { stdout } = await muchado(["list"], { cwd });
+  const { stdout } = await muchado(["list", "--verbose"], { cwd });
   expect(wordsOf(await call("list", {}))).toEqual(["answered:", ...wordsOf(stdout)]);
   const [, seconds] = /stop then; (\d+) unless given/.exec(JSON.stringify(await ask("tools/list", {})))!;
   expect(Number(seconds)).toBeLessThanOrEqual(45);

@@ -39,7 +39,7 @@ describe("a wrong answer", () => {
   test("lists every possible answer with its order", () => {
     expect(told([register()], [0, 2, ["write", 2], null], [1, 3, ["read"], 7])).toBe(
       "c2's read returned 7; expected 2 or null. It overlaps c1's write(2) (returned null), but no order of the calls fits all answers. " +
-        "The object returns 2 after c1's write(2), or null if this call comes first.",
+        "The object returns 2 after c1's write(2), or null before any other call.",
     );
   });
 

@@ -61,6 +61,31 @@ describe("the trace of a refinement", () => {
     ]);
   });
 
+  test("shows a field that goes back to its initial value in a step without an event", async () => {
+    const amnesia = model({
+      ...forgetful,
+      system: () =>
+        system({ phase: range(0, 3), vote: range(0, 1) }, ({ action, refines }) => ({
+          actions: {
+            next: action({}, (s) => {
+              if (s.phase === 3) return false;
+              s.vote = Number(++s.phase === 1);
+            }),
+          },
+          properties: {
+            ado: refines(adoSpecification({ isAbstract: true }), ({ phase }) => ({
+              rounds: [],
+              answers: phase === 3 ? [{ at: { round: 1, index: 1 } }] : [],
+            })),
+          },
+        })),
+    });
+    expect(traceLines(await counterexampleOf(amnesia), plain).slice(0, 2)).toEqual([
+      "1  next()",
+      "2  next()   vote: 1 → 0",
+    ]);
+  });
+
   test("has every field if it is verbose, stored without summaries, or begins in an assumed state", () => {
     const old = { ...refinement, steps: refinement.steps.map(({ summary: _, ...step }) => step) };
     const assumed = { ...refinement, first: { ...refinement.first, isAssumed: true as const } };

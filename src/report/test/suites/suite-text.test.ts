@@ -87,6 +87,7 @@ describe("a row", () => {
     [{ properties: [] }, "no property was checked"],
     [{ properties: [{ ...run().properties[0]!, remark: "nothing ends" }] }, "lit: nothing ends"],
     [{ assumptions: ["all is well"] }, "assumes 1 of its own"],
+    [{ uncheckedProperties: ["lasts"] }, "not checked: lasts"],
     [{ isRecalled: true }, "as certified"],
   ])("has what makes a pass say less: %o", (differences, note) => {
     expect(textOf([run(differences)])).toContain(`10 states, ${note}\n`);

@@ -88,7 +88,7 @@ class Race {
     if (this.#isInVain) return "no reduction suits this run";
     return this.#winner
       ? "that would take longer than this search"
-      : "no reduced search came further than this one";
+      : "the run ended before a reduced search came further";
   }
 
   async #searchPlainly(): Promise<Run> {

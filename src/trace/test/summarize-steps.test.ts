@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { withOvertakings } from "../summarize-steps.ts";
+import type { TraceStep } from "../trace.ts";
+
+const bare = { action: "", choice: {}, label: "", state: {}, view: null, changes: [], events: [] };
+const send = (n: number): TraceStep => ({ ...bare, changes: [`network[n2]: + n1→n2 append{n: ${n}}`] });
+const receive = (n: number): TraceStep => ({
+  ...bare,
+  label: `receive(message: n1→n2 append{n: ${n}})`,
+  summary: { cause: "append from n1", effects: [] },
+});
+
+test("only a message that a later one has overtaken says when it was sent", () => {
+  const causes = (...steps: TraceStep[]) =>
+    withOvertakings(steps).flatMap(({ summary }) => summary?.cause ?? []);
+  expect(causes(send(1), send(2), receive(1), receive(2))).toEqual(["append from n1", "append from n1"]);
+  expect(causes(send(1), send(2), receive(2), receive(1))).toEqual([
+    "append from n1",
+    "append from n1, sent in step 1",
+  ]);
+});
