@@ -1,6 +1,11 @@
 /**
- * Leads the partitions of a distributed search from level to level, and merges their results. `messages.ts` has the
- * protocol.
+ * `distribute` runs one search on several machines. Each machine owns a *partition* of the states, and runs an ordinary search on it
+ * (`partition.ts`). `gateway.ts` sends the successors that belong to other partitions over the network. This file is the coordinator: it
+ * leads the partitions from level to level with the orders of `messages.ts`, and merges their reports (`partition-reports.ts`).
+ * `gather-paths.ts` then fetches the paths to violations and witnesses. The caller supplies the network, as a *link*.
+ *
+ * No partition begins a level before all have looked up the successors of the previous one. So the search stays breadth first, and its
+ * result is that of one machine.
  */
 
 import type { Ending, Exploration, ExploreOptions } from "../explore/explore.ts";

@@ -1,4 +1,11 @@
-/** The `check()` function, which checks a model from a test or a program. */
+/**
+ * `embed` lets a test or a program call Muchado: `check()` in this file, `prove()` and `sweep()`. Each validates its options
+ * (`require-options.ts`) and calls {@link runOf}. That hands a model object to the runner on this thread, and a file or a name to the
+ * runner in a child process. `check-result.ts` makes the run a result that prints itself, and `matchers.ts` has the assertions on it.
+ *
+ * A violation is a result, not an exception. The module decides no verdict itself: it takes the same way through the runner as the
+ * commands do.
+ */
 
 import { fileURLToPath } from "node:url";
 import type { Model } from "../model/model.ts";

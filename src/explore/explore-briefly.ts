@@ -10,13 +10,13 @@ import type { FinishedSearch } from "./explore.ts";
 import { type ExploreOptions, explore } from "./explore.ts";
 import { withinTime } from "./steps/within-time.ts";
 
-/** Most models reach this many states within the time limit. */
+/** The most states of a brief search. Most models reach this many within its time limit. */
 const STATES = 2000;
-/** Less than a thread needs to start, so a larger model loses little time. */
+/** The time limit of a brief search. It is less than a thread needs to start, so a larger model loses little time. */
 const MILLISECONDS = 80;
 /**
- * On a busy machine, workers start slowly too, so the time limit grows. This is the smallest share of a core that it
- * allows for.
+ * The time limit is divided by the share of a core that this process gets, since workers also start slowly on a busy machine. A smaller
+ * share than this one counts as this one.
  */
 const MIN_SHARE = 0.4;
 /** Extra time for the current step, and for the checks that follow a search. */
@@ -29,10 +29,10 @@ export const BRIEF_SECONDS = (MILLISECONDS / MIN_SHARE + ENDING_MILLISECONDS) / 
  * The limits for programs. A worker starts later, since it compiles the program again, and most programs have few
  * states.
  */
-const OF_PROGRAM = { states: 10_000, milliseconds: 2000 };
+const PROGRAM_LIMITS = { states: 10_000, milliseconds: 2000 };
 const BYTES = 2 ** 26;
 /** After this many milliseconds, the audit before the search gives up and leaves the step to the search. */
-const LONGEST_TRIAL = 500;
+const MAX_AUDIT_MILLISECONDS = 500;
 
 /**
  * Searches until all states are seen or a property is violated; `undefined` if that takes too long or ends in any other
@@ -46,11 +46,11 @@ export function exploreBriefly(
 ): FinishedSearch | undefined {
   const { states, milliseconds } =
     canWait && isProgram(instance)
-      ? OF_PROGRAM
+      ? PROGRAM_LIMITS
       : { states: STATES, milliseconds: MILLISECONDS / Math.max(MIN_SHARE, shareOfProcessor()) };
   try {
     // A step may loop for ever, so V8 must be able to stop the search.
-    return briefly(milliseconds + (canWait ? AUDITING_MILLISECONDS : ENDING_MILLISECONDS), () => {
+    return callWithTimeout(milliseconds + (canWait ? AUDITING_MILLISECONDS : ENDING_MILLISECONDS), () => {
       // Use a fresh instance, since a timeout may leave it in the middle of a step.
       const own = instantiate(instance.model, instance.bounds, instance.budgets);
       const maxBytes = Math.min(BYTES, options.maxBytes ?? BYTES);
@@ -59,7 +59,8 @@ export function exploreBriefly(
       const exploration = explore(own, { ...options, maxBytes, maxStates, until });
       Object.assign(instance.accessPatterns, own.accessPatterns);
       const isDone = exploration.ending === "complete" || exploration.ending === "violation";
-      // A limit may have cut off the level in which a rule failed, and workers would learn other rules from the whole.
+      // If the search has revised its dead-value rules, its result is discarded. A limit may have cut off the level in which a rule failed,
+      // and workers, which see the whole level, would learn other rules.
       const hasLearnt = exploration.dead?.restarts !== options.dead?.restarts;
       return isDone && !hasLearnt ? { instance: own, exploration } : undefined;
     });
@@ -74,7 +75,7 @@ export function auditBeforeSearch(instance: Instance): FinishedSearch | undefine
   // Muchado has written the bodies of an instance with an `account`: it is a program, or has black-box nodes.
   if (instance.account !== undefined) return undefined;
   try {
-    return briefly(LONGEST_TRIAL, () => {
+    return callWithTimeout(MAX_AUDIT_MILLISECONDS, () => {
       const own = instantiate(instance.model, instance.bounds, instance.budgets);
       const caching = findCachedAnswers(own);
       if (caching === undefined) return undefined;
@@ -94,7 +95,7 @@ function shareOfProcessor(): number {
 }
 
 /** Calls `task`, and stops it after `timeout` milliseconds wherever it is.  @throws TimedOut */
-function briefly<T>(timeout: number, task: () => T): T {
+function callWithTimeout<T>(timeout: number, task: () => T): T {
   const { exit } = process;
   // A step that calls `process.exit` must not end this process. In a worker, it ends only the thread.
   process.exit = () => {

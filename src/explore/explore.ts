@@ -1,6 +1,13 @@
 /**
- * Runs one search, on this thread or on workers, until all states are seen, a property is violated, or a limit is
- * reached.
+ * `explore` visits the reachable states of an instance breadth first, until all are seen, a property is violated, or a limit is reached.
+ * This file reserves the shared memory (`kernel/memory.ts`), runs the search on this thread or on workers (`threads/`), and merges their
+ * reports into an {@link Exploration}. Each worker runs the loop of `search/search.ts`. The loop hands each state to generated code
+ * (`kernel/kernel.ts`), which computes the successors and looks them up in the visited table. `properties/checks.ts` evaluates the
+ * properties. The search records no paths: `paths/find-paths.ts` rebuilds them afterwards.
+ *
+ * No worker begins a level before all have finished the previous one (`search/barrier.ts`), so a state is first found at its least
+ * depth. A search may rest on guesses: how bodies use their drafts, which values are dead (`dead/`), and which steps are independent
+ * (`reduce/`). It checks them as it goes, and starts again with a corrected guess if one is wrong.
  */
 
 import { guarded } from "../model/audit/audit.ts";
@@ -67,10 +74,10 @@ export interface Exploration {
   readonly workers: number;
   readonly states: number;
   readonly transitions: number;
-  /** Steps of the longest shortest path. */
+  /** The depth of the deepest state that was found. */
   readonly depth: number;
   readonly bytes: number;
-  /** Steps by transition, in the order of the instance's. */
+  /** The number of steps that each transition took, in the order of `instance.transitions`. */
   readonly fired: readonly number[];
   readonly violations: readonly Finding[];
   readonly witnesses: readonly Finding[];
@@ -102,7 +109,10 @@ export interface FinishedSearch {
 }
 
 const GIBIBYTE = 2 ** 30;
-/** Less than the command takes: a process that has reserved most of the memory cannot start other processes. */
+/**
+ * The memory limit of a search whose caller sets none. It is modest because the caller may be another program, and a process that has
+ * reserved most of the memory cannot start other processes.
+ */
 export const DEFAULT_BYTES = 4 * GIBIBYTE;
 const PROGRESS_MILLISECONDS = 100;
 /** The bounds for a worker's heap limit. */
@@ -110,7 +120,7 @@ const MIN_HEAP_BYTES = GIBIBYTE / 2;
 const MAX_HEAP_BYTES = 4 * GIBIBYTE;
 const LOOKS_PER_SECOND = 1000 / PROGRESS_MILLISECONDS;
 const SECONDS_BETWEEN_GROWTH = 10;
-/** On a busy machine, loading can take long. */
+/** How long the workers may take to load the model. It is generous, since loading is slow on a busy machine. */
 const MAX_LOADING_SECONDS = 120;
 
 /**
@@ -125,7 +135,7 @@ export function explore(instance: Instance, options: ExploreHereOptions = {}): E
 export function* exploring(instance: Instance, options: ExploreHereOptions): Interruptible<Exploration> {
   const { until = Infinity, auditWork, trustsSymmetry } = options;
   for (let attempt = options, patience = PATIENCE_MILLISECONDS; ; ) {
-    const setting = prepare(instance, attempt, 1);
+    const setting = prepareSearch(instance, attempt, 1);
     const search = new Search(instance, { ...setting, worker: 0, until, auditWork, trustsSymmetry });
     let found: SearchReport;
     try {
@@ -133,13 +143,13 @@ export function* exploring(instance: Instance, options: ExploreHereOptions): Int
     } catch (error) {
       if (!(error instanceof TimedOut)) throw error;
       const blamed = new EndlessOnDead(instance, setting).blame();
-      // The model may just be slow.
+      // If no dead-value rule is to blame for the timeout, the model may just be slow, so the next attempt gets more time.
       patience *= blamed === undefined ? 8 : 1;
       if (blamed === undefined) continue;
       found = { ...unite(instance, []), ...blamed };
     }
     if (!mustRestart(setting)) return summarize(instance, setting, found);
-    attempt = { ...options, ...learnt(instance, setting, found) };
+    attempt = { ...options, ...revisedReductions(instance, setting, found) };
   }
 }
 
@@ -152,7 +162,7 @@ export async function exploreParallel(instance: Instance, options: ParallelOptio
     const explored = await exploreOnce(instance, attempt);
     if ("ending" in explored) return explored;
     Object.assign(instance.accessPatterns, explored.accessPatterns);
-    // The states of a snapshot rest on a false assumption, and the search may have overwritten the snapshot since.
+    // A restart does not resume the snapshot: its states rest on the guess that was wrong, and it may have been overwritten since.
     const { resume: _, ...anew } = options;
     attempt = { ...anew, order: explored.order, dead: explored.dead };
   }
@@ -162,13 +172,13 @@ export async function exploreParallel(instance: Instance, options: ParallelOptio
 export async function exploreOnce(
   instance: Instance,
   options: ParallelOptions,
-): Promise<Exploration | (SearchReport & Learnt)> {
+): Promise<Exploration | (SearchReport & RevisedReductions)> {
   const { workers, others, signal, onProgress, snapshots, partition, stepSeconds = STEP_SECONDS } = options;
   if (options.order !== undefined && (snapshots ?? options.resume) !== undefined)
     throw new RangeError(
       "partial-order reduction may restart the search, so it cannot be combined with snapshots",
     );
-  const setting = prepare(instance, options, workers);
+  const setting = prepareSearch(instance, options, workers);
   const { limits, memory } = setting;
   const { control } = memory;
   const earlier = options.resume?.(instance, memory, limits.maxBytes);
@@ -187,22 +197,24 @@ export async function exploreOnce(
     canPause: partition?.canPause ?? snapshots !== undefined,
     routers: partition?.routers,
   });
-  const limit = (): number => (signal?.reason === "time" ? Stop.time : Stop.interrupted);
-  const onAbort = (): void => stop(memory, limit());
+  const abortReason = (): number => (signal?.reason === "time" ? Stop.time : Stop.interrupted);
+  const onAbort = (): void => stop(memory, abortReason());
   signal?.addEventListener("abort", onAbort);
   if (signal?.aborted) onAbort();
-  const all = (reports: readonly SearchReport[]): SearchReport => unite(instance, [...before, ...reports]);
+  const uniteReports = (reports: readonly SearchReport[]): SearchReport =>
+    unite(instance, [...before, ...reports]);
   const schedule =
     snapshots &&
     new SnapshotSchedule(snapshots, workerGroup, LOOKS_PER_SECOND, (found) =>
-      mustRestart(setting) ? undefined : takeSnapshot(instance, setting, all(found)),
+      mustRestart(setting) ? undefined : takeSnapshot(instance, setting, uniteReports(found)),
     );
   partition?.onStart({
     memory,
     snapshot: () =>
       new Promise((resolve) =>
         workerGroup.pause((found) => {
-          if (control[Control.stop] === Stop.none) resolve(takeSnapshot(instance, setting, all(found)));
+          if (control[Control.stop] === Stop.none)
+            resolve(takeSnapshot(instance, setting, uniteReports(found)));
         }),
       ),
   });
@@ -253,17 +265,18 @@ export async function exploreOnce(
       notLoaded,
     ]);
     if (ended === "given up") {
-      // The workers may have been in their last audit. What they have found is lost with them.
+      // The workers may have finished the search and been in their last audit. Their findings are lost with them, so the search counts as
+      // stopped by the limit.
       if (["complete", "violation"].includes(endingOf(control)))
-        Atomics.store(control, Control.stop, limit());
-      return summarize(instance, setting, all([]));
+        Atomics.store(control, Control.stop, abortReason());
+      return summarize(instance, setting, uniteReports([]));
     }
     if ("worker" in ended) {
       stop(memory, Stop.fault);
-      return summarize(instance, setting, { ...all([]), fault: ended.fault });
+      return summarize(instance, setting, { ...uniteReports([]), fault: ended.fault });
     }
-    const found = Array.isArray(ended) ? all(ended) : { ...all([]), ...ended };
-    if (mustRestart(setting)) return { ...found, ...learnt(instance, setting, found) };
+    const found = Array.isArray(ended) ? uniteReports(ended) : { ...uniteReports([]), ...ended };
+    if (mustRestart(setting)) return { ...found, ...revisedReductions(instance, setting, found) };
     const isCut = !FINISHED.includes(endingOf(control));
     return summarize(
       instance,
@@ -289,14 +302,14 @@ function mustRestart({ memory }: Setting): boolean {
   return memory.control[Control.stop] === Stop.restart || memory.control[Control.refuted] === 1;
 }
 
-type Learnt = Pick<Setting, "order" | "dead">;
+type RevisedReductions = Pick<Setting, "order" | "dead">;
 
-/** What the reductions know for the next attempt. */
-function learnt(
+/** The reductions for the next attempt: the dependence that this one has observed, and the dead-value rules as corrected by it. */
+function revisedReductions(
   instance: Instance,
   { dead, memory }: Setting,
   { order, refutations = [] }: SearchReport,
-): Learnt {
+): RevisedReductions {
   if (dead === undefined || refutations.length === 0) return { order, dead };
   return {
     order,
@@ -304,7 +317,7 @@ function learnt(
   };
 }
 
-function prepare(instance: Instance, options: ExploreOptions, workers: number): Setting {
+function prepareSearch(instance: Instance, options: ExploreOptions, workers: number): Setting {
   const {
     maxStates = Infinity,
     maxDepth = Infinity,
@@ -337,7 +350,7 @@ function summarize(
 ): Exploration {
   const { control } = memory;
   const { fault, findings } = found;
-  // An action may occur only for dead messages, which the search does not keep.
+  // The search keeps no dead messages, so it misses an action that occurs only for them. If that is known to occur, it counts once.
   const known = control[Control.stop] === Stop.complete ? dead?.receivers : undefined;
   const fired = found.fired.map((count, action) => (count === 0 && known?.includes(action) ? 1 : count));
   return {

@@ -1,4 +1,12 @@
-/** Applies the gates of `muchado ci` to a run: vacuity, coverage and pinned counts. */
+/**
+ * `gate` has what `muchado ci` requires of runs beyond the absence of violations. `config.ts` describes the configuration, and
+ * `validate.ts` checks it. This file applies the gates of vacuity, coverage and pinned counts to a finished run. `certificate.ts`
+ * compares a run with its certificate, and `mutants.ts` the runs of mutants with their expected results. `outcome.ts` sums all of it up
+ * in an exit code, and `complaints.ts` lists it for the reporters.
+ *
+ * The module only judges data: `runner/suite` carries out the runs, and reads and writes their files. A gate never changes the verdict
+ * of a run, so a run may hold and still fail a gate.
+ */
 
 import type { Run } from "../verdict/run.ts";
 import { missing } from "../verdict/vacuity.ts";

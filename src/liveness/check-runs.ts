@@ -1,4 +1,12 @@
-/** Checks a liveness property after the search has found all states. `docs/liveness.md` defines a fair run. */
+/**
+ * `liveness` checks a liveness property after the search has found all states. It looks for a *lasso*: a fair run, made of a stem and a
+ * loop, that violates the property. `docs/liveness.md` defines a fair run. `state-graph.ts` presents the states as a graph, and
+ * `violation-pattern.ts` negates the property. Unless the quick test of `forward-pass.ts` rules a violation out, `fair-components.ts`
+ * finds where a violating run can stay for ever. `shortest-stem.ts` then finds the way there, and `fair-loop.ts` the loop.
+ *
+ * The search must have been complete and without reductions. `lasso.ts` replays every lasso on plain data before it is reported. A run
+ * that stops only because a bound is used up does not count as a violation (`used-up-bounds.ts`).
+ */
 
 import type { Exploration } from "../explore/explore.ts";
 import { Paths } from "../explore/paths/find-paths.ts";

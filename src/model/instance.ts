@@ -102,7 +102,7 @@ export function instantiateInHand(
   return instantiate(model, bounds, faults);
 }
 
-/** Like {@link instantiateInHand}, for a model that is built in, has probes, or is known to be in hand. */
+/** Like {@link instantiateInHand}, for a model that is built in, has sensors, or is known to be in hand. */
 export function instantiate(
   stated: Model,
   bounds: { readonly [name: string]: number } = {},

@@ -1,4 +1,10 @@
-/** Defines models. A model maps bounds to a system: a state schema, actions, faults with budgets, and properties. */
+/**
+ * `model` says what a model is and what it means. This file defines models: a model maps bounds to a system, which has a state schema,
+ * actions, faults with budgets, and properties. `instance.ts` fixes the bounds and budgets, and lays out the state. `plain.ts` takes the
+ * steps of that *instance* on plain data, and `violation.ts` judges them. These two are the reference with which a search must agree.
+ *
+ * Every verdict assumes that actions and properties depend only on the state and their parameters. `audit/` looks for code that does not.
+ */
 
 import { ONE_OBJECT, requireFlag, requireNamed, requireNoMore, requireOptions } from "../schema/arguments.ts";
 import type { Domain } from "../schema/domain.ts";

@@ -17,7 +17,7 @@ import { unlessOverdue } from "./run/overdue.ts";
 import { NO_PROGRESS } from "./run/progress.ts";
 import { wholeMachine } from "./run/run-context.ts";
 
-/** Settles when the latest check has ended. Checks take turns: they would share the thread, and the caches of the engine. */
+/** Settles when the latest check has ended. Checks run one after another, since they share the thread and the caches of the engine. */
 let latest: Promise<unknown> = Promise.resolve();
 
 /** @throws BoundsError, RangeError, NoSymmetry or NoOrder for options that the model cannot have */

@@ -1,4 +1,12 @@
-/** Checks named targets in this process: plans a run for each model, and runs them. Start reading the runner here. */
+/**
+ * `runner` is the library below every entry point: it loads targets, plans and carries out their runs, and reads and writes their files.
+ * This file checks named targets in this process. `plan/plan.ts` loads each target (`targets/`) and makes a *plan* of it: the instance,
+ * its properties and its reductions. `run/run-jobs.ts` has `run/scheduler.ts` share the cores among the plans, and collects the results.
+ * `run/carry-out.ts` takes each plan through its stages to a verdict.
+ *
+ * All targets are planned before the first is searched, so a wrong name or bound costs no time. Results arrive in the order of the
+ * plans, whichever run ends first. If a search breaks, that becomes the failure of its own run, and the other runs go on.
+ */
 
 import type { LoadCatalog } from "../model/catalog.ts";
 import { planCheckpoints, withResumedTheorems } from "./checkpoints/checkpoints.ts";
@@ -17,7 +25,10 @@ export interface Queue {
   readonly machines: number;
 }
 
-/** @throws UsageError for a target, a bound or a file that is wrong; no search has begun then */
+/**
+ * Plans and carries out a run for each model of the targets.
+ * @throws UsageError for a target, a bound or a file that is wrong; no search has begun then
+ */
 export function checkTargets(
   settings: CheckSettings & { readonly queue?: Queue },
   loadCatalog: LoadCatalog,
@@ -36,9 +47,9 @@ export function checkTargets(
 
 async function localJobs(asked: readonly PlannedRun[], settings: CheckSettings): Promise<Job[]> {
   const plans = await withResumedTheorems(asked, settings.resume);
-  const all = await planCheckpoints(plans, settings);
+  const checkpointsByRun = await planCheckpoints(plans, settings);
   return plans.map((planned, i) => {
-    const checkpoints = all[i];
+    const checkpoints = checkpointsByRun[i];
     const plan = checkpoints?.planToResume(planned) ?? planned;
     return { plan, carryOut: (resources) => checkOrSweep(plan, { ...settings, checkpoints }, resources) };
   });

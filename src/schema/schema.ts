@@ -1,4 +1,12 @@
-/** The functions with which a model declares the types of its state: `range`, `record`, `set`, `messages` and others. */
+/**
+ * `schema` describes the state of a model, and packs it into bits. This file has the functions with which a model declares the types of
+ * its state: `range`, `record`, `set`, `messages` and others. Each returns a type from `types/`, and `drafts/type.ts` is the interface
+ * of them all. `drafts/layout.ts` gives each part of the state its bits in an array of 32-bit words. `drafts/unit.ts` collects the
+ * generated code of the *drafts*, through which an action reads and writes those bits as if they were ordinary objects.
+ *
+ * A state thus has two forms: packed words for the search, and plain data for replays and reports. Both are derived from one tree of
+ * types, and an action must have the same effect on both.
+ */
 
 import {
   ONE_OBJECT,

@@ -104,13 +104,13 @@ function compare(walker: Walker, a: PackedPath, b: PackedPath): number {
 /** Counts steps, faults and switches between agents. */
 function rate({ instance, agents }: Walker, { states, actions }: PackedPath): number[] {
   const { words, transitions } = instance;
-  const turns = Array.from(actions, (action, i) =>
+  const agentOfStep = Array.from(actions, (action, i) =>
     agents.of(action, states.subarray(i * words, (i + 1) * words), states, (i + 1) * words),
   );
   return [
     actions.length,
     actions.reduce((sum, action) => sum + (transitions[action]!.budget === undefined ? 0 : 1), 0),
-    turns.reduce((sum, agent, i) => sum + (i > 0 && agent !== turns[i - 1] ? 1 : 0), 0),
+    agentOfStep.reduce((sum, agent, i) => sum + (i > 0 && agent !== agentOfStep[i - 1] ? 1 : 0), 0),
   ];
 }
 

@@ -1,4 +1,12 @@
-/** Runs a simulation on several threads and merges their findings. */
+/**
+ * `simulate` looks for violations on random runs, or *walks*. This file runs a simulation on one or several threads, and merges their
+ * findings. On each thread, `simulation.ts` has fast-check draw the walks (`walk.ts`). A walker (`walker.ts`) holds the current state
+ * and offers its steps, a strategy (`strategy.ts`) chooses one, and `property-monitor.ts` checks the properties. `minimize.ts` shrinks
+ * the path to a finding.
+ *
+ * A simulation can show a violation, but never that there is none. Unless it is stopped early, the seed determines which violation is
+ * reported, whatever the number of threads.
+ */
 
 import { addEvents } from "../explore/search/report.ts";
 import { Activity } from "../explore/steps/activity.ts";

@@ -14,15 +14,15 @@ export interface Candidates {
   agent(i: number): number;
 }
 
-/** The index of the chosen step; `turn` counts the steps taken before. */
-export type Choose = (candidates: Candidates, turn: number) => number;
+/** The index of the chosen step; `position` counts the steps taken before. */
+export type Choose = (candidates: Candidates, position: number) => number;
 
 /** Creates the chooser for a walk of at most `steps` steps among `agents` agents. */
 type Strategy = (random: Random, walk: { readonly steps: number; readonly agents: number }) => Choose;
 
 /** One step in this many switches agents without being forced to. */
 const STEPS_WITHOUT_SWITCH = 12;
-/** The number of levels of preference for newly enabled steps: half of the turns, three quarters, … */
+/** The number of levels of preference for newly enabled steps: half of the steps, three quarters, … */
 const MAX_PATIENCE = 4;
 /** The number of weight levels for actions, and the ratio between levels. */
 const RAREST = 3;
@@ -38,7 +38,7 @@ const actions: Strategy = (random) => (candidates) => among(random, candidates, 
 
 /**
  * Prefers steps that the previous step enabled, so that one protocol round finishes before another starts. It detects
- * them when an agent has more choices for an action than in the previous turn. Otherwise it picks an action by weights
+ * them when an agent has more choices for an action than before the previous step. Otherwise it picks an action by weights
  * drawn per walk.
  */
 const consequences: Strategy = (random, { agents }) => {
@@ -50,14 +50,14 @@ const consequences: Strategy = (random, { agents }) => {
     return known;
   };
   let [known, before] = [new Map<number, number>(), new Map<number, number>()];
-  let lastTurn = -1;
-  return (candidates, turn) => {
+  let lastPosition = -1;
+  return (candidates, position) => {
     const choices = new Map<number, number>();
     const kindOf = (i: number): number => candidates.action(i) * agents + candidates.agent(i);
     const kinds = Array.from({ length: candidates.count }, (_, i) => kindOf(i));
     for (const kind of kinds) choices.set(kind, (choices.get(kind) ?? 0) + 1);
-    // A lazy walker asks again in the same turn if the chosen step is not enabled.
-    if (turn !== lastTurn) [known, before, lastTurn] = [before, choices, turn];
+    // A lazy walker asks again at the same position if the chosen step is not enabled.
+    if (position !== lastPosition) [known, before, lastPosition] = [before, choices, position];
     const goesOn = random.nextDouble() < patience;
     const isNew = (i: number): boolean => choices.get(kinds[i]!)! > (known.get(kinds[i]!) ?? 0);
     return among(random, candidates, (i) => !goesOn || isNew(i), oddsOf);
@@ -75,26 +75,26 @@ const fewSwitches: Strategy = (random) => {
   };
 };
 
-/** Faults happen only in the first turns, each time with probability ½. */
+/** Faults happen only in the first steps, each time with probability ½. */
 const faultsEarly: Strategy = (random, { steps }) => {
   const end = 1 + any(random, Math.ceil(steps / 8));
-  return (candidates, turn) => {
-    const wantsFault = turn < end && any(random, 2) === 0;
+  return (candidates, position) => {
+    const wantsFault = position < end && any(random, 2) === 0;
     return among(random, candidates, (i) => candidates.isFault(i) === wantsFault);
   };
 };
 
-/** Faults happen only after a random turn, then with probability ½. */
+/** Faults happen only after a random position in the walk, then with probability ½. */
 const faultsLate: Strategy = (random, { steps }) => {
   const start = 1 + any(random, Math.ceil(steps / 2));
-  return (candidates, turn) => {
-    const wantsFault = turn >= start && any(random, 2) === 0;
+  return (candidates, position) => {
+    const wantsFault = position >= start && any(random, 2) === 0;
     return among(random, candidates, (i) => candidates.isFault(i) === wantsFault);
   };
 };
 
 /**
- * Agents have random priorities, and the first that can go on does; at a few random turns it falls behind all others
+ * Agents have random priorities, and the first that can go on does; at a few random positions it falls behind all others
  * (after Burckhardt et al., "A randomized scheduler with probabilistic guarantees of finding bugs", 2010; the guarantee
  * does not carry over, for an agent here may have several steps to choose from).
  */
@@ -109,8 +109,8 @@ const priorities: Strategy = (random, { steps, agents }) => {
     }
     return best;
   };
-  return (candidates, turn) => {
-    if (changes.has(turn)) ranks[first(candidates)] = --lowest;
+  return (candidates, position) => {
+    if (changes.has(position)) ranks[first(candidates)] = --lowest;
     const agent = first(candidates);
     return among(random, candidates, (i) => candidates.agent(i) === agent);
   };

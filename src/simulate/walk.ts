@@ -44,7 +44,7 @@ export interface ScriptedWalk {
   readonly isLoose?: boolean;
 }
 
-/** Executes predetermined steps, skipping those that are disabled when their turn comes. */
+/** Executes predetermined steps, skipping those that are disabled when the walk reaches them. */
 export class GivenWalk implements Walk {
   finding: WalkFinding | undefined;
   readonly #goal: Goal;

@@ -1,7 +1,10 @@
 /**
- * Keeps files between runs: compiled modules, harnesses, and the answers of the solver. Muchado executes and trusts them, so
- * it uses only files that no other user can have written. Root is trusted. Windows has no such modes, and its folders are per
- * user.
+ * `toolchain` has what the modules that call a compiler share. `sources.ts` and `c-sources.ts` find and read the source files,
+ * `processes/run-to-end.ts` runs the compiler, and `processes/running-program.ts` exchanges lines with a program that keeps running.
+ * This file keeps the results between runs: compiled modules, harnesses, and also the answers of the solver.
+ *
+ * Muchado executes and trusts the files in the cache, so it uses only those that no other user can have written. Root is trusted.
+ * Windows has no such modes, and its folders are per user.
  */
 
 import { randomUUID } from "node:crypto";

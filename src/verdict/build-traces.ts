@@ -30,12 +30,12 @@ export function* buildTraces(
       results.push(yield* judgeWitness(instance, exploration, paths, key, property));
     return results;
   });
-  const failure = exploration.groups.length > 0 ? withDoubt(answers.failure) : answers.failure;
+  const failure = exploration.groups.length > 0 ? withSymmetryHint(answers.failure) : answers.failure;
   return { ...answers, failure: (yield* explainFault(instance, exploration)) ?? failure };
 }
 
-/** Under symmetry, the likeliest reason why a trace does not replay is that the model lacks it. */
-function withDoubt(failure: Failure | null): Failure | null {
+/** Adds a hint to the failure of a search with symmetry: if a trace does not replay, the model is probably not symmetric. */
+function withSymmetryHint(failure: Failure | null): Failure | null {
   const doubt = "some ids may not be interchangeable; check it without the reduction";
   return failure && { ...failure, message: `${doubt}: ${failure.message}` };
 }
@@ -92,7 +92,7 @@ function* judgeWitness(
   return { result: { ...common, verdict: "vacuous", why, trace: null } };
 }
 
-/** The path to a finding, with the messages that the search has dropped. */
+/** The path to a finding. For black-box nodes, the messages that the search has dropped are put back into its states. */
 function* wholePath(instance: Instance, paths: Paths, finding: Finding): Interruptible<Path> {
   const path = yield* paths.to(finding);
   return blackBoxOf(instance)?.withAllMessages(instance, path) ?? path;
@@ -112,16 +112,16 @@ function* explainFault(instance: Instance, exploration: Exploration): Interrupti
   const { fault } = exploration;
   if (fault === undefined) return null;
   const state = instance.root.load(fault.state, instance.address);
-  return failureIn(instance, { ...fault, state }, yield* labelsTo(instance, exploration, fault));
+  return failureIn(instance, { ...fault, state }, yield* stepLabelsTo(instance, exploration, fault));
 }
 
-function* labelsTo(
+function* stepLabelsTo(
   instance: Instance,
   exploration: Exploration,
   { state, depth }: Fault,
 ): Interruptible<Failure["way"]> {
   if (depth < 0) return null;
-  // A property may have failed on the result of a step, before that was merged with other states.
+  // A property may have failed on a successor before a reduction changed it, so the path is sought to the state as it was stored.
   const merges = exploration.dead !== undefined || exploration.groups.length > 0;
   const stored = merges ? new Paths(instance, exploration, []).stored(state) : state;
   for (const at of [depth, depth + 1]) {

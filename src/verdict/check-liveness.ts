@@ -42,7 +42,8 @@ function* checkProperty(
       return {
         result: { ...undecided, verdict: "vacuous", why: "no reachable state passes its first test" },
       };
-    if (run === undefined) return { result: { ...undecided, verdict: "holds", ...remarkOn(instance) } };
+    if (run === undefined)
+      return { result: { ...undecided, verdict: "holds", ...remarkOnFairness(instance) } };
     const trace = { ...(yield* describing(instance, run.path)), loop: loopOf(run) };
     return { result: { ...undecided, verdict: "violated", why: reasonOf(run), trace } };
   } catch (error) {
@@ -51,7 +52,7 @@ function* checkProperty(
   }
 }
 
-function remarkOn({ transitions }: Instance): { readonly remark?: string } {
+function remarkOnFairness({ transitions }: Instance): { readonly remark?: string } {
   if (transitions.some(({ fairness }) => fairness !== undefined)) return {};
   return { remark: "no action is fair, so it holds even if actions are postponed for ever" };
 }

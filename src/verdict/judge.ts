@@ -1,4 +1,12 @@
-/** Turns the findings of a search into its verdict, with coverage and vacuity. */
+/**
+ * `verdict` turns findings into a {@link Run}, the plain data from which all reports are made (`run.ts`). After a search,
+ * `check-liveness.ts` decides the liveness properties, and `build-traces.ts` rebuilds the traces of the others. This file puts their
+ * results together with coverage (`coverage.ts`) and vacuity (`vacuity.ts`). Simulations and recorded histories have their own
+ * `judge-*.ts` files.
+ *
+ * The verdict on a search is "holds" only if the search was complete, nothing failed, and no property is violated or undecided. Every
+ * trace is replayed on plain data first. One that does not replay makes the run fail, and is never shown as a counterexample.
+ */
 
 import { restingOn } from "../explain/assumptions.ts";
 import type { Exploration, FinishedSearch } from "../explore/explore.ts";
@@ -51,7 +59,7 @@ export function verdictOn(
   const coverage = cover(instance, exploration);
   const failure = traces.failure ?? liveness.failure;
   const results = inDeclaredOrder(instance, circumstances, [liveness, traces]);
-  const verdict = overall(results, isComplete && failure === null);
+  const verdict = overallVerdict(results, isComplete && failure === null);
   const account = accountOf(instance, exploration);
   const remarks = [...(account?.remarks ?? []), ...idsAskedAsTruth(instance)];
   const assumptions = assumptionsOf(instance, exploration, results, remarks);
@@ -74,7 +82,7 @@ export function verdictOn(
     ...(growing.length > 0 && { growing }),
     vacuous: isComplete
       ? [
-          ...noFirstState(exploration),
+          ...vacuityOfEmptySearch(exploration),
           ...findVacuity(instance, { coverage, events }, results),
           ...(account?.vacuous ?? []),
         ]
@@ -132,11 +140,11 @@ function otherFaultsOf({ transitions, budgets }: Instance): Pick<Run, "otherFaul
   return otherFaults?.length ? { otherFaults } : {};
 }
 
-function noFirstState({ states }: Exploration): string[] {
+function vacuityOfEmptySearch({ states }: Exploration): string[] {
   return states === 0 ? ["there is no first state"] : [];
 }
 
-function overall(results: readonly PropertyResult[], isComplete: boolean): Verdict {
+function overallVerdict(results: readonly PropertyResult[], isComplete: boolean): Verdict {
   if (results.some(({ verdict }) => verdict === "violated")) return "violated";
   const isDecided = results.every(({ verdict }) => verdict !== "inconclusive");
   return isComplete && isDecided ? "holds" : "inconclusive";

@@ -7,7 +7,7 @@ import { ActionError } from "../../model/plain.ts";
 import { replayDocument, replayText } from "../../report/runs/replay-text.ts";
 import { painter } from "../../report/text/paint.ts";
 import { printableLines } from "../../report/text/printable.ts";
-import { build } from "../../runner/plan/plan.ts";
+import { buildTarget } from "../../runner/plan/plan.ts";
 import { noAnswer } from "../../runner/process/notices.ts";
 import { readTool } from "../../runner/process/tool.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
@@ -81,7 +81,10 @@ function instanceFor(target: Target, document: TraceDocument): Instance {
   const isOfLog = document.trace.first.isLogged ?? isPlainOnly(target.model, document);
   return isOfLog
     ? instantiatePlainly(target.model, bounds, document.trace.first.isAssumed && document.faults)
-    : build(target, { bounds, faults: faultsOn(build(target, { bounds, faults: {} }), document) });
+    : buildTarget(target, {
+        bounds,
+        faults: faultsOn(buildTarget(target, { bounds, faults: {} }), document),
+      });
 }
 
 /** Whether an instance has the property of a trace, and all its fields. */

@@ -56,11 +56,11 @@ export function withoutImages(map: StateMap, rules: readonly Rule[], groups: rea
       for (const image of images) known.set(placeOf(map, image), { at: kept.length, origins: image.origins });
       // An image with the same part and guards is a second opinion on this very rule.
       const isDead = new Set(rule.dead);
-      const twins = images.filter((image) => placeOf(map, image) === placeOf(map, own));
+      const sameRuleImages = images.filter((image) => placeOf(map, image) === placeOf(map, own));
       kept.push(
         revived(
           rule,
-          own.origins.filter((_, i) => twins.some(({ origins }) => !isDead.has(origins[i]!))),
+          own.origins.filter((_, i) => sameRuleImages.some(({ origins }) => !isDead.has(origins[i]!))),
         ),
       );
       continue;

@@ -1,5 +1,5 @@
 /**
- * The part of the proof for messages that actions receive. A state stands for twins that still have its dead messages, so
+ * The part of the proof for messages that actions receive. A state stands for counterparts that still have its dead messages, so
  * each of them is put back as a *ghost*, and no action may do anything with it.
  */
 
@@ -110,7 +110,7 @@ export class Ghosts {
     if (states.has(before)) return true;
     const { type, address } = map.leaves[part.leaf]!;
     const set = type as SetPlace<FieldValues, Sent<FieldValues>>;
-    // No twin has more messages than a full set.
+    // No counterpart has more messages than a full set.
     if (set.load(before, address).length === set.capacity) return false;
     const touched = this.#tryEach(rule, ghosts);
     states.add(before, touched);

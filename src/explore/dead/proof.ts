@@ -1,6 +1,6 @@
 /**
  * Proves the rules of dead-value reduction during the search, in every state that it expands. A state with its dead parts
- * reset stands for its *twins*, which have any values there. It behaves like all of them if:
+ * reset stands for its *counterparts*, which have any values there. It behaves like all of them if:
  *
  * 1. No step and no property reads a dead part. A step may read a small field, if it does the same for each of its values.
  * 2. No step makes a dead part live without overwriting it.
@@ -192,16 +192,16 @@ export class DeadProof implements CallWatcher {
     }
   }
 
-  /** A step that writes only to dead parts changes some twins and not others, so only some would be terminal. */
+  /** A step that writes only to dead parts changes some counterparts and not others, so only some would be terminal. */
   #requireSameEnd(step: Step): void {
     const { accesses, before } = this;
     const rule = accesses.dead.find((dead) => accesses.isWritten(dead));
     if (rule === undefined || this.#map.instance.transitions[step.action]!.budget !== undefined) return;
-    if (this.#isTwinOf(before)) this.#refute(rule, step, "changes nothing but %");
+    if (this.#isCounterpartOf(before)) this.#refute(rule, step, "changes nothing but %");
   }
 
   /** Whether the state in `after` differs from another only in dead parts. */
-  #isTwinOf(other: Int32Array): boolean {
+  #isCounterpartOf(other: Int32Array): boolean {
     const { after } = this;
     const [own, reset] = this.#scratch;
     copy(after, own);
@@ -209,9 +209,9 @@ export class DeadProof implements CallWatcher {
     copy(after, reset);
     copy(other, after);
     this.#reset.reset();
-    const isTwin = after.every((word, i) => word === reset[i]);
+    const isCounterpart = after.every((word, i) => word === reset[i]);
     copy(own, after);
-    return isTwin;
+    return isCounterpart;
   }
 
   /** Runs the body again for each combination of the dead values that it reads. */
@@ -264,7 +264,7 @@ export class DeadProof implements CallWatcher {
     for (const { word, mask } of this.#map.countOf(step.action))
       if ((after[word]! & mask) >>> 0 > (state[word]! & mask) >>> 0)
         after[word] = (after[word]! & ~mask) | (state[word]! & mask);
-    if (!this.#isTwinOf(state)) this.#refute(rule, named, "receives %");
+    if (!this.#isCounterpartOf(state)) this.#refute(rule, named, "receives %");
   };
 
   /**

@@ -38,11 +38,11 @@ export function mailSource(options: MailOptions): string {
   const { workers, kept } = memory;
   const parcels = parcelsEach(workers);
   const size = parcelWords(kept);
-  const parcel = (from: string | number, to: string | number, turn: string): string =>
-    `(((${to}) * ${workers} + ${from}) * ${parcels} + ${turn})`;
+  const parcel = (from: string | number, to: string | number, position: string): string =>
+    `(((${to}) * ${workers} + ${from}) * ${parcels} + ${position})`;
   // A worker posts nothing to itself, so one of those parcels collects its own states, and another those that are
   // dropped.
-  const [own, lost] = [0, 1].map((turn) => ((worker * workers + worker) * parcels + turn) * size);
+  const [own, lost] = [0, 1].map((position) => ((worker * workers + worker) * parcels + position) * size);
   return `
     const next = offHeap(${workers}), room = offHeap(${workers}).fill(${BATCH});
     const sent = offHeap(${workers}), taken = offHeap(${workers});

@@ -93,7 +93,7 @@ export class Paths {
     const { step } = goal;
     if (step !== undefined) {
       // The step was found from the representative, so its result needs the same exchanges.
-      const after = this.#twinsOf(this.#exchanged(step.after, visit.exchanges));
+      const after = this.#sameButForDead(this.#exchanged(step.after, visit.exchanges));
       taken.push(followStep(this.#instance, visit.state, after, step.action));
     }
     return { first: this.#visits.get(first!)!.state, steps: taken };
@@ -102,7 +102,7 @@ export class Paths {
   *#begin(node: PathNode): Interruptible<Visit> {
     const known = this.#visits.get(node);
     if (known !== undefined) return known;
-    const state = yield* firstState(this.#instance, this.#twinsOf(node.state));
+    const state = yield* firstState(this.#instance, this.#sameButForDead(node.state));
     const visit = { exchanges: [], state, step: undefined };
     this.#visits.set(node, visit);
     return visit;
@@ -113,7 +113,7 @@ export class Paths {
     const known = this.#visits.get(node);
     if (known !== undefined) return known;
     const { action, after } = this.#stepTo(node);
-    const next = this.#twinsOf(this.#exchanged(after, exchanges));
+    const next = this.#sameButForDead(this.#exchanged(after, exchanges));
     this.#representativeOf(after);
     const trail = this.#canonicalizer!.trail!.toReversed();
     const step = followStep(this.#instance, state, next, action);
@@ -167,7 +167,7 @@ export class Paths {
   }
 
   /** Tests whether a plain state is this one, but for dead values. The run keeps those as the model has written them. */
-  #twinsOf(state: Int32Array): IsSought {
+  #sameButForDead(state: Int32Array): IsSought {
     const { root, address } = this.#instance;
     const reset = this.#reset;
     if (reset === undefined) return sameAs(root.load(state, address));

@@ -87,7 +87,7 @@ interface Account {
   scarce: number;
 }
 
-/** Tells what the probes have seen since it was last asked. */
+/** Tells what the sensors have seen since it was last asked. */
 class Branches {
   #reached = seen.branches;
   #runs = seen.branchRuns;

@@ -11,7 +11,7 @@ import { stepsOf } from "../steps/sample.ts";
 import { visitedStates } from "./visited-states.ts";
 
 /** The time for auditing a sample of a large search: a fraction of the search's time, and a minimum. */
-const SHARE = 0.01;
+const SAMPLE_SHARE = 0.01;
 const MIN_MILLISECONDS = 5;
 
 interface Options {
@@ -44,7 +44,7 @@ export class SearchAudit extends Audit {
       this.determinism = new DeterminismCheck(instance, options.properties);
   }
 
-  /** @throws for a mistake in the states that probes have asked for */
+  /** @throws for a mistake in the states that sensors have asked for */
   beforeSnapshot(): void {
     if (this.isWanted) this.auditNoted((wanted) => this.#requireSameAgain(wanted, false));
   }
@@ -64,9 +64,9 @@ export class SearchAudit extends Audit {
       this.auditVisited({
         count: countStates(memory),
         states: () => visitedStates(memory),
-        // Only "holds" rests on all states.
+        // Only the verdict "holds" depends on every state, so an incomplete search gets the audit of a sample.
         maxWork: isComplete ? auditWork : 0,
-        sampleMilliseconds: Math.max(MIN_MILLISECONDS, SHARE * milliseconds),
+        sampleMilliseconds: Math.max(MIN_MILLISECONDS, SAMPLE_SHARE * milliseconds),
       });
     this.auditNoted((wanted) => this.#requireSameAgain(wanted, isComplete && !isViolated));
   }

@@ -44,6 +44,7 @@ import { Slices } from "./slices.ts";
 /** How many early states, over all workers, have their steps run twice to check that bodies are deterministic. */
 const AUDITED_STATES = 4096;
 
+/** One worker's part of a search. The generated kernel expands the states, and calls back the methods of {@link Listener}. */
 export class Search implements Listener {
   readonly #instance: Instance;
   readonly #memory: Memory;
@@ -72,7 +73,7 @@ export class Search implements Listener {
   #fault: Fault | undefined;
   /** How many states this worker has expanded. */
   #expanded = 0;
-  /** Depth of the states that `state` reports. */
+  /** The depth of the successors that are being found, which is one more than that of the states being expanded. */
   #newDepth = 0;
 
   constructor(instance: Instance, options: SearchOptions) {
@@ -94,7 +95,7 @@ export class Search implements Listener {
     this.#router = router;
     this.#stubborn = order && new StubbornSteps(instance, order);
     this.#visible = new Int32Array(instance.words);
-    // After a stop, waiting successors are worth looking up only if the search can be resumed.
+    // After a stop, the successors that are not yet in the visited table are dropped, unless the search can be resumed.
     const dropsFrom = onPause === undefined ? Stop.complete : Stop.memory;
     this.#kernel = compileKernel(instance, {
       memory,
@@ -113,7 +114,7 @@ export class Search implements Listener {
       this.#newDepth = depth + 1;
       this.#activity.takeStepsOf(state);
     });
-    // After the audit, which resets the probes.
+    // The watch on symmetry must be made after the audit, whose constructor resets the sensors.
     if (groups.length > 0 && !options.trustsSymmetry)
       this.#symmetry = new SymmetryWatch(instance, options, this.#kernel);
     this.#queue = new BlockQueue(memory, worker);
@@ -136,10 +137,7 @@ export class Search implements Listener {
     }));
   }
 
-  /**
-   * Merges the workers' masks between levels. The bits that any worker's properties read decide for all which states
-   * are checked.
-   */
+  /** Merges the workers' masks of the bits that properties read, so that all workers check a new state if it differs in any of them. */
   #shareStateMask(): void {
     const { stateMask } = this.#kernel;
     for (const i of stateMask.keys()) stateMask[i]! |= Atomics.or(this.#memory.stateMask, i, stateMask[i]!);
@@ -171,7 +169,7 @@ export class Search implements Listener {
       );
     }
     do {
-      this.#guard(() => this.#level(), onPlain);
+      this.#guard(() => this.#beginLevel(), onPlain);
       while (this.#slices.isOver) {
         yield;
         this.#guard(() => this.#continueLevel(), onPlain);
@@ -181,7 +179,7 @@ export class Search implements Listener {
       if (this.#barrier.wait(false)) this.#resumePoint.settle();
       if (control[Control.paused] === 1) {
         this.#guard(() => this.#kernel.audit(), onPlain);
-        // A search that resumes from the snapshot does not visit these states again.
+        // The audit of the states so far cannot wait, since a search that resumes from the snapshot does not visit them again.
         const depth = this.#newDepth;
         this.#guard(() => this.#audit.beforeSnapshot(), onPlain);
         this.#newDepth = depth;
@@ -189,7 +187,7 @@ export class Search implements Listener {
         this.#barrier.pause();
       }
     } while (Atomics.load(control, Control.finished) === 0);
-    // The audit takes its time.
+    // The final audit may take long, so it must not be broken off as an endless loop.
     this.#slices.patience = Infinity;
     yield;
     this.#guard(() => this.#kernel.audit(), onPlain);
@@ -200,7 +198,7 @@ export class Search implements Listener {
       Atomics.store(control, Control.stop, Stop.restart);
     } else if (control[Control.stop] !== Stop.fault && control[Control.stop] !== Stop.restart) {
       this.#guard(() => this.#audit.finish(now() - begun), onPlain);
-      // The workers have left the loop, so the reason can be overwritten.
+      // The workers have left the loop, so it is safe to overwrite the reason for which the search stopped.
       if (this.#fault !== undefined) Atomics.store(control, Control.stop, Stop.fault);
     }
     return this.#report();
@@ -287,7 +285,7 @@ export class Search implements Listener {
   }
 
   /** Works on the current level until this worker has nothing left to do for now. */
-  #level(): void {
+  #beginLevel(): void {
     const depth = this.#memory.control[Control.depth]! + 1;
     if (depth > this.#newDepth) this.#kernel.endLevel(isLevelWide(this.#memory));
     this.#newDepth = depth;
@@ -318,7 +316,7 @@ export class Search implements Listener {
       const block = this.#resumePoint.next() ?? this.#queue.take();
       if (block < 0) return;
       this.#resumePoint.begin(block);
-      // Between blocks, no code holds a value of a state.
+      // Shared values may be evicted only here, between blocks, where no code holds a value of a state.
       evictIfFull();
       if (!this.#heap.hasRoom(this.#activity.propertyCalls)) this.#stop(Stop.memory);
       if (!this.#expandBlock(block)) return;
@@ -369,8 +367,8 @@ export class Search implements Listener {
   }
 
   /**
-   * Runs model code. An exception stops all workers, as the model's fault; `onPlain` repeats the work on plain data to
-   * name it.
+   * Runs model code. An exception stops all workers and becomes the model's fault. `onPlain` repeats the work on plain data, to find the
+   * step that threw.
    */
   #guard(code: () => void, onPlain: () => unknown, isFirst = false): void {
     try {

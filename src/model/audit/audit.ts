@@ -11,7 +11,7 @@ import { type Instance, pack, propertiesNamed } from "../instance.ts";
 import type { PlainStep } from "../plain.ts";
 import { watching } from "./built-ins/guards.ts";
 import { now } from "./built-ins/impure-calls.ts";
-import { comparedConstants, hasProbes, resetProbes, seen } from "./probes.ts";
+import { comparedConstants, hasSensors, resetSensors, seen } from "./probes.ts";
 import { StateAudit } from "./state-audit.ts";
 
 export { guarded, prepareLibraries, watching } from "./built-ins/guards.ts";
@@ -24,11 +24,11 @@ export interface Reached {
   readonly depth: number;
 }
 
-/** A state for which a probe has asked. */
+/** A state for which a sensor has asked. */
 export interface Wanted extends Reached {
   /** Whether the run has taken its steps. */
   readonly hasSteps: boolean;
-  /** The number of its steps by transition, if a probe in a body asked. */
+  /** The number of its steps by transition, if a sensor in a body asked. */
   readonly fired?: Float64Array;
 }
 
@@ -45,8 +45,8 @@ export interface Visited {
 
 /** The work for auditing a whole run: enough for a few thousand states, and a few tenths of a second. */
 export const WHOLE_WORK = 200_000;
-/** The same for a model that is passed as an object, and so has no probes: a few seconds. */
-export const WHOLE_WORK_WITHOUT_PROBES = 3_000_000;
+/** The same for a model that is passed as an object, and so has no sensors: a few seconds. */
+export const WHOLE_WORK_WITHOUT_SENSORS = 3_000_000;
 
 /** A sample has at least this many states, unless they take this share of the work for a whole run. */
 const [MIN_STATES, MIN_SHARE] = [16, 0.01];
@@ -63,7 +63,7 @@ export class Audit {
   /** The steps so far by transition, and the transitions that had none yet. */
   readonly #fired: Float64Array;
   #unfired: readonly number[];
-  /** The steps before the current state; kept only for probes. */
+  /** The steps before the current state; kept only for sensors. */
   readonly #firedBefore: Float64Array;
   #firstSteps: (Reached & { readonly actions: readonly number[] })[] = [];
   #states: StateAudit | undefined;
@@ -83,9 +83,9 @@ export class Audit {
     this.#properties = propertiesNamed(instance, properties);
     this.#fired = fired;
     this.#unfired = instance.isPure ? [] : [...fired.keys()];
-    this.#firedBefore = new Float64Array(hasProbes() ? fired.length : 0);
+    this.#firedBefore = new Float64Array(hasSensors() ? fired.length : 0);
     this.#onState = onState;
-    resetProbes();
+    resetSensors();
   }
 
   /** To be called after the steps of each state.  @throws the error that a body has swallowed */
@@ -103,7 +103,7 @@ export class Audit {
     this.afterQuestions(depth);
   }
 
-  /** Notes the states in which the probes of properties have asked for an audit. */
+  /** Notes the states in which the sensors of properties have asked for an audit. */
   afterQuestions(depth: number): void {
     alarm.wantsAudit = false;
     // The run may end before it takes the steps of a state that a property was asked about.
@@ -116,19 +116,19 @@ export class Audit {
     this.#firstSteps.push({ actions, state: state.slice(), depth });
   }
 
-  /** Whether probes have seen a state compared with an equal object of the model's own, which may be a sentinel. */
+  /** Whether sensors have seen a state compared with an equal object of the model's own, which may be a sentinel. */
   get hasComparedConstants(): boolean {
     return comparedConstants().length > 0;
   }
 
-  /** Whether probes have asked for states that are not audited yet. */
+  /** Whether sensors have asked for states that are not audited yet. */
   get isWanted(): boolean {
     return this.#wanted.length > 0;
   }
 
   /**
    * Audits the states that were noted. Call it last if possible: V8 slows down bodies that get a second kind of draft.
-   * @param also runs a further check on each state that a probe asked for
+   * @param also runs a further check on each state that a sensor asked for
    * @throws ActionError or Misread for a mistake
    */
   auditNoted(also?: (wanted: Wanted) => void): void {

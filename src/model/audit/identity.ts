@@ -149,7 +149,7 @@ export class Sharing {
 
   #ofConstant(content: string, { isPart = false } = {}): Group | undefined {
     const constant = this.#constantWith(content);
-    if (constant === undefined || this.#hasTwins(constant, isPart)) return undefined;
+    if (constant === undefined || this.#hasEqualCopies(constant, isPart)) return undefined;
     // The state has taken a copy of such a part, which later writes do not reach.
     if (objectsIn(constant).some((one) => "$path" in one)) return undefined;
     if (this.#identities !== "own") this.#constants.lock(constant);
@@ -169,7 +169,7 @@ export class Sharing {
    * Whether an object within it is equal to another one, a constant or a value, but not the same. It cannot stand for a value, in
    * which it would be. The fields of a record that is a part may be parts too, so there only values count.
    */
-  #hasTwins(constant: object, isPart: boolean): boolean {
+  #hasEqualCopies(constant: object, isPart: boolean): boolean {
     const inner = objectsIn(constant);
     const contents = inner.map((one) => contentOf(one));
     const hasValues = !isPart || Array.isArray(constant);

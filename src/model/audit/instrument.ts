@@ -1,5 +1,5 @@
 /**
- * Inserts probes into the bundle of a model file: at each branch, and at each comparison or assignment of an element that may be of
+ * Inserts sensors into the bundle of a model file: at each branch, and at each comparison or assignment of an element that may be of
  * objects. See `probes.ts` for what they do. No line moves, and the columns of the source map are corrected.
  */
 
@@ -7,17 +7,17 @@ import { type AnyNode, parse, type WhileStatement } from "acorn";
 import { childrenOf, marked } from "../../schema/plain/function-source.ts";
 import { type Insertion, insert, type MappedCode } from "../bundling/insertions.ts";
 
-const PROBES = new URL("./probes.js", import.meta.url);
+const SENSOR_RUNTIME = new URL("./probes.js", import.meta.url);
 
-/** The module with probes. */
+/** The module with sensors. */
 export function instrument({ code, mappings }: MappedCode): MappedCode {
-  const probes = new Probes();
-  probes.visit(parse(code, { ecmaVersion: "latest", sourceType: "module" }), false);
+  const sensors = new Sensors();
+  sensors.visit(parse(code, { ecmaVersion: "latest", sourceType: "module" }), false);
   const names =
     "counts: $probeCounts, reach: $probeReach, present: $probePresent, left: $probeLeft, right: $probeRight, sought: $probeSought, target: $probeTarget";
-  const prelude = `import { probesOfFile as $probesOfFile } from ${JSON.stringify(PROBES.href)}; const { ${names} } = $probesOfFile(${probes.count});`;
+  const prelude = `import { probesOfFile as $probesOfFile } from ${JSON.stringify(SENSOR_RUNTIME.href)}; const { ${names} } = $probesOfFile(${sensors.count});`;
   const start = code.startsWith("#!") ? code.indexOf("\n") + 1 : 0;
-  const insertions = [[start, prelude] as const, ...probes.insertions].sort(([a], [b]) => a - b);
+  const insertions = [[start, prelude] as const, ...sensors.insertions].sort(([a], [b]) => a - b);
   return insert({ code, mappings }, insertions);
 }
 
@@ -31,7 +31,7 @@ const PRIMITIVE = ["Literal", "TemplateLiteral", "UnaryExpression", "UpdateExpre
 /** Statements after which the next one always runs. */
 const STRAIGHT = ["ExpressionStatement", "VariableDeclaration", "FunctionDeclaration", "ClassDeclaration"];
 
-class Probes {
+class Sensors {
   /** In the order in which they nest. */
   readonly insertions: Insertion[] = [];
   count = 0;
@@ -109,22 +109,22 @@ class Probes {
   #statements(statements: readonly AnyNode[]): void {
     const code = statements.filter((statement) => !("directive" in statement));
     for (const [i, statement] of code.entries())
-      if (i === 0 || !STRAIGHT.includes(code[i - 1]!.type)) this.#probe(statement, "", ";", "");
+      if (i === 0 || !STRAIGHT.includes(code[i - 1]!.type)) this.#insertSensor(statement, "", ";", "");
   }
 
   #statement(...statements: (AnyNode | null | undefined)[]): void {
     for (const statement of statements)
-      if (statement && statement.type !== "BlockStatement") this.#probe(statement, "{", ";", "}");
+      if (statement && statement.type !== "BlockStatement") this.#insertSensor(statement, "{", ";", "}");
   }
 
   #expression(...expressions: AnyNode[]): void {
-    for (const expression of expressions) this.#probe(expression, "(", ",", ")");
+    for (const expression of expressions) this.#insertSensor(expression, "(", ",", ")");
   }
 
-  #probe(node: AnyNode, open: string, separator: string, close: string): void {
+  #insertSensor(node: AnyNode, open: string, separator: string, close: string): void {
     if (isHarmless(node)) return;
-    const probe = this.count++;
-    this.#wrap(node, `${open}$probeCounts[${probe}] || $probeReach(${probe})${separator}`, close);
+    const sensor = this.count++;
+    this.#wrap(node, `${open}$probeCounts[${sensor}] || $probeReach(${sensor})${separator}`, close);
   }
 
   #wrap(node: AnyNode, before: string, after: string): void {

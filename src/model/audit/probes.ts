@@ -1,6 +1,7 @@
 /**
- * The runtime of the probes that `instrument.ts` inserts into a model file. A probe changes no result. It asks for an audit
- * of the current state when its branch runs for the first time, or when it sees `===` tell two equal objects apart.
+ * The runtime of the *sensors*: the calls that `instrument.ts` inserts into a model file, under names that begin with `$probe`. A sensor
+ * changes no result. It asks for an audit of the current state when its branch runs for the first time, or when it sees `===` tell two
+ * equal objects apart.
  */
 
 import { alarm } from "../../schema/drafts/alarm.ts";
@@ -12,9 +13,9 @@ import { valueBehind } from "./strict/strict-values.ts";
 
 export { sourceOf } from "../../schema/plain/function-source.ts";
 
-/** What probes have seen since {@link resetProbes}. */
+/** What sensors have seen since {@link resetSensors}. */
 export const seen: {
-  /** The packed states in which a probe in a property has asked for an audit, and whether it was about a step. */
+  /** The packed states in which a sensor in a property has asked for an audit, and whether it was about a step. */
   states: { readonly state: Int32Array; readonly hasSteps: boolean }[];
   /** The model's own objects that were compared with an equal part or value, and whether that `===` was ever true. */
   constants: Map<object, () => boolean>;
@@ -35,33 +36,33 @@ export const seen: {
 
 const MAX_CONSTANTS = 64;
 
-/** The probes of each loaded file. */
+/** The sensors of each loaded file. */
 const files: {
-  /** Whether a probe at a branch is silent, or how often one at a comparison has seen equal objects. */
+  /** Whether a sensor at a branch is silent, or how often one at a comparison has seen equal objects. */
   readonly counts: Int32Array;
-  /** How many runs a probe at a branch has reported since it was last woken, plus 1; 0 until it is reached. */
+  /** How many runs a sensor at a branch has reported since it was last woken, plus 1; 0 until it is reached. */
   readonly runs: Int32Array;
 }[] = [];
 
-/** A probe at a branch falls silent after so many runs. */
+/** A sensor at a branch falls silent after so many runs. */
 let reportedRuns = 1;
 
 /** Lets each branch count its next `times` runs in `seen.branchRuns`. Only its very first run asks for an audit. */
 export function watchBranches(times: number): void {
   reportedRuns = times;
   for (const { counts, runs } of files)
-    for (const probe of runs.keys()) if (runs[probe]! > 0) [counts[probe], runs[probe]] = [0, 1];
+    for (const sensor of runs.keys()) if (runs[sensor]! > 0) [counts[sensor], runs[sensor]] = [0, 1];
 }
 
-/** Whether this thread has loaded a file with probes. */
-export const hasProbes = (): boolean => files.length > 0;
+/** Whether this thread has loaded a file with sensors. */
+export const hasSensors = (): boolean => files.length > 0;
 
 /** The objects that code has compared with equal ones. Sentinels, for which the comparison was sometimes true, are left out. */
 export const comparedConstants = (): object[] =>
   [...seen.constants].filter(([, wasSame]) => !wasSame()).map(([constant]) => constant);
 
-/** Resets all probes, so that each asks for an audit again. */
-export function resetProbes(): void {
+/** Resets all sensors, so that each asks for an audit again. */
+export function resetSensors(): void {
   for (const { counts, runs } of files) for (const numbers of [counts, runs]) numbers.fill(0);
   reportedRuns = 1;
   seen.states.length = 0;
@@ -69,7 +70,7 @@ export function resetProbes(): void {
   alarm.wantsAudit = false;
 }
 
-/** The functions for the `count` probes of one file. */
+/** The functions for the `count` sensors of one file. */
 export function probesOfFile(count: number) {
   const counts = new Int32Array(new ArrayBuffer(4 * count));
   const runs = new Int32Array(count);
@@ -77,10 +78,10 @@ export function probesOfFile(count: number) {
   const wasSame = new Uint8Array(count);
   let leftValue: unknown;
 
-  function compare(probe: number, a: unknown, b: object | null): void {
+  function compare(sensor: number, a: unknown, b: object | null): void {
     if (typeof a !== "object" || a === null || b === null) return;
     if (a === b) {
-      wasSame[probe] = 1;
+      wasSame[sensor] = 1;
       return;
     }
     if (alarm.isMuted) {
@@ -88,28 +89,28 @@ export function probesOfFile(count: number) {
       return;
     }
     if (!areMistaken(a, b)) return;
-    const times = ++counts[probe]!;
+    const times = ++counts[sensor]!;
     // A valid test of identity comes here again and again.
     if ((times & (times - 1)) !== 0) return;
     alarm.wantsAudit = true;
     for (const one of [a, b])
       if (!isOfState(one) && seen.constants.size < MAX_CONSTANTS)
-        seen.constants.set(one, () => wasSame[probe] === 1);
+        seen.constants.set(one, () => wasSame[sensor] === 1);
   }
 
-  function search(probe: number, among: unknown, sought: object | null): void {
-    if (Array.isArray(among)) for (let i = 0; i < among.length; i++) compare(probe, among[i], sought);
+  function search(sensor: number, among: unknown, sought: object | null): void {
+    if (Array.isArray(among)) for (let i = 0; i < among.length; i++) compare(sensor, among[i], sought);
   }
 
-  function reach(probe: number): void {
+  function reach(sensor: number): void {
     if (alarm.isMuted) return;
     seen.branchRuns++;
-    if (runs[probe] === 0) {
-      runs[probe] = 1;
+    if (runs[sensor] === 0) {
+      runs[sensor] = 1;
       seen.branches++;
       alarm.wantsAudit = true;
     }
-    if (++runs[probe]! > reportedRuns) counts[probe] = 1;
+    if (++runs[sensor]! > reportedRuns) counts[sensor] = 1;
   }
 
   // These are tiny, so that V8 inlines them, and drops their tests for numbers.
@@ -117,20 +118,20 @@ export function probesOfFile(count: number) {
     counts,
     reach,
     target: beforeAssignment,
-    present: <V>(value: V, probe: number): V => {
-      if (counts[probe] === 0 && value !== null && value !== undefined) reach(probe);
+    present: <V>(value: V, sensor: number): V => {
+      if (counts[sensor] === 0 && value !== null && value !== undefined) reach(sensor);
       return value;
     },
     left: <V>(value: V): V => {
       leftValue = value;
       return value;
     },
-    right: <V>(value: V, probe: number): V => {
-      if (typeof value === "object") compare(probe, leftValue, value);
+    right: <V>(value: V, sensor: number): V => {
+      if (typeof value === "object") compare(sensor, leftValue, value);
       return value;
     },
-    sought: <V>(value: V, probe: number): V => {
-      if (typeof value === "object") search(probe, leftValue, value);
+    sought: <V>(value: V, sensor: number): V => {
+      if (typeof value === "object") search(sensor, leftValue, value);
       return value;
     },
   };

@@ -1,5 +1,5 @@
 /**
- * Decides when a search watches for `s.rows[i] = …` in a model in hand, which has no probes to announce it (see `guarded-arrays.ts`).
+ * Decides when a search watches for `s.rows[i] = …` in a model in hand, which has no sensors to announce it (see `guarded-arrays.ts`).
  * Watching halves the speed, so a large search stops it if no step has needed it so far.
  */
 

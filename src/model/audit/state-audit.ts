@@ -18,7 +18,7 @@ import { Constants } from "./constants.ts";
 import { contentOf } from "./content.ts";
 import { COMPARED, type Identities, overlap, Sharing } from "./identity.ts";
 import { StoredObjects } from "./lost-writes.ts";
-import { hasProbes, seen } from "./probes.ts";
+import { hasSensors, seen } from "./probes.ts";
 import { requireNoAssignment } from "./reassigned-state.ts";
 import { requireNoResult } from "./returned-state.ts";
 import { typesWithEquals } from "./sorts.ts";
@@ -282,8 +282,8 @@ export class StateAudit {
     // Code that is not deterministic differs for that reason, which other checks report.
     if (isValid || this.#differs(code, own, "own")) return own;
     const comparison = this.#comparisonIn(code);
-    // What code reads out of a stored object is not shared. So where no probe has seen a comparison, that may be the cause.
-    if (comparison === undefined && hasProbes() && !this.#differs(code, own, "shared if flat")) return own;
+    // What code reads out of a stored object is not shared. So where no sensor has seen a comparison, that may be the cause.
+    if (comparison === undefined && hasSensors() && !this.#differs(code, own, "shared if flat")) return own;
     throw Object.assign(new Misread(COMPARED), comparison && { stack: comparison.stack });
   }
 
@@ -343,7 +343,7 @@ export class StateAudit {
     return this.#testingIdentity.has(owner);
   }
 
-  /** Holds the stack at which `===` has told equal objects apart, if a probe has seen that. */
+  /** Holds the stack at which `===` has told equal objects apart, if a sensor has seen that. */
   #comparisonIn(code: Code): Error | undefined {
     seen.comparison = undefined;
     seen.keepsStack = true;

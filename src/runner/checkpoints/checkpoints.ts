@@ -239,15 +239,15 @@ function placeToWrite(path: string, name: string, runs: number): string {
   if (path === "") throw new UsageError("--checkpoint needs the name of a file or a folder");
   const isInFolder = runs > 1 || /[/\\]$/.test(path) || isFolder(path);
   const file = isInFolder ? join(path, name) : path;
-  const probe = `${file}.partial`;
+  const trialFile = `${file}.partial`;
   try {
     if (existsSync(file) && !looksLikeCheckpoint(file))
       throw new Error("it is there already and is not a checkpoint");
     if (isInFolder) makeFolder(path);
     try {
-      writeFileSync(probe, Buffer.alloc(PROBE_BYTES));
+      writeFileSync(trialFile, Buffer.alloc(TRIAL_FILE_BYTES));
     } finally {
-      rmSync(probe, { force: true });
+      rmSync(trialFile, { force: true });
     }
   } catch (error) {
     throw new UsageError(`--checkpoint ${path}: it cannot be written (${(error as Error).message})`);
@@ -264,7 +264,7 @@ function placeToRead(path: string, name: string, runs: number): string {
   return path;
 }
 
-const PROBE_BYTES = 2 ** 14;
+const TRIAL_FILE_BYTES = 2 ** 14;
 
 /** Warns only once the states are restored, since a refusal makes the warning moot. */
 function resumingFrom({

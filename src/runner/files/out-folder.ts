@@ -31,9 +31,9 @@ export class OutFolder {
     this.#path = path;
     try {
       makeFolder(path);
-      const probe = join(path, `.muchado-${process.pid}`);
-      writeFileSync(probe, "");
-      rmSync(probe);
+      const trialFile = join(path, `.muchado-${process.pid}`);
+      writeFileSync(trialFile, "");
+      rmSync(trialFile);
     } catch (error) {
       throw new UsageError(`${by} ${path}: it cannot be written to (${(error as Error).message})`);
     }

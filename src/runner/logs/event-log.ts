@@ -68,9 +68,9 @@ export class EventLog implements Iterable<LoggedEvent> {
     let open = this.#files.map(eventsIn);
     try {
       while (open.length > 0) {
-        const turn = open.map((events) => [events, events.next()] as const);
-        open = turn.flatMap(([events, { done }]) => (done ? [] : [events]));
-        for (const [, { done, value }] of turn) if (!done) yield value;
+        const nextOfEach = open.map((events) => [events, events.next()] as const);
+        open = nextOfEach.flatMap(([events, { done }]) => (done ? [] : [events]));
+        for (const [, { done, value }] of nextOfEach) if (!done) yield value;
       }
     } finally {
       for (const events of open) events.return(undefined);

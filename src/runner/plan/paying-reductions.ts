@@ -13,11 +13,15 @@ export interface RunConstraints {
   readonly hasMachines?: boolean | undefined;
 }
 
-/** Partial order is tried on the levels that have so many states without it. */
-const [STATES_TRIED, BYTES_TRIED] = [5000, 2 ** 26];
-/** Before that, it observes the steps of so many states. */
+/** The trial of partial order covers the levels that a search without it completes within these limits. */
+const STATES_TRIED = 5000;
+const BYTES_TRIED = 2 ** 26;
+/** Before the trial, the steps of this many states are observed to learn which of them are independent. */
 const FIRST_OBSERVED = 200;
-/** It must leave out this many times as many states as it keeps there. Each state costs more, but the saving grows with the depth. */
+/**
+ * Partial order is chosen if it divides the states of the trial by at least this factor. Each state costs more with it, but the saving
+ * grows with the depth.
+ */
 const MIN_SAVING = 3;
 
 /** @throws NoDeadValues for a mistake in the model's declarations */

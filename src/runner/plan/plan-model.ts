@@ -40,9 +40,12 @@ export interface Plan extends Reducers {
   readonly properties: readonly string[];
   /** The reductions that were asked for and that the model allows. */
   readonly reductions: readonly Reduction[];
-  /** Whether Muchado has chosen them, so that the run goes on without a symmetry that turns out false. */
+  /** Whether Muchado has chosen the reductions, for `--reduce all`. If a symmetry then turns out false, the run goes on without it. */
   readonly isChosen?: boolean;
-  /** Set if it has yet to, when the run begins.  @throws TimedOut at the deadline, on the clock of `performance.now()` */
+  /**
+   * Chooses the reductions. It is set only if that choice is put off until the run begins.
+   * @throws TimedOut at the deadline, on the clock of `performance.now()`
+   */
   readonly choose?: ((deadline: number) => Reducers) | undefined;
   /** Whether the run may do without reductions if a search without them ends sooner. */
   readonly isPlainFirst?: boolean;
@@ -58,8 +61,9 @@ export interface ProofPlan extends ProofRequest {
   readonly solver: FoundSolver;
   /** Set if missing conjuncts are inferred. */
   readonly inference?: { readonly seed: number };
-  /** Whether inference has asked for it, and so needs no guess. */
+  /** Whether inference has asked for this proof. If it fails, no guess at a missing conjunct is needed then. */
   readonly isInner?: boolean;
+  /** Whether the solver tries only its quick strategies. */
   readonly isHasty?: boolean;
 }
 
@@ -69,11 +73,17 @@ export interface ModelOptions
   extends Pick<CheckSettings, "bounds" | "faults" | "properties" | "reductions">,
     Partial<Pick<CheckSettings, "mayReduce" | "proving">>,
     RunConstraints {
-  /** Whether the counts of `--reduce all` may depend on what is quickest. Those of a certificate must not. */
+  /**
+   * Whether `--reduce all` may answer with a search without reductions if that ends first. The counts of states then depend on timing,
+   * which those in a certificate must not.
+   */
   readonly mayStayPlain?: boolean;
 }
 
-/** Runs model code that may never return. `lack` says what has not happened then; an analysis `isLong` even if it does return. */
+/**
+ * Runs model code that may never return. `lack` is the part of the error message that says what has not happened in that case. `isLong`
+ * marks an analysis that takes long even if the model is right.
+ */
 export type Guard = <T>(task: { readonly lack: string; readonly isLong: boolean }, code: () => T) => T;
 
 /** The model does not allow a reduction that was asked for. */
@@ -86,31 +96,34 @@ export class ReductionRefused extends UsageError {
   }
 }
 
-/** @throws UsageError, whose `cause` is the error that a caller of the library expects */
+/**
+ * Builds the instance of a run, and chooses its properties and reductions.
+ * @throws UsageError, whose `cause` is the error that a caller of the library expects
+ */
 export function planModel(subject: Subject, options: ModelOptions, guard: Guard): Omit<Plan, "repeat"> {
   const instance = buildInstance(subject, options, guard);
-  const stray = unknownPropertyError(instance, options.properties);
-  if (stray !== undefined) {
-    const message = `${subject.name} ${stray}`;
+  const unsuitable = unknownPropertyError(instance, options.properties);
+  if (unsuitable !== undefined) {
+    const message = `${subject.name} ${unsuitable}`;
     throw new UsageError(message, { cause: new RangeError(message) });
   }
   if (options.proving !== undefined) return planProof(subject, instance, options);
   const properties = chosenProperties(instance, options.properties);
   const run: RunAnalysis = (goal, analysis) => {
     try {
-      return guard({ lack: lackOf(goal), isLong: true }, analysis);
+      return guard({ lack: unendedSearchText(goal), isLong: true }, analysis);
     } catch (cause) {
       throw cause instanceof NoDeadValues && cause.isMistake
-        ? new UsageError(renamed(subject, cause), { cause })
+        ? new UsageError(messageWithTargetName(subject, cause), { cause })
         : cause;
     }
   };
   const isChosen = options.reductions.includes("all");
-  const isPlainFirst = isChosen && mayStayPlain(instance, options);
+  const isPlainFirst = isChosen && mayRacePlainSearch(instance, options);
   const paying = (run: RunAnalysis): Reducers => payingReducers(instance, properties, { ...options, run });
   const choose = (deadline: number): Reducers =>
     paying((goal, analysis) =>
-      guard({ lack: lackOf(goal), isLong: false }, () =>
+      guard({ lack: unendedSearchText(goal), isLong: false }, () =>
         guarded(() => withinTime(Math.max(1, deadline - performance.now()), analysis)),
       ),
     );
@@ -118,7 +131,7 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
     earlier: isChosen && !isPlainFirst ? paying(run) : NO_REDUCERS,
     run,
     onRefusal(reduction, cause) {
-      throw new ReductionRefused(reduction, renamed(subject, cause), cause);
+      throw new ReductionRefused(reduction, messageWithTargetName(subject, cause), cause);
     },
   });
   const pays = subject.pinned?.reduce === "symmetry" || hasManyClients(instance);
@@ -135,10 +148,14 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
   };
 }
 
-const lackOf = (goal: string): string => `the search for ${goal} did not end`;
+const unendedSearchText = (goal: string): string => `the search for ${goal} did not end`;
 
-/** Programs and libraries have little to prepare, and declared dead values are there to be checked. */
-const mayStayPlain = ({ account, dead }: Instance, options: ModelOptions): boolean =>
+/**
+ * Whether `--reduce all` may race a search without reductions against the reduced one. Programs and libraries, which have an `account`,
+ * do not race, since their reductions are quick to prepare. Nor does a model that declares dead values, since only a reduced search
+ * checks those declarations.
+ */
+const mayRacePlainSearch = ({ account, dead }: Instance, options: ModelOptions): boolean =>
   options.mayStayPlain === true &&
   !options.hasCheckpoints &&
   !options.hasMachines &&
@@ -155,9 +172,10 @@ function planProof(
     ...(options.proving?.assumeInRange && { assumeInRange: true }),
   };
   const properties = chosenProperties(instance, [...scope.properties, ...scope.conjuncts]);
-  const stray = options.properties.find((name) => scope.uncovered.includes(name));
-  if (stray !== undefined || scope.properties.length + scope.conjuncts.length === 0) {
-    const wrong = stray === undefined ? `${target} has nothing to prove` : `${stray} cannot be proved`;
+  const unsuitable = options.properties.find((name) => scope.uncovered.includes(name));
+  if (unsuitable !== undefined || scope.properties.length + scope.conjuncts.length === 0) {
+    const wrong =
+      unsuitable === undefined ? `${target} has nothing to prove` : `${unsuitable} cannot be proved`;
     const message = `${wrong}: a proof covers always, step and refines, and the conjuncts of an invariant`;
     throw new UsageError(message, { cause: new RangeError(message) });
   }
@@ -188,21 +206,21 @@ export function buildInstance(
       instantiate(model, given, { ...pinned?.faults, ...faults }),
     );
   } catch (cause) {
-    // It may quote a compiler, so it keeps its lines.
+    // A host's error may quote a compiler, so it becomes a `ProgramError`, whose line breaks are kept.
     if (cause instanceof HostError) {
       const message = cause.message.startsWith(`${name}: `) ? cause.message : `${name}: ${cause.message}`;
       throw new ProgramError(message, { cause });
     }
     const message =
       cause instanceof BoundsError
-        ? renamed(subject, cause)
+        ? messageWithTargetName(subject, cause)
         : `${locate(cause) ?? name}: ${thrownText(cause)}`;
     throw new UsageError(message, { cause });
   }
 }
 
 /** An error's message, with the name that the user typed in place of the model's own. */
-function renamed({ name, model }: Subject, { message }: Error): string {
+function messageWithTargetName({ name, model }: Subject, { message }: Error): string {
   return message.startsWith(model.name) ? name + message.slice(model.name.length) : message;
 }
 

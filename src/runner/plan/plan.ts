@@ -41,12 +41,18 @@ export interface SweepPlan extends Pick<Sweeping, "folder">, Pick<RunOptions, "r
   planAt(choice: Choice, departure?: Departure): PlannedRun;
 }
 
-/** How a run departs from the check of a choice with the user's reductions. Its faults are added to those of the choice. */
+/**
+ * How one run of a sweep differs from the usual one, which checks a choice of bounds with the user's reductions. Its faults are added to
+ * those of the choice.
+ */
 export interface Departure extends Partial<Pick<RunOptions, "faults" | "reductions">> {
   readonly isRandom?: boolean;
 }
 
-/** @throws UsageError for an unknown target, bound, fault or property. */
+/**
+ * Plans a run for each model of the targets, or of the bundled suite if no target is named.
+ * @throws UsageError for an unknown target, bound, fault or property
+ */
 export async function planRuns(
   options: CheckSettings & Pick<ModelOptions, "hasMachines" | "mayStayPlain">,
   loadCatalog: LoadCatalog,
@@ -61,7 +67,9 @@ export async function planRuns(
       await deliverSignals();
       const pinned = targets.length === 0 && command === "check" ? target.pinned?.reduce : undefined;
       const own = pinned === undefined ? reductions : [pinned];
-      plans.push(planReduced(target, { ...options, hasCheckpoints, reductions: own }, command, refusals));
+      plans.push(
+        planWithAllowedReductions(target, { ...options, hasCheckpoints, reductions: own }, command, refusals),
+      );
     }
     for (const refusal of refusals) {
       // A target that refuses a reduction is searched without it. It is an error only if all targets refuse it.
@@ -98,8 +106,8 @@ export async function planRuns(
   return planAll(suite.filter(({ pinned }) => !pinned?.isDeep));
 }
 
-/** Plans a run with as much of the reductions as its model allows; what it refuses is added to `refusals`. */
-function planReduced(
+/** Plans a run without those reductions that its model refuses, and adds each refusal to `refusals`. */
+function planWithAllowedReductions(
   target: Target,
   options: RunOptions,
   command: Command,
@@ -111,7 +119,7 @@ function planReduced(
     if (!(error instanceof ReductionRefused)) throw error;
     refusals.push(error);
     const reductions = options.reductions.filter((reduction) => reduction !== error.reduction);
-    return planReduced(target, { ...options, reductions }, command, refusals);
+    return planWithAllowedReductions(target, { ...options, reductions }, command, refusals);
   }
 }
 
@@ -122,7 +130,7 @@ export interface RunOptions
   readonly limits: { readonly typed: readonly string[] };
 }
 
-/** @throws UsageError */
+/** Plans the run of one target, with the command that repeats it.  @throws UsageError */
 export function planRun(
   target: Target,
   options: RunOptions,
@@ -133,11 +141,11 @@ export function planRun(
   const bounds = { ...simulated, ...options.bounds };
   const plan = planModel(target, { ...options, bounds }, guardOf(target, options.stepSeconds));
   const { reference, origin, file } = target;
-  const repeat = [`muchado ${command}`, ...words(target.name, plan, options)].join(" ");
+  const repeat = [`muchado ${command}`, ...argumentWords(target.name, plan, options)].join(" ");
   return { ...plan, reference, origin, file, repeat };
 }
 
-/** A sweep is not told the bounds at which a mutant is known to fail. */
+/** Plans a sweep. It ignores the target's pinned bounds, since those would give away where a mutant is known to fail. */
 function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping: Sweeping): PlannedRun {
   const options = { ...given, sweeping: undefined, limits: { typed: [] } };
   const usual = planRun(target, { ...options, ...firstValues(target.model, sweeping), reductions: [] });
@@ -159,10 +167,13 @@ function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping
   return { ...usual, repeat: repeat.join(" "), sweep };
 }
 
-/** A model may lack a fault at some bounds. That is no reason to skip them while its budget is 0. */
+/**
+ * Plans the run of a sweep at one choice of bounds. The model may lack some fault at these bounds. If the budget of that fault is 0, the
+ * run is planned without it instead of being refused.
+ */
 function planChoice(target: Target, options: RunOptions, command: Command): PlannedRun {
   try {
-    return planReduced(target, options, command, []);
+    return planWithAllowedReductions(target, options, command, []);
   } catch (error) {
     if (!(error instanceof UsageError && error.cause instanceof UnknownFault)) throw error;
     const { [error.cause.fault]: budget, ...faults } = options.faults;
@@ -181,7 +192,7 @@ function simulatedBounds({ bounds }: Model): { readonly [bound: string]: number 
 }
 
 /** Builds a target without planning a run.  @throws UsageError */
-export function build(
+export function buildTarget(
   target: Target,
   options: Pick<RunOptions, "bounds" | "faults" | "stepSeconds">,
 ): Instance {
@@ -190,7 +201,7 @@ export function build(
 
 /** Lets an interrupt end the process while model code blocks this thread, and watches the code of a script for endless loops. */
 function guardOf({ file }: Target, seconds = STEP_SECONDS): Guard {
-  // The evaluator of programs limits its own steps.
+  // A program in `.ado` needs no watchdog, since its evaluator limits its own steps.
   const isScript = file !== undefined && extensionOf(file) !== ".ado";
   return ({ lack, isLong }, code) => {
     const restoreHandlers = isLong ? suspendHandlers() : undefined;
@@ -202,9 +213,16 @@ function guardOf({ file }: Target, seconds = STEP_SECONDS): Guard {
   };
 }
 
-/** Bounds and budgets are spelt out, so that the command means the same when a model's defaults change. */
-function words(target: string, { instance, proof }: Omit<Plan, "repeat">, options: RunOptions): string[] {
-  // To name a bound of a proof is to fix it.
+/**
+ * The arguments of the command that repeats a run. They spell out bounds and budgets, so that the command means the same when a model's
+ * defaults change.
+ */
+function argumentWords(
+  target: string,
+  { instance, proof }: Omit<Plan, "repeat">,
+  options: RunOptions,
+): string[] {
+  // A proof covers all values of a bound unless the command names it, so only the bounds that the user has fixed are spelt out.
   const [bounds, budgets] = proof ? [proof.scope.fixed, options.faults] : [instance.bounds, instance.budgets];
   return [
     shellWord(target),

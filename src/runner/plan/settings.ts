@@ -26,7 +26,7 @@ export interface CheckSettings extends CheckpointSettings {
   /** Whether a very short search may do without workers. */
   readonly canBeBrief: boolean;
   readonly limits: CheckLimits;
-  /** Whether runs take turns, each with all workers. */
+  /** Whether runs go one after another, each with all workers. */
   readonly isSequential: boolean;
   /** How long one call of model code may take. */
   readonly stepSeconds: number;

@@ -19,7 +19,7 @@ export async function preparing<T>(prepare: () => Promise<T>): Promise<T> {
 
 /** Lets pending signals reach their handlers. A pending signal is lost if its handler is removed first. */
 export async function deliverSignals(): Promise<void> {
-  // The first turn of the event loop may have begun before the signal came.
+  // The first iteration of the event loop may have begun before the signal came.
   await setImmediate();
   await setImmediate();
 }

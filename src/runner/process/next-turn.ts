@@ -2,7 +2,7 @@
 
 import { MessageChannel } from "node:worker_threads";
 
-/** Resolves in a later turn of the event loop. It waits for no timer, since a test may have replaced those. */
+/** Resolves in a later iteration of the event loop. It waits for no timer, since a test may have replaced those. */
 export function nextTurn(): Promise<void> {
   const { port1, port2 } = new MessageChannel();
   port2.postMessage(undefined);

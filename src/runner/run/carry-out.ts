@@ -33,25 +33,28 @@ import type { Resources, RunSettings } from "./run-context.ts";
 import { RunContext } from "./run-context.ts";
 import { search } from "./search.ts";
 
-/** Whatever breaks becomes the run's failure.  @throws UsageError if the run cannot resume its checkpoint */
+/**
+ * Takes a plan through all its stages, and returns its result. An error in a stage becomes the `failure` of that result.
+ * @throws UsageError if the run cannot resume its checkpoint
+ */
 export async function carryOut(plan: Plan, settings: RunSettings, resources: Resources): Promise<Run> {
   const context = new RunContext(plan, settings, resources);
   const run = await runStages(context)
-    .catch((error) => brokenBy(error, context))
+    .catch((error) => runBrokenBy(error, context))
     .finally(() => context.close());
-  const whole = plan.proof ? asProof(run, plan) : withAdvice(run, plan);
+  const whole = plan.proof ? withProofField(run, plan) : withReductionAdvice(run, plan);
   return withPlace(withTheorem(whole, plan.instance, plan.properties), plan.instance);
 }
 
-/** The result of a proof has a `proof`, even if it never came to the solver. */
-const asProof = (run: Run, { proof }: Plan): Run =>
+/** Gives the result of a proof a blank `proof` if it has none, because the run ended before the solver was asked. */
+const withProofField = (run: Run, { proof }: Plan): Run =>
   proof ? { proof: blankProof(proof.scope), ...run } : run;
 
-/** A search that takes longer is worth reducing. */
+/** After a search of more seconds than this, the result may advise a reduction. */
 const LONG_SECONDS = 20;
 
-/** Names `--reduce all` where it may help, and says so if it was asked for in vain. */
-function withAdvice(run: Run, { instance, properties, isChosen, dead, order }: Plan): Run {
+/** Adds advice to a result: that `--reduce all` may help, or that it was asked for and no reduction suits the run. */
+function withReductionAdvice(run: Run, { instance, properties, isChosen, dead, order }: Plan): Run {
   if (run.reductionAdvice !== undefined || run.failure !== null) return run;
   if (isChosen)
     return run.reductions.length > 0 || run.states === 0
@@ -72,22 +75,23 @@ function withAdvice(run: Run, { instance, properties, isChosen, dead, order }: P
 
 async function runStages(context: RunContext): Promise<Run> {
   const { proof, instance } = context.plan;
-  if (proof === undefined) return mayRace(context) ? plainOrReduced(context) : searchAndJudge(context);
-  const refuted = await refutationAt(instance.bounds, context);
+  if (proof === undefined) return mayRace(context) ? racePlainAndReduced(context) : searchAndJudge(context);
+  const refuted = await searchForExpectedViolation(instance.bounds, context);
   if (refuted !== undefined) return refuted;
   const searched = await searchAndJudge(context);
   await releaseReservations();
   const induced = await (await import("./induction.ts")).induce(searched, proof, context);
   const run = againstExpectation(
-    (await violationLike(induced, context)) ?? (await strengthened(induced, context)),
+    (await searchAtCounterexampleBounds(induced, context)) ?? (await strengthenFailedProof(induced, context)),
   );
-  // A conjunct may break a few steps before a property does, and hide that.
+  // A search stops at its first violation. A conjunct may break a few steps before a property does, and so hide the violation that the
+  // model expects.
   const mayHide = run.verdict === "violated" && !isRefuted(run) && !isSame(run.bounds, instance.bounds);
-  return (mayHide ? await refutationAt(run.bounds, context) : undefined) ?? run;
+  return (mayHide ? await searchForExpectedViolation(run.bounds, context) : undefined) ?? run;
 }
 
-/** A proof that has failed, with a guess at what is missing; or the proof with inferred conjuncts. */
-async function strengthened(run: Run, context: RunContext): Promise<Run> {
+/** Follows up a proof that has failed: infers the missing conjuncts if that was asked for, and otherwise adds a guess at them. */
+async function strengthenFailedProof(run: Run, context: RunContext): Promise<Run> {
   const { inference, isInner } = context.plan.proof!;
   const { verdict } = run.proof!;
   const isWanted = verdict === "not inductive" ? !isInner : verdict === "unknown" && inference !== undefined;
@@ -95,10 +99,10 @@ async function strengthened(run: Run, context: RunContext): Promise<Run> {
   const { inferAndProve, withGuess } = await import("./inference.ts");
   if (inference === undefined) return withGuess(run, context);
   const inferred = await inferAndProve(run, context, (plan) => carryOutWithin(context, plan));
-  return (await violationLike(inferred, context, LAST_SEARCH_STATES)) ?? inferred;
+  return (await searchAtCounterexampleBounds(inferred, context, LAST_SEARCH_STATES)) ?? inferred;
 }
 
-/** Carries out another plan as a stage of a run, which ends it when its own time is up. */
+/** Carries out another plan as a stage of a run. The stage ends when the time of that run is up. */
 function carryOutWithin(context: RunContext, plan: Plan, maxStates?: number): Promise<Run> {
   return carryOut(plan, settingsWithin(context, maxStates), { ...context.resources, signal: context.ending });
 }
@@ -117,7 +121,7 @@ const mayRace = ({ plan, settings }: RunContext): boolean =>
   plan.isPlainFirst === true && settings.limits.disk === undefined && !isConfined();
 
 /** The stages of `--reduce all`: a search without reductions, and beside it their preparation and a search with them. */
-async function plainOrReduced(context: RunContext): Promise<Run> {
+async function racePlainAndReduced(context: RunContext): Promise<Run> {
   const { settings, resources, ending } = context;
   const plan = { ...context.plan, isPlainFirst: false, choose: undefined };
   const run = await plainFirst({
@@ -135,7 +139,10 @@ async function plainOrReduced(context: RunContext): Promise<Run> {
 }
 
 /** If the model of a proof expects a violation, searches as a check does: with all kinds of properties, and without the conjuncts. */
-async function refutationAt(bounds: Run["bounds"], context: RunContext): Promise<Run | undefined> {
+async function searchForExpectedViolation(
+  bounds: Run["bounds"],
+  context: RunContext,
+): Promise<Run | undefined> {
   const { proof, instance, ...plan } = context.plan;
   const { scope } = proof!;
   const names = [...scope.properties, ...scope.uncovered];
@@ -153,41 +160,48 @@ async function refutationAt(bounds: Run["bounds"], context: RunContext): Promise
   return { ...found, seconds: context.seconds, proof: { ...blankProof(scope), verdict: "violated" } };
 }
 
-/** The stages of a check. Its result does not refer to the memory of the search. */
+/** Runs the stages of a check. The result does not refer to the memory of the search, so that memory can be freed. */
 async function searchAndJudge(context: RunContext): Promise<Run> {
-  const audited = audit(context);
+  const audited = auditCaching(context);
   const reducers = audited ? NO_REDUCERS : chooseReductions(context);
-  const { run, doubt } = await judged(context, audited ?? (await search(context, reducers)));
+  const { run, doubt } = await judgeSearch(context, audited ?? (await search(context, reducers)));
   if (doubt === undefined) return run;
   await releaseReservations();
-  const again = await judged(context, await search(context, withoutSymmetry(context.plan, reducers)));
+  const again = await judgeSearch(context, await search(context, withoutSymmetry(context.plan, reducers)));
   // If the model fails either way, the symmetry was not the cause.
   if (again.run.failure !== null) return again.run;
   return { ...again.run, reductionAdvice: `searched again without symmetry: ${doubt}` };
 }
 
 /** The result of a search, and why it must be repeated without symmetry, if so. */
-async function judged(context: RunContext, found: FinishedSearch): Promise<{ run: Run; doubt?: string }> {
+async function judgeSearch(
+  context: RunContext,
+  found: FinishedSearch,
+): Promise<{ run: Run; doubt?: string }> {
   const circumstances = context.circumstances(found.exploration.workers);
   const liveness = await context.finish(checkLiveness(found, circumstances), context.ending);
   const traces = await context.finish(buildTraces(found, circumstances), context.grace);
   const run = verdictOn(found, { liveness, traces }, circumstances);
   if (context.plan.proof) return { run };
-  const doubt = doubtOnSymmetry(context, found, traces);
-  return doubt === undefined ? { run: await settleFiles(context, found, run) } : { run, doubt };
+  const doubt = reasonToDropSymmetry(context, found, traces);
+  return doubt === undefined ? { run: await concludeFiles(context, found, run) } : { run, doubt };
 }
 
-/** Checkpoints fix which states are searched, so a run that has them fails instead. */
-function doubtOnSymmetry(
+/**
+ * Why a search with symmetry must be repeated without it; `undefined` if it need not be. A run with checkpoints is never repeated but
+ * fails, since its checkpoints hold the states of the reduced search.
+ */
+function reasonToDropSymmetry(
   { plan, settings, ending }: RunContext,
   { exploration: { groups, fault } }: FinishedSearch,
   { hasDisagreed, failure }: Answers,
 ): string | undefined {
   if (groups.length === 0 || settings.checkpoints !== undefined) return undefined;
   if (fault?.asymmetry !== undefined) return `some ids are not interchangeable, since ${fault.asymmetry}`;
-  const lacksWay = fault !== undefined && fault.depth >= 0 && failure?.way === null && !ending.aborted;
-  if (hasDisagreed || lacksWay) return "a trace of the reduced search is no run of the model";
-  // A reduction that nobody has named must not fail a run.
+  const lacksPathToFault =
+    fault !== undefined && fault.depth >= 0 && failure?.way === null && !ending.aborted;
+  if (hasDisagreed || lacksPathToFault) return "a trace of the reduced search is no run of the model";
+  // If the user has not asked for symmetry by name, a failure that symmetry may have caused must not end the run.
   const isNamed = plan.groups.length > 0 && !plan.isChosen;
   return fault === undefined || isNamed ? undefined : "the reduced search failed";
 }
@@ -201,7 +215,11 @@ function withoutSymmetry({ instance, properties }: Plan, { dead, order }: Reduce
  * A counterexample to induction at other bounds than those of the search may be a real defect, so those are searched too.
  * @param moreStates set to search the bounds of any counterexample, and for longer
  */
-async function violationLike(run: Run, context: RunContext, moreStates?: number): Promise<Run | undefined> {
+async function searchAtCounterexampleBounds(
+  run: Run,
+  context: RunContext,
+  moreStates?: number,
+): Promise<Run | undefined> {
   const { proof: _, instance, ...plan } = context.plan;
   const bounds = run.proof?.counterexample?.bounds;
   if (bounds === undefined || isPlainOnly(instance.model, { bounds, faults: {} })) return undefined;
@@ -214,14 +232,14 @@ async function violationLike(run: Run, context: RunContext, moreStates?: number)
 }
 
 /**
- * Looks for the one mistake that a search would hide: a body that caches its answers. If there is one, the result stands for
- * the search. The rest of the audit needs reachable states, so each engine makes it at the end of its search.
+ * Looks for the one mistake that a search would hide: a body that caches its answers. If there is one, it returns a failed search, which
+ * takes the place of the real one. The rest of the audit needs reachable states, so each engine does it after its search.
  */
-function audit({ plan, hasTimeForBriefSearch }: RunContext): FinishedSearch | undefined {
+function auditCaching({ plan, hasTimeForBriefSearch }: RunContext): FinishedSearch | undefined {
   return hasTimeForBriefSearch ? auditBeforeSearch(plan.instance) : undefined;
 }
 
-/** The reductions to search with: symmetry is added where it pays, unless checkpoints fix the states. */
+/** The reductions to search with. Symmetry is added where it pays, unless the run has checkpoints, which fix its reductions. */
 function chooseReductions({ plan, settings, deadline }: RunContext): Reducers {
   const { instance, properties, canReduce, isChosen } = plan;
   const { groups, dead, order } = plan.choose?.(deadline) ?? plan;
@@ -232,7 +250,7 @@ function chooseReductions({ plan, settings, deadline }: RunContext): Reducers {
 }
 
 /** Writes or removes the run's checkpoint. A problem with that or with the file of `--disk` fails the run. */
-async function settleFiles(
+async function concludeFiles(
   { disk, settings }: RunContext,
   { exploration }: FinishedSearch,
   run: Run,
@@ -242,7 +260,7 @@ async function settleFiles(
   return message === "" ? run : { ...run, failure: run.failure ?? bareFailure(message) };
 }
 
-function brokenBy(error: unknown, context: RunContext): Run {
+function runBrokenBy(error: unknown, context: RunContext): Run {
   if (error instanceof UsageError) throw error;
   if (error instanceof TimedOut)
     return { ...notBegun(context.plan, "time", context.settings.workers), seconds: context.seconds };
@@ -255,5 +273,8 @@ function brokenBy(error: unknown, context: RunContext): Run {
 /** The result of a planned run that a limit kept from beginning. */
 export function notBegun(plan: Plan, limit: Limit, workers: number): Run {
   const { instance, target, repeat, properties } = plan;
-  return asProof(unbegunRun(instance, limit, { target, repeat, properties, workers, seconds: 0 }), plan);
+  return withProofField(
+    unbegunRun(instance, limit, { target, repeat, properties, workers, seconds: 0 }),
+    plan,
+  );
 }

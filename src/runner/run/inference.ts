@@ -91,7 +91,7 @@ interface Try {
   readonly run: Run;
 }
 
-/** Inference and the prover take turns. */
+/** Alternates between inferring conjuncts and proving the model with them. */
 class Rounds {
   readonly #failed: Run;
   readonly #context: RunContext;

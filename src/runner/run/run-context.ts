@@ -38,7 +38,10 @@ export interface Resources {
   /** The run's share of the memory. A run that exhausts its share is repeated alone. */
   readonly maxBytes: number;
   readonly line: ProgressLine;
-  /** Asked now and then by a search on this machine's threads: whether to leave them to another search until it asks again. */
+  /**
+   * A search on this machine's threads calls this now and then. While it returns `true`, the workers wait and leave their cores to
+   * another search.
+   */
   readonly isHeld?: () => boolean;
   /** Threads that earlier runs have left. */
   readonly spare?: SpareThreads;
@@ -81,13 +84,16 @@ export class RunContext {
     return this.#start + 1000 * (this.settings.limits.maxSeconds ?? Infinity);
   }
 
-  /** Aborted a moment after {@link ending}, and no sooner than a moment after its first use. Most traces take less. */
+  /**
+   * The signal that ends the building of traces. It is aborted a moment after {@link ending}, and no sooner than a moment after its
+   * first use, so that a run which has reached its limit still gets most of its traces.
+   */
   get grace(): AbortSignal {
     this.#grace ??= withGrace(this.ending);
     return this.#grace;
   }
 
-  /** Whether there is time for a brief search, during which this thread hears neither timers nor signals. */
+  /** Whether there is time for a brief search, which blocks this thread, so that no timer or signal can end it early. */
   get hasTimeForBriefSearch(): boolean {
     return (this.settings.limits.maxSeconds ?? Infinity) >= BRIEF_SECONDS && !this.ending.aborted;
   }

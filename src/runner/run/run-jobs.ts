@@ -23,13 +23,16 @@ export interface RunListener {
   readonly display: ProgressDisplay;
   /** Whether to keep the first unexpected violation, or any of a single run, for `show` and `replay`. */
   readonly keepsViolation?: boolean;
-  /** Hears of each run when it and all before it are done, and whether its violation is the one that is kept. */
+  /**
+   * Called for each run in order, once it and all earlier runs are done. `isKept` says whether its violation was kept for `show` and
+   * `replay`.
+   */
   onRun(run: Run, traceFiles: TraceFiles, plannedRuns: number, isKept: boolean): void;
 }
 
 /** The results of all runs. */
 export interface Results {
-  /** It also lists the runs that an interrupt kept from beginning. */
+  /** The JSON result. It also lists the runs that an interrupt kept from beginning. */
   readonly document: Document;
   /** One entry for each run that began. */
   readonly traceFiles: readonly TraceFiles[];
@@ -49,7 +52,7 @@ export async function runJobs(
   const { signal } = watchForInterrupts();
   const files = new ResultFiles(settings);
   const { workers, isSequential, limits } = settings;
-  const addTypeErrors = checkTypes(settings.checksTypes ? jobs : [], signal);
+  const addTypeErrors = startTypeChecks(settings.checksTypes ? jobs : [], signal);
   const runs: Run[] = [];
   const traceFiles: TraceFiles[] = [];
   const results = schedule(jobs, { workers, isSequential, signal, display, maxBytes: limits.maxBytes });
@@ -88,7 +91,10 @@ function documentOf(runs: readonly Run[], settings: CheckSettings, isInterrupted
 }
 
 /** Starts to type-check the model files.  @returns a function that adds a file's errors to its first run, as warnings */
-function checkTypes(jobs: readonly Job[], signal: AbortSignal): (plan: PlannedRun, run: Run) => Promise<Run> {
+function startTypeChecks(
+  jobs: readonly Job[],
+  signal: AbortSignal,
+): (plan: PlannedRun, run: Run) => Promise<Run> {
   const files = new Set(jobs.flatMap(({ plan }) => plan.file ?? []));
   const pending = new Map([...files].map((file) => [file, typeErrorsIn(file, signal)]));
   return async ({ file = "" }, run) => {

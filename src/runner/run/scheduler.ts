@@ -39,7 +39,7 @@ export async function* schedule(
   const scheduler = new Scheduler(jobs, options);
   try {
     for (const i of jobs.keys()) {
-      const answer = await scheduler.answer(i);
+      const answer = await scheduler.waitForJob(i);
       if (answer === undefined) return;
       yield answer();
     }
@@ -48,8 +48,8 @@ export async function* schedule(
   }
 }
 
-/** How much garbage finished runs may leave before a collection, which takes longer than a small search. */
-const MAX_LEFT_BYTES = 2 ** 27;
+/** How much garbage finished runs may leave before it is collected. A collection takes longer than a small search, so it is put off. */
+const MAX_GARBAGE_BYTES = 2 ** 27;
 
 /** A running job. */
 interface Running {
@@ -57,7 +57,10 @@ interface Running {
   readonly admitOthers: () => void;
 }
 
-/** Under `ulimit -v`, runs take turns, and each gives back all that it has reserved, threads included. */
+/**
+ * Starts jobs as cores become free, and keeps their results. Under `ulimit -v`, jobs run one after another, and each gives back all that
+ * it has reserved, threads included.
+ */
 class Scheduler {
   readonly spare = new SpareThreads();
   readonly #jobs: readonly Job[];
@@ -67,18 +70,18 @@ class Scheduler {
   readonly #answers = new Map<number, () => Run>();
   #maxAtOnce: number;
   /** The memory of finished runs that may not have been collected yet. */
-  #leftBytes = 0;
+  #garbageBytes = 0;
 
   constructor(jobs: readonly Job[], options: ScheduleOptions) {
     this.#jobs = jobs;
     this.#options = options;
     this.#waiting = [...jobs.keys()];
     this.#maxAtOnce = options.isSequential || isConfined() ? 1 : Math.min(options.workers, jobs.length);
-    this.#fill();
+    this.#fillCores();
   }
 
   /** Waits for a job.  @returns a function that returns its result or throws its error; `undefined` if it never began */
-  async answer(i: number): Promise<(() => Run) | undefined> {
+  async waitForJob(i: number): Promise<(() => Run) | undefined> {
     const isOpen = (): boolean => !this.#answers.has(i) || this.#waiting.includes(i);
     while (isOpen() && this.#running.size > 0)
       await Promise.race([...this.#running.values()].map(({ ended }) => ended));
@@ -88,12 +91,12 @@ class Scheduler {
   }
 
   /** Starts jobs while cores are free, and gives the remaining cores to running jobs. */
-  #fill(): void {
+  #fillCores(): void {
     const { signal, workers } = this.#options;
     while (!signal.aborted && this.#waiting.length > 0 && this.#running.size < this.#maxAtOnce)
       this.#begin(this.#waiting.shift()!);
-    const isLeft = this.#waiting.length === 0 || this.#maxAtOnce === 1;
-    if (isLeft && this.#running.size * 2 <= workers)
+    const areCoresLeft = this.#waiting.length === 0 || this.#maxAtOnce === 1;
+    if (areCoresLeft && this.#running.size * 2 <= workers)
       for (const { admitOthers } of this.#running.values()) admitOthers();
   }
 
@@ -117,24 +120,24 @@ class Scheduler {
     try {
       const run = await carryOut({ ...resources, line, ...(!isConfined() && { spare: this.spare }) });
       this.#answers.set(i, () => run);
-      this.#leftBytes += run.bytes;
+      this.#garbageBytes += run.bytes;
       if (run.limit === "memory" && resources.maxBytes < Infinity) {
-        this.#leftBytes = Infinity;
+        this.#garbageBytes = Infinity;
         this.#waiting.unshift(i);
         this.#maxAtOnce = 1;
       }
     } catch (error) {
-      this.#leftBytes = Infinity;
+      this.#garbageBytes = Infinity;
       this.#answers.set(i, () => {
         throw error;
       });
     }
     line.end();
-    if (this.#waiting.length > 0 && (this.#leftBytes > MAX_LEFT_BYTES || isConfined())) {
-      this.#leftBytes = 0;
+    if (this.#waiting.length > 0 && (this.#garbageBytes > MAX_GARBAGE_BYTES || isConfined())) {
+      this.#garbageBytes = 0;
       await releaseMemory();
     }
     this.#running.delete(i);
-    this.#fill();
+    this.#fillCores();
   }
 }

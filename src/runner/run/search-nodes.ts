@@ -17,10 +17,11 @@ export async function searchNodes(
   blackBoxOf(context.plan.instance)?.dropIgnored();
   for (let isRepeated = false; ; isRepeated = true) {
     const found = await search(isRepeated);
-    // A dropped message is a lost one, so a violation stands. A search to some depth claims to have seen all shorter runs.
+    // Dropping a message is the same as losing it, so a violation stands without verification. Only a search that claims to have seen all
+    // runs, or all up to some depth, must verify its drops.
     if (!["complete", "depth"].includes(found.exploration.ending)) return found;
     try {
-      if (await context.finish(showing(verifying(clusters), context), context.ending)) return found;
+      if (await context.finish(withProgress(verifyAll(clusters), context), context.ending)) return found;
     } catch (error) {
       if (!(error instanceof Interrupted)) throw error;
       return { ...found, exploration: { ...found.exploration, ending: error.limit } };
@@ -28,13 +29,13 @@ export async function searchNodes(
   }
 }
 
-function* verifying(clusters: readonly BlackBox[]): Interruptible<boolean> {
+function* verifyAll(clusters: readonly BlackBox[]): Interruptible<boolean> {
   for (const nodes of clusters) if (!(yield* nodes.verify())) return false;
   return true;
 }
 
-/** Counts the turns of a verification on the progress line. */
-function* showing(verification: Interruptible<boolean>, context: RunContext): Interruptible<boolean> {
+/** Runs a verification, and counts its tests on the progress line. */
+function* withProgress(verification: Interruptible<boolean>, context: RunContext): Interruptible<boolean> {
   for (let tests = 0; ; tests++) {
     const { done, value } = verification.next();
     if (done) return value;

@@ -12,11 +12,11 @@ import { searchOnThreads } from "./engines/threads.ts";
 import type { RunContext } from "./run-context.ts";
 import { searchNodes } from "./search-nodes.ts";
 
-/** The first engine that answers is used. */
+/** The engines are asked in this order, and the first that returns a result has done the search. */
 const ENGINES: readonly Engine[] = [searchInHand, searchOnMachines, searchBriefly, searchOnThreads];
 
 export function search(context: RunContext, reducers: Reducers): Promise<FinishedSearch> {
-  const options = { ...limitsOf(context), ...reducers };
+  const options = { ...exploreOptionsOf(context), ...reducers };
   const nodes = blackBoxesIn(context.plan.instance);
   if (nodes.length > 0)
     return searchNodes(context, nodes, (isRepeated) => searchOnce(context, { ...options, isRepeated }));
@@ -31,7 +31,7 @@ async function searchOnce(context: RunContext, options: EngineOptions): Promise<
   throw new Error("no engine takes this run");
 }
 
-function limitsOf({ plan, settings: { limits }, resources }: RunContext): ExploreOptions {
+function exploreOptionsOf({ plan, settings: { limits }, resources }: RunContext): ExploreOptions {
   const maxStates = limits.maxStates ?? (plan.proof && PROOF_STATES);
   return {
     properties: plan.properties,

@@ -85,8 +85,9 @@ export async function readParts(
   for (const { path, number, of: others, suite: theirs, build, runs: own } of parts) {
     if (others !== of)
       throw new UsageError(`${path}: it is one of ${others} parts, and ${first.path} one of ${of}`);
-    const twin = seen.get(number);
-    if (twin !== undefined) throw new UsageError(`${path}: part ${number} is there twice, in ${twin} too`);
+    const duplicate = seen.get(number);
+    if (duplicate !== undefined)
+      throw new UsageError(`${path}: part ${number} is there twice, in ${duplicate} too`);
     seen.set(number, path);
     if (theirs.join() !== suite.join() && theirs.join() !== (await oldSuite()).join())
       throw new UsageError(

@@ -143,19 +143,19 @@ export function noteSources(path: string, files: readonly string[]): void {
 /** The files that the module or program at `path` was made of when it was opened last. */
 export const sourcesOf = (path: string): readonly string[] => sources.get(resolve(path)) ?? [];
 
-/** Bundles a module with what it imports from near it, and with the probes of the audit if asked.  @returns the URL of the bundle. */
-async function bundle(path: string, hasProbes: boolean): Promise<string> {
+/** Bundles a module with what it imports from near it, and with the sensors of the audit if asked.  @returns the URL of the bundle. */
+async function bundle(path: string, hasSensors: boolean): Promise<string> {
   const outfile = temporaryFile(path, ".mjs");
   const files = new Set<string>();
   try {
     const building = bundleModule(await import("esbuild"), path, { outfile, files });
     // The parser loads while the other process builds.
-    const [built, probes] = await Promise.all([
+    const [built, sensors] = await Promise.all([
       building,
-      hasProbes ? import("../../model/audit/instrument.ts") : undefined,
+      hasSensors ? import("../../model/audit/instrument.ts") : undefined,
     ]);
     const plain = { code: built.code, mappings: built.map.mappings };
-    const { code, mappings } = probes?.instrument(plain) ?? plain;
+    const { code, mappings } = sensors?.instrument(plain) ?? plain;
     const inline = Buffer.from(JSON.stringify({ ...built.map, mappings })).toString("base64");
     writeFileSync(outfile, `${code}//# sourceMappingURL=data:application/json;base64,${inline}\n`);
   } catch (error) {

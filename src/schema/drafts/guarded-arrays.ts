@@ -10,7 +10,7 @@ import { type Replaced, Unforeseen } from "./replaced.ts";
 const GUARD = Symbol("guard");
 
 /**
- * The probes of a model file call this before they assign an element. After the step it would be too late: the array would have held
+ * The sensors of a model file call this before they assign an element. After the step it would be too late: the array would have held
  * the body's own object, which may be a constant, and a write to the row would have changed it.
  * @throws Unforeseen if `target` is a guarded array
  */

@@ -8,7 +8,7 @@ export type AnyFunction = (...given: never[]) => unknown;
 /** Prefixes inserted code with a comment that gives its length, so that {@link sourceOf} can remove it. */
 export const marked = (text: string): string => `/*$inserted${text.length}*/${text}`;
 
-/** The source of a function as its author wrote it.  @param filler gives what stands for a probe of some length */
+/** The source of a function as its author wrote it.  @param filler gives what stands for a sensor of some length */
 export function sourceOf(code: AnyFunction, filler = (_length: number) => ""): string {
   const [first, ...rest] = Function.prototype.toString.call(code).split(/\/\*\$inserted(\d+)\*\//);
   return (

@@ -199,7 +199,7 @@ test.for<[string, (s: Entries, given: { peer: object }) => void]>([
     },
   ],
 ])("%s", ([, body]) => {
-  // As if a file with probes were loaded.
+  // As if a file with sensors were loaded.
   probesOfFile(0);
   const build = () =>
     system(entries, ({ action, chosen }) => ({

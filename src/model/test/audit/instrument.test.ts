@@ -4,9 +4,9 @@ import { parse } from "acorn";
 import { expect, test } from "vitest";
 import { alarm } from "../../../schema/drafts/alarm.ts";
 import { instrument } from "../../audit/instrument.ts";
-import { probesOfFile, resetProbes, sourceOf } from "../../audit/probes.ts";
+import { probesOfFile, resetSensors, sourceOf } from "../../audit/probes.ts";
 
-/** The value of an expression with probes. */
+/** The value of an expression with sensors. */
 function probed<T>(expression: string): T {
   const { code } = instrument({ code: `const value = ${expression};`, mappings: "" });
   const body = code.replace(/import .*? from ".*?";/, "");
@@ -40,7 +40,7 @@ test.each([
     true,
     false,
   ]);
-  resetProbes();
+  resetSensors();
   expect(asks(() => code(2))).toBe(true);
   expect(sourceOf(code)).toBe(source);
 });

@@ -5,8 +5,8 @@ import { exploreBriefly } from "../../../explore/explore-briefly.ts";
 import { blackBoxOf, hasBlackBoxes } from "../../../model/black-box.ts";
 import type { Engine } from "./engine.ts";
 
-/** A worker would take about as long to start its own harness. */
-const OF_LIBRARY = { states: 2000, milliseconds: 1000, bytes: 2 ** 26 };
+/** The limits of a brief search of a library. A worker would take about this long to start its own harness. */
+const LIBRARY_LIMITS = { states: 2000, milliseconds: 1000, bytes: 2 ** 26 };
 
 export const searchBriefly: Engine = (context, options) => {
   const { plan, settings, hasTimeForBriefSearch } = context;
@@ -14,22 +14,26 @@ export const searchBriefly: Engine = (context, options) => {
   if (!canBeBrief || !hasTimeForBriefSearch) return undefined;
   const canWait = limits.maxSeconds === undefined && checkpoints === undefined;
   const isPlainLibrary = blackBoxOf(plan.instance)?.hasOwnProperties === false;
-  // Only a worker can be stopped within a property that never returns.
+  // A library with properties of its own is left to the workers, since only they can be stopped in a property that never returns.
   if (hasBlackBoxes(plan.instance))
     return canWait && isPlainLibrary ? searchLibrary(context, options) : undefined;
   const found = exploreBriefly(plan.instance, options, canWait);
-  // A run with checkpoints needs the workers. The brief search has still shown how the bodies use their drafts.
+  // Only the workers write checkpoints, so such a run discards the result. The workers still gain from the access patterns that the brief
+  // search has noted in the instance.
   return checkpoints === undefined ? found : undefined;
 };
 
-/** No call of a host may be cut off, so this search ends between two states. It uses the run's own instance, whose calls the workers inherit. */
+/**
+ * Searches a library briefly. No call of a host may be cut off, so this search stops only between two states. It uses the run's own
+ * instance, so that the workers inherit the calls that it has remembered.
+ */
 const searchLibrary: Engine = async (context, options) => {
   const { instance } = context.plan;
   const search = exploring(instance, {
     ...options,
-    maxStates: Math.min(OF_LIBRARY.states, options.maxStates ?? Infinity),
-    maxBytes: Math.min(OF_LIBRARY.bytes, options.maxBytes ?? Infinity),
-    until: performance.now() + OF_LIBRARY.milliseconds,
+    maxStates: Math.min(LIBRARY_LIMITS.states, options.maxStates ?? Infinity),
+    maxBytes: Math.min(LIBRARY_LIMITS.bytes, options.maxBytes ?? Infinity),
+    until: performance.now() + LIBRARY_LIMITS.milliseconds,
   });
   const exploration = await context.finish(search, context.ending);
   const isDone = ["complete", "violation", "fault"].includes(exploration.ending) || context.ending.aborted;

@@ -6,7 +6,7 @@ import type { RunContext } from "../run-context.ts";
 
 export type EngineOptions = ExploreOptions &
   Reducers & {
-    /** Whether an earlier search of this run has turned out incomplete, and with it the checkpoint that the run resumed. */
+    /** Whether this search repeats one that has turned out incomplete. The run's checkpoint is then incomplete too, and is not resumed. */
     readonly isRepeated?: boolean;
   };
 

@@ -1,7 +1,7 @@
 /** Searches a model in hand on the calling thread, since no other thread can load it. */
 
 import { exploring } from "../../../explore/explore.ts";
-import { WHOLE_WORK_WITHOUT_PROBES } from "../../../model/audit/audit.ts";
+import { WHOLE_WORK_WITHOUT_SENSORS } from "../../../model/audit/audit.ts";
 import type { Engine } from "./engine.ts";
 
 export const searchInHand: Engine = async (context, options) => {
@@ -10,7 +10,7 @@ export const searchInHand: Engine = async (context, options) => {
   if (reference !== undefined) return undefined;
   const search = exploring(instance, {
     ...options,
-    auditWork: WHOLE_WORK_WITHOUT_PROBES,
+    auditWork: WHOLE_WORK_WITHOUT_SENSORS,
     ...(deadline < Infinity && { until: deadline }),
   });
   return { instance, exploration: await context.finish(search, ending) };

@@ -6,9 +6,12 @@ import { blackBoxOf } from "../../../model/black-box.ts";
 import { isProgram } from "../../../model/packed-steps.ts";
 import type { Engine } from "./engine.ts";
 
-/** Each worker fills its own tables of a program's steps, which is most of a short search. So one begins alone. */
+/**
+ * How long the first worker searches a program alone. Each worker must fill its own tables of the program's steps, which is most of the
+ * work of a short search, so more workers would not shorten that.
+ */
 const PROGRAM_ALONE_MILLISECONDS = 1000;
-/** For a library, each worker starts a harness. */
+/** How long the first worker searches a library alone, since each further worker must start a harness of its own. */
 const LIBRARY_ALONE_MILLISECONDS = 2000;
 
 export const searchOnThreads: Engine = async (context, options) => {
@@ -21,8 +24,8 @@ export const searchOnThreads: Engine = async (context, options) => {
   const beginsAlone = canBeBrief && (isProgram(instance) || isLibrary);
   const alone = isLibrary ? LIBRARY_ALONE_MILLISECONDS : PROGRAM_ALONE_MILLISECONDS;
   const aloneFor = Math.max(0, alone - 1000 * context.seconds);
-  // A model file may keep something of one run in its variables. A kept thread holds the memory that its search reserved,
-  // and Linux would refuse to start a solver.
+  // Threads are not kept for later runs after a model file, whose variables may still hold something of this run. Nor are they kept in a
+  // proof: a kept thread holds the memory that its search reserved, and Linux would refuse to start the solver.
   const keepsThreads = (isProgram(instance) || file === undefined) && proof === undefined;
   const exploration = await exploreParallel(instance, {
     ...options,
