@@ -34,6 +34,7 @@ export interface Ado21 {
 
 export const EMPTY: Ado21 = { persist: [], tree: [], next: [], owners: [] };
 
+/** The id of the cache that `client` adds after `parent` at `time`. */
 export const extend = (parent: CacheId, client: number, time: number): CacheId =>
   parent === "" ? `${client}:${time}` : `${parent}/${client}:${time}`;
 
@@ -48,9 +49,10 @@ const ownerOf = (id: CacheId): number => Number(id.slice(id.lastIndexOf("/") + 1
 export const isAfter = (id: CacheId, ancestor: CacheId): boolean =>
   ancestor === "" ? id !== "" : id.startsWith(`${ancestor}/`);
 
+/** The id of the last committed cache, at which the tree of uncommitted ones begins. */
 export const rootOf = ({ persist }: Ado21): CacheId => persist.at(-1)?.id ?? "";
 
-const isThere = (ado: Ado21, id: CacheId): boolean =>
+const canContinueAt = (ado: Ado21, id: CacheId): boolean =>
   id === rootOf(ado) || ado.tree.some((cache) => cache.id === id);
 
 const ownerAt = ({ owners }: Ado21, time: number): number | undefined =>
@@ -73,7 +75,7 @@ export function untriedTimes({ owners }: Ado21, last: number): number[] {
 
 /** Pull+ : `client` wins `time` and continues after `at`; `undefined` where it cannot. */
 export function pull(ado: Ado21, client: number, time: number, at: CacheId): Ado21 | undefined {
-  if ((ownerAt(ado, time) ?? NO_OWNER) !== NO_OWNER || !isThere(ado, at) || timeOf(at) >= time)
+  if ((ownerAt(ado, time) ?? NO_OWNER) !== NO_OWNER || !canContinueAt(ado, at) || timeOf(at) >= time)
     return undefined;
   const owners = put(voteNoOwner(ado.owners, time - 1), time, client);
   return { ...ado, owners, next: put(ado.next, client, extend(at, client, time)) };
@@ -88,7 +90,7 @@ export function preempt(ado: Ado21, time: number): Ado21 | undefined {
 /** Invoke+ : adds a method at the client's next cache; `undefined` if it has none or its branch was pruned. */
 export function invoke(ado: Ado21, client: number, method: Method): Ado21 | undefined {
   const id = nextOf(ado, client);
-  if (id === undefined || !isThere(ado, parentOf(id))) return undefined;
+  if (id === undefined || !canContinueAt(ado, parentOf(id))) return undefined;
   const tree = [...ado.tree, { id, method }].sort((a, b) => (a.id < b.id ? -1 : 1));
   return { ...ado, tree, next: put(ado.next, client, extend(id, client, timeOf(id))) };
 }

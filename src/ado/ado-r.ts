@@ -1,10 +1,16 @@
 /**
- * ADO-R, the atomic distributed object by rounds: the abstract machine that protocols are checked against step by step.
+ * The atomic distributed object (ADO) specifies consensus without messages: a client *pulls* to become the owner of a time,
+ * *invokes* methods, and *pushes* to commit them. This file is ADO-R, the ADO by rounds, against which protocols are checked step by
+ * step. A round has one owner, adopts a position as its parent, appends methods and commits a prefix of them. `eventsBetween`
+ * derives the events of a step, `refusal` holds the guards, and `apply` takes an event. The guards keep the invariant that no round
+ * adopts a position below a commit of an earlier round, so the committed log only grows. They do not depend on the order in which
+ * rounds are created, so ADO-R also allows late elections and late commits. With one method a round, the guards are those of LiDO
+ * (Qiu et al., PLDI 2024, Fig. 6); positions within a round are this project's generalisation. All values are plain and immutable.
+ * The protocol decides what a method is.
  *
- * A round has one owner, adopts a position as its parent, appends methods and commits a prefix of them. The two guards do not
- * depend on the order in which rounds are created, so ADO-R also allows late elections and late commits. With one method a
- * round, the guards are those of LiDO (Qiu et al., PLDI 2024, Fig. 6); positions within a round are this project's
- * generalisation. All values are plain and immutable. The protocol decides what a method is.
+ * `ado-21.ts` is the ADO as published, on which programs run, and `sorted.ts` replays rounds on it. A search of a program stores
+ * that ADO in the form of `condensed.ts`, and changes it through `shared-objects.ts`. `smr.ts` specifies the committed log alone.
+ * For reports, `tree.ts` draws the rounds and `guards.ts` puts the guards into words.
  */
 
 import { isSameData } from "../schema/plain/same.ts";
@@ -84,7 +90,7 @@ export function exists(rounds: AdoR, { round, index }: Position): boolean {
 export function branchPositions(rounds: AdoR, position: Position): Position[] {
   const path: Position[] = [];
   for (let at = position, left = rounds.length; at.round > 0; left--) {
-    // The count ends the loop if the parents form a cycle.
+    // A broken view may have parents that form a cycle, so the loop visits no more rounds than there are.
     if (!exists(rounds, at) || left === 0) throw new RangeError(`${showPosition(at)} is not in the tree`);
     for (let index = at.index; index >= 1; index--) path.push({ round: at.round, index });
     at = roundAt(rounds, at.round)!.parent;

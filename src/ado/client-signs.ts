@@ -7,31 +7,31 @@ import { type Condensed, countOf, ownerOf } from "./condensed.ts";
 
 /**
  * A hash of the client's role in the object. The more clients it tells apart, the fewer symmetric copies a search visits.
- * @param signOfState hashes the client's role in one state of the object
+ * @param hashOfState hashes the client's role in one state of the object
  */
 export function clientHash(
   object: Condensed,
   client: number,
-  signOfState: (state: Method) => number,
+  hashOfState: (state: Method) => number,
 ): number {
   if (ownerOf(object) === client) return -1;
   const { ado, committed, invokers } = object;
-  let sign =
-    Math.imul(signOfState(committed), 31) + 4 * countOf(object, client) + (invokers.includes(client) ? 2 : 0);
-  for (const { method } of ado.tree) sign += signOfState((method as readonly Method[])[0]!);
-  for (const next of ado.next) if (next[0] === client) sign += hashText(timesOf(next[1]));
-  return sign | 0;
+  let hash =
+    Math.imul(hashOfState(committed), 31) + 4 * countOf(object, client) + (invokers.includes(client) ? 2 : 0);
+  for (const { method } of ado.tree) hash += hashOfState((method as readonly Method[])[0]!);
+  for (const next of ado.next) if (next[0] === client) hash += hashText(timesOf(next[1]));
+  return hash | 0;
 }
 
 /** A cache id with only its times, without the client numbers. */
 const timesOf = (id: CacheId): string => id.replaceAll(/-?\d+:/g, "");
 
 /** A hash of a value that ignores the order of lists, since that order may depend on client numbers. */
-export function unordered(value: unknown): number {
+export function unorderedHash(value: unknown): number {
   if (typeof value !== "object" || value === null) return hashText(String(value));
   const isList = Array.isArray(value);
   const parts = Object.entries(value).map(([name, part]) =>
-    Math.imul(unordered(part), isList ? 1 : hashText(name) | 1),
+    Math.imul(unorderedHash(part), isList ? 1 : hashText(name) | 1),
   );
   return hashText(`${isList}${parts.reduce((sum, part) => (sum + part) | 0, 0)}`);
 }

@@ -19,7 +19,7 @@ import type { Method } from "./ado-r.ts";
 export interface Condensed {
   /** The state of the object at the end of the log. */
   readonly committed: Method;
-  /** How many times nobody has tried yet, or {@link ANY_TIMES}. */
+  /** The number of the ADO's times that no pull has tried yet, or {@link ANY_TIMES}. */
   readonly left: number;
   /** The ADO with an empty log. The `method` of each cache is a pair: the state after the method, and its answer. */
   readonly ado: Ado21;

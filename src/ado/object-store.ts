@@ -7,7 +7,7 @@ import { ANY_TIMES, type Condensed, ownerOf, type RemainingUse } from "./condens
 import type { InternedValue, ValueInterner } from "./known-values.ts";
 import {
   type Branch,
-  flattened,
+  flattenUnpushable,
   type InternedTreeNode,
   type Pruning,
   SharedCaches,
@@ -37,7 +37,7 @@ type Parts = Omit<InternedObject, "plain" | "spots" | "claimed" | "canPush" | "r
 
 const CLAIMS: readonly RemainingUse[] = ["gone", "none", "push", "invoke"];
 
-const asItIs = (time: number): number => time;
+const sameTime = (time: number): number => time;
 
 export class ObjectStore {
   /** Whether only the owner of the latest time may still invoke, so that other clients' positions are dropped. */
@@ -93,9 +93,10 @@ export class ObjectStore {
       rank,
     };
     const pruned = this.#caches.prune(object.root, committed, pruning);
-    const root = left === ANY_TIMES ? this.#caches.prune(flattened(pruned), committed, pruning) : pruned;
+    const root =
+      left === ANY_TIMES ? this.#caches.prune(flattenUnpushable(pruned), committed, pruning) : pruned;
     const isOwned = owner > 0 && (open > 0 || hasPosition(root, owner));
-    return this.#shared({
+    return this.#intern({
       committed,
       left,
       open,
@@ -106,7 +107,7 @@ export class ObjectStore {
     });
   }
 
-  #shared(parts: Parts): InternedObject {
+  #intern(parts: Parts): InternedObject {
     const { committed, left, open, owner, root, invokers, invoked } = parts;
     const above = root.above.map(({ number }) => number).join();
     const key = `${committed.number} ${left} ${open} ${owner} ${above} ${root.next.join()} ${invokers.join()} ${invoked.join()}`;
@@ -122,7 +123,7 @@ export class ObjectStore {
         invokers,
         invoked,
         canPush: true,
-        rank: asItIs,
+        rank: sameTime,
         plain,
         spots,
         claimed: [],
@@ -138,21 +139,21 @@ export class ObjectStore {
     if (known !== undefined) return known;
     const { committed, left, ado, invokers, invoked } = object;
     const { values } = this.#caches;
-    const placeAt = (at: CacheId): TreeNode => ({
+    const subtreeAt = (at: CacheId): TreeNode => ({
       above: ado.tree
         .filter(({ id }) => id !== "" && parentOf(id) === at)
         .map(({ id, method }): Branch => {
           const [state, answer] = method as readonly [Method, Method];
           const owner = Math.max(0, Number(id.slice(id.lastIndexOf("/") + 1, id.lastIndexOf(":"))));
           const [one, other] = [values.of(state), values.of(answer)];
-          return { time: timeOf(id), owner, state: one, answer: other, ...placeAt(id) };
+          return { time: timeOf(id), owner, state: one, answer: other, ...subtreeAt(id) };
         }),
       next: ado.next.flatMap(([client, id]) => (parentOf(id) === at ? [[client, timeOf(id)] as const] : [])),
     });
     const owner = ownerOf(object);
     const open = ado.owners.length - (owner > 0 ? 1 : 0);
-    const loose = { committed: values.of(committed), left, open, owner, canPush: true, rank: asItIs };
-    const shared = this.condense({ ...loose, root: placeAt(""), invokers, invoked }, 0, "push");
+    const uncondensed = { committed: values.of(committed), left, open, owner, canPush: true, rank: sameTime };
+    const shared = this.condense({ ...uncondensed, root: subtreeAt(""), invokers, invoked }, 0, "push");
     this.#known.set(object, shared);
     return shared;
   }

@@ -81,7 +81,7 @@ export class SharedCaches {
         isPushed || hasTimesLeft || time < open || left.next.length > 0 || left.above.length > 0;
       if (!isWanted) continue;
       above.push(
-        this.#known({
+        this.#intern({
           time,
           owner: isPushed ? cache.owner : 0,
           state: cache.state,
@@ -101,7 +101,7 @@ export class SharedCaches {
     this.values.forget();
   }
 
-  #known({
+  #intern({
     time,
     owner,
     state,
@@ -124,7 +124,7 @@ export class SharedCaches {
  * late: only a pull can use such a cache, and sees only its state, and the next commit prunes it wherever it stands. Retries
  * that lead to the same states again then lead to the same tree.
  */
-export function flattened(root: TreeNode): TreeNode {
+export function flattenUnpushable(root: TreeNode): TreeNode {
   const pushable = ({ above }: TreeNode): Branch[] => above.filter(({ owner }) => owner > 0);
   const byState = new Map<InternedValue, Branch>();
   const collect = ({ above }: TreeNode): void => {

@@ -10,7 +10,7 @@ import { type Condensed, type RemainingUse, timesAfter } from "./condensed.ts";
 import type { InternedValue } from "./known-values.ts";
 import { ObjectStore, type UncondensedObject } from "./object-store.ts";
 import type { Branch, ClientPositions, TreeNode } from "./shared-caches.ts";
-import { nextAmong, replaceAt } from "./spots.ts";
+import { entryOfClient, replaceAt } from "./spots.ts";
 
 /** Gives the condensed object after an operation, for what the client may still do with it. */
 export type CondenseResult = (claim: RemainingUse) => Condensed;
@@ -91,9 +91,9 @@ export class SharedObjects {
           above,
           next: [...next, [client, own]],
         }));
-        const loose: UncondensedObject = { ...before, invoked, ...change, root };
-        const after: CondenseResult = (claim) => this.#store.condense(loose, client, claim).plain;
-        wins.push({ after, seen: state.value, at: id, skipped, owner: loose.owner });
+        const uncondensed: UncondensedObject = { ...before, invoked, ...change, root };
+        const after: CondenseResult = (claim) => this.#store.condense(uncondensed, client, claim).plain;
+        wins.push({ after, seen: state.value, at: id, skipped, owner: uncondensed.owner });
       }
     };
     for (let time = 1; time <= open && from === 0; time++) {
@@ -119,14 +119,14 @@ export class SharedObjects {
     return Array.from({ length: Math.min(before.left, most) }, (_, i) => {
       const spent = i + 1;
       const { open, left } = before;
-      const loose = { ...before, open: open + spent, left: left - spent, owner: 0, canPush: false };
-      return (claim) => this.#store.condense(loose, client, claim).plain;
+      const uncondensed = { ...before, open: open + spent, left: left - spent, owner: 0, canPush: false };
+      return (claim) => this.#store.condense(uncondensed, client, claim).plain;
     });
   }
 
   /** The state on which the client's next method would run; `undefined` if it cannot invoke. */
   stateForNext(object: Condensed, client: number): Method | undefined {
-    return this.#store.of(object).spots.find(({ next }) => nextAmong(next, client))?.state.value;
+    return this.#store.of(object).spots.find(({ next }) => entryOfClient(next, client))?.state.value;
   }
 
   /** Caches the result of `run`, which must depend only on the request and the state. */
@@ -144,9 +144,9 @@ export class SharedObjects {
     isCounted: boolean,
   ): CondenseResult {
     const before = this.#store.of(object);
-    const { path, next } = before.spots.find((spot) => nextAmong(spot.next, client))!;
+    const { path, next } = before.spots.find((spot) => entryOfClient(spot.next, client))!;
     const { values } = this.#store;
-    const own = nextAmong(next, client)!;
+    const own = entryOfClient(next, client)!;
     const cache: Branch = {
       time: own[1],
       owner: before.owner === client ? client : 0,
@@ -159,28 +159,32 @@ export class SharedObjects {
       above: [...place.above, cache],
       next: place.next.filter((one) => one !== own),
     }));
-    const loose = { ...before, root, ...(isCounted && { invoked: withOneMore(before.invoked, client) }) };
-    return (claim) => this.#store.condense(loose, client, claim).plain;
+    const uncondensed = {
+      ...before,
+      root,
+      ...(isCounted && { invoked: countInvocation(before.invoked, client) }),
+    };
+    return (claim) => this.#store.condense(uncondensed, client, claim).plain;
   }
 
   /** All outcomes of a successful push, each with the number of methods it commits. The client receives the last one's answer. */
   pushes(object: Condensed, client: number): (InternedOutcome & { readonly count: number })[] {
     const before = this.#store.of(object);
     const found: (InternedOutcome & { readonly count: number })[] = [];
-    const look = ({ above }: TreeNode, count: number): void => {
+    const visit = ({ above }: TreeNode, count: number): void => {
       for (const cache of above) {
         if (cache.owner === client) {
           // The commit closes the open times up to this cache's. Later ones stay open, and are renumbered.
           const open = before.open - cache.time;
           const rank = (time: number): number => Math.max(0, time - cache.time);
-          const loose = { ...before, committed: cache.state, root: cache, open, rank };
-          const after: CondenseResult = (claim) => this.#store.condense(loose, client, claim).plain;
+          const uncondensed = { ...before, committed: cache.state, root: cache, open, rank };
+          const after: CondenseResult = (claim) => this.#store.condense(uncondensed, client, claim).plain;
           found.push({ after, seen: cache.answer.value, count });
         }
-        look(cache, count + 1);
+        visit(cache, count + 1);
       }
     };
-    look(before.root, 1);
+    visit(before.root, 1);
     return found;
   }
 
@@ -203,7 +207,7 @@ export class SharedObjects {
       })),
       next: renameAll(next),
     });
-    const loose = {
+    const uncondensed = {
       ...before,
       committed: stateOf(before.committed),
       owner: rename(before.owner),
@@ -211,13 +215,13 @@ export class SharedObjects {
       invokers: before.invokers.map(rename).sort((a, b) => a - b),
       invoked: renameAll(before.invoked).toSorted(([a], [b]) => a - b),
     };
-    return this.#store.condense(loose, 0, "push").plain;
+    return this.#store.condense(uncondensed, 0, "push").plain;
   }
 }
 
 /** Adds one to the count of `client`. */
-function withOneMore(invoked: Condensed["invoked"], client: number): Condensed["invoked"] {
-  const count = nextAmong(invoked, client)?.[1] ?? 0;
+function countInvocation(invoked: Condensed["invoked"], client: number): Condensed["invoked"] {
+  const count = entryOfClient(invoked, client)?.[1] ?? 0;
   const others = invoked.filter(([other]) => other !== client);
   return [...others, [client, count + 1] as const].sort(([a], [b]) => a - b);
 }

@@ -24,17 +24,17 @@ export function pullTargetsOf({
   readonly committed: InternedValue;
 }): PullTarget[] {
   const caches: PullTarget[] = [];
-  const look = (at: CacheId, path: readonly number[], { above }: TreeNode): void => {
+  const visit = (at: CacheId, path: readonly number[], { above }: TreeNode): void => {
     for (const [i, cache] of above.entries()) {
       // A cache without an owner gets a negative number, which only has to differ from those of its siblings.
       const id = extend(at, cache.owner > 0 ? cache.owner : -1 - i, cache.time);
       const { time, state, answer, next } = cache;
       const way = [...path, i];
       caches.push({ id, path: way, time, state, answer, above: cache.above, next });
-      look(id, way, cache);
+      visit(id, way, cache);
     }
   };
-  look("", [], root);
+  visit("", [], root);
   if (caches.length > 1) caches.sort((a, b) => (a.id < b.id ? -1 : 1));
   const { above, next } = root;
   return [{ id: "", path: [], time: 0, state: committed, answer: undefined, above, next }, ...caches];
@@ -53,9 +53,9 @@ export function replaceAt<P extends TreeNode>(
 
 /** Whether the client has a position in the tree. */
 export function hasPosition({ above, next }: TreeNode, client: number): boolean {
-  return nextAmong(next, client) !== undefined || above.some((cache) => hasPosition(cache, client));
+  return entryOfClient(next, client) !== undefined || above.some((cache) => hasPosition(cache, client));
 }
 
 /** The entry of `client` in a list of pairs, if it has one. */
-export const nextAmong = (next: ClientPositions, client: number): ClientPositions[number] | undefined =>
+export const entryOfClient = (next: ClientPositions, client: number): ClientPositions[number] | undefined =>
   next.find((one) => one[0] === client);

@@ -1,4 +1,8 @@
-/** The entry of the command line: parses the arguments, runs the command, and exits with its code. */
+/**
+ * The entry of the command line. `options` parses the arguments, a file in `commands` does the work, mostly by calling `runner`, and
+ * `output` prints the result. Only the command that was asked for is loaded. It returns an exit code, and `main` flushes the output
+ * before it ends the process with that code.
+ */
 
 import type { LoadCatalog } from "../model/catalog.ts";
 import { limitCalls } from "../runner/process/call-limit.ts";

@@ -1,6 +1,10 @@
 /**
- * Estimates the cost of a check. It tries the check itself for half of the time. If that does not finish, it explores
- * smaller bounds and extrapolates. Only the states that it saw are certain.
+ * Estimates the states, time and memory that a check needs. It first tries the check itself for half of the time. If that does not
+ * finish, `samples.ts` chooses smaller bounds to explore, and `growth.ts` extrapolates the counts of the runs that complete. Time
+ * and memory are scaled from the largest run.
+ *
+ * Only the states that were seen are certain. An estimated count is never below them, nor above the number of states that the
+ * model's types can represent.
  */
 
 import { type Ending, type ExploreOptions, explore } from "../explore/explore.ts";
@@ -66,19 +70,19 @@ export class FaultyModel extends Error {
 /** Estimates the cost of a check of `instance`, in at most about `maxSeconds`.  @throws FaultyModel */
 export function estimateCost(instance: Instance, options: EstimateOptions): CostEstimate {
   const deadline = performance.now() + options.maxSeconds * 1000;
-  const own = run(instance, options, deadline);
+  const own = measureSearch(instance, options, deadline);
   const { cost, fault } = own;
   if (fault !== undefined) throw new FaultyModel(fault);
   const sizes = sizesOf(instance);
   const known = { atLeast: cost.states, hasSizes: sizes.length > 0 };
   if (FINISHED.includes(own.ending))
-    return { ...known, isExact: true, measured: [], ...costs(exactly(cost.states), [cost]) };
+    return { ...known, isExact: true, measured: [], ...scaleCosts(exactly(cost.states), [cost]) };
   const runs = smallerRuns(instance, sizes, { ...options, deadline });
   const found = extrapolate(pointOf(sizes), (at) => runs.get(at.join())?.states);
   const [low, high] = [cost.states, maxStates(instance)];
   const states = found === undefined || found < low ? undefined : { value: Math.min(found, high), low, high };
   const measured = [...runs.values()].sort((a, b) => a.states - b.states);
-  return { ...known, isExact: false, measured, ...costs(states, [...measured, cost]) };
+  return { ...known, isExact: false, measured, ...scaleCosts(states, [...measured, cost]) };
 }
 
 /** The number of states that the types can represent. It is a finite number for JSON. */
@@ -93,7 +97,7 @@ function exactly(value: number): Estimate {
 }
 
 /** The cost of a number of states, scaled from the largest run. */
-function costs(
+function scaleCosts(
   states: Estimate | undefined,
   runs: readonly Measured[],
 ): Pick<CostEstimate, "states" | "seconds" | "bytes"> {
@@ -131,7 +135,7 @@ function smallerRuns(
     if (performance.now() > options.deadline || isTooLarge || runs.has(at.join())) return;
     const smaller = instanceAt(instance, sizes, at);
     if (smaller === undefined) return;
-    const { ending, cost } = run(smaller, options, options.deadline);
+    const { ending, cost } = measureSearch(smaller, options, options.deadline);
     if (ending === "complete") runs.set(at.join(), cost);
     else cut.push(at);
   };
@@ -161,7 +165,11 @@ function instanceAt(
 }
 
 /** Explores for at most a share of the time until `deadline`. */
-function run(instance: Instance, { properties, reductionAt }: EstimateOptions, deadline: number): Run {
+function measureSearch(
+  instance: Instance,
+  { properties, reductionAt }: EstimateOptions,
+  deadline: number,
+): Run {
   const reductions = reductionAt?.(instance);
   const start = performance.now();
   // The audit of a small run would count as the time of its states.

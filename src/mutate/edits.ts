@@ -3,7 +3,7 @@
 import type { Edit, Stretch } from "./mutation.ts";
 
 /** For each comparison, the one that differs at equal operands, and its negation. */
-const TURNED = new Map([
+const OTHER_COMPARISONS = new Map([
   ["<", ["<=", ">="]],
   ["<=", ["<", ">"]],
   [">", [">=", "<="]],
@@ -42,12 +42,12 @@ export function dropGuard({ condition, leaves, hasElse }: Branching): Edit[] {
 }
 
 /** The other comparisons in place of `operator`, which stands between the two operands in `text`. None for any other operator. */
-export function turnComparison(text: string, operator: string, left: Stretch, right: Stretch): Edit[] {
+export function replaceComparison(text: string, operator: string, left: Stretch, right: Stretch): Edit[] {
   const between = text
     .slice(left.end, right.start)
     .replaceAll(COMMENT, (comment) => " ".repeat(comment.length));
   const start = left.end + between.indexOf(operator);
-  return (TURNED.get(operator) ?? []).map((replacement) => ({
+  return (OTHER_COMPARISONS.get(operator) ?? []).map((replacement) => ({
     kind: "comparison turned",
     start,
     end: start + operator.length,

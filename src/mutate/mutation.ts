@@ -3,7 +3,8 @@
  * system with that mistake. A check that passes a mutant cannot notice the mistake in the real system either.
  *
  * This module only finds mutations, as edits of text: `program-mutations.ts` in `.ado` programs, and `script-mutations.ts` in
- * TypeScript and JavaScript. Neither edits a property, a view or a specification. `runner/mutants` builds and checks the mutants.
+ * TypeScript and JavaScript, where `system-code.ts` finds the code that steps depend on. Both take their edits from `edits.ts`.
+ * Neither edits a property, a view or a specification. `runner/mutants` builds and checks the mutants.
  */
 
 export type MutationKind = "statement dropped" | "guard dropped" | "comparison turned" | "number off by one";

@@ -14,9 +14,9 @@ import {
   dropGuard,
   dropStatement,
   fixCondition,
+  replaceComparison,
   shiftNumber,
   shiftThreshold,
-  turnComparison,
 } from "./edits.ts";
 import { type Edit, inTextOrder, type Mutation, type SourceFile, type Stretch } from "./mutation.ts";
 
@@ -152,7 +152,7 @@ function editsOfExpression(text: string, expression: Expression): Edit[] {
   if (operator !== "&&" && operator !== "||") {
     const threshold = { ...stretchOf(text, right), isAtom: right.kind !== "binary" };
     return [
-      ...turnComparison(text, operator, left.span, right.span),
+      ...replaceComparison(text, operator, left.span, right.span),
       ...(right.kind === "integer" ? [] : shiftThreshold(text, operator, expression.span, threshold)),
     ];
   }

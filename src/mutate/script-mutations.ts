@@ -7,10 +7,10 @@ import {
   dropStatement,
   fixCondition,
   type Operand,
+  replaceComparison,
   shifted,
   shiftNumber,
   shiftThreshold,
-  turnComparison,
 } from "./edits.ts";
 import { type Edit, inTextOrder, type Mutation, type SourceFile } from "./mutation.ts";
 import { keyOf, systemCode } from "./system-code.ts";
@@ -60,7 +60,7 @@ function editsOf(text: string, node: AnyNode): Edit[] {
         .map((operand) => fixCondition(operand, node.operator === "&&"));
     case "BinaryExpression":
       return [
-        ...turnComparison(text, node.operator, node.left, node.right),
+        ...replaceComparison(text, node.operator, node.left, node.right),
         ...(node.right.type === "Literal"
           ? []
           : shiftThreshold(text, node.operator, node, operandOf(node.right))),

@@ -1,6 +1,6 @@
 /** Validates the option `recovery`, and makes the plan of the test from it. */
 
-import { majorityOf, neededWith } from "../refine/members.ts";
+import { largerQuorumSize, majorityOf } from "../refine/members.ts";
 import { noField } from "../schema/drafts/errors.ts";
 import { asJson } from "../schema/plain/json.ts";
 import { atBounds } from "./at-bounds.ts";
@@ -41,7 +41,7 @@ export function planOf(options: NodeOptions, bounds: { readonly [name: string]: 
         throw new TypeError(`${name}: recovers needs a write with the id ${id}: give recovery.request`);
       return asJson(request, "the request of recovery");
     },
-    needed: neededWith(quorum),
+    needed: largerQuorumSize(quorum),
     keepsMessages: options.network === "channels",
   };
 }

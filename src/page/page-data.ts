@@ -1,4 +1,12 @@
-/** The contract between a page and its producer: the data that is embedded in the page, and the explorer's responses. */
+/**
+ * The module `page` shows traces in a browser, and lets a user explore a model step by step. This file is the contract between a
+ * page and its producer: the data that is embedded in the page, and the explorer's responses.
+ *
+ * `page-html.ts` writes the data, a script and a style into one file. The script is `client/trace-page.ts` for finished traces, or
+ * `client/explorer-page.ts`, which asks a server for the steps that `explorer.ts` computes. Both show a path with
+ * `client/viewer.ts`. A page loads no parts from elsewhere, and runs none of a model's code: what a model prints reaches it only as
+ * text.
+ */
 
 import { reasonParts } from "../trace/reason-parts.ts";
 import type { StoredTrace } from "../trace/stored-trace.ts";

@@ -2,7 +2,10 @@
 
 import { assume } from "../explain/assumptions.ts";
 
-/** Those of `withObserver`. The verdict on a library knows its calls, and names only the cases that occur. */
+/**
+ * The assumptions of a model that uses `withObserver`. A library does not get this fixed list: its calls are known, so its verdict
+ * names only the cases that occur.
+ */
 export const assumedOfModel = (reaccepts: boolean): string[] => [
   assume("observed-steps"),
   assume("observed-changes"),

@@ -45,10 +45,13 @@ const DEMANDS: readonly (readonly [reason: RegExp, demand: string])[] = [
   ],
 ];
 
-/** The remark at the end of a reason that names its rule, which the demand does better. */
+/**
+ * Matches the remark at the end of a reason that names its rule. An explanation drops it, because the demand states the rule in
+ * full.
+ */
 const RULE_REMARK = / \((?:Adore's R\d|[^()]* the ADO(?:'s tree)?)\)$/;
 
-/** The first entry that a reason shows, as in `[2:r1` or `entry 2:r1`. */
+/** Matches a log entry in a reason, as in `[2:r1` or `entry 2:r1`. An explanation then says how to read entries. */
 const ENTRY = /(?:\[|entry |applied |index \d+: )\d+:/;
 
 /** What happened and what the rule demands; `undefined` for an objection that needs no rule, such as a trap. */
@@ -63,7 +66,10 @@ export function explainObjection(why: string): string[] | undefined {
   return [`${sentence}.${ENTRY.test(happened) ? " Entries read term:value." : ""}`, demand];
 }
 
-/** If the ADO has refused the step, its formula ends the reason, in brackets. Values before it may have brackets too. */
+/**
+ * Splits the reason for a step that the ADO has refused into what happened and what the rule demands; `undefined` for other reasons.
+ * The ADO's formula ends such a reason, in brackets. Values before it may have brackets too, so each opening bracket is tried.
+ */
 function splitAtFormula(why: string): readonly [happened: string, demand: string] | undefined {
   if (!why.endsWith(")")) return undefined;
   for (const { index } of why.matchAll(/ \((?=PullPre|PushPre|InvokePre|round |the |a )/g)) {

@@ -1,6 +1,7 @@
 /**
- * Retells in sentences why the ADO has refused a step. A search words its reasons as short formulas, which programs match and
- * the observer keeps in its state. So they stay as they are, and this table reads them once, when a trace is built.
+ * Retells in sentences why the ADO has refused a step. During a search a reason is a short formula, such as `PullPre: round 2 has an
+ * owner already`. Other programs match these formulas and the observer keeps them in its state, so their wording must stay. The
+ * table in this file recognizes a formula once, when a trace is built.
  */
 
 import {
@@ -21,9 +22,9 @@ export interface RoundsAround {
 }
 
 interface Rule {
-  /** The reasons for which the rule is broken. */
+  /** Matches the reasons that the search gives when this rule is broken. */
   readonly reason: RegExp;
-  /** What happened, and perhaps hints. It gets the groups of the reason, as numbers and as they stand. */
+  /** A sentence on what happened, and perhaps hints. `numbers` and `texts` are the groups that `reason` has captured. */
   happened(rounds: RoundsAround, numbers: Numbers, texts: readonly string[]): readonly string[];
   readonly demand: string;
 }
@@ -46,7 +47,7 @@ const RULES: readonly Rule[] = [
   {
     reason: /^PullPre: parent \((\d+),(\d+)\) is not in the tree$/,
     happened: ({ before, after }, [round, index]) => [
-      `Round ${newRoundAt({ before, after }, { round, index })} starts from ${missing(before, { round, index })}.`,
+      `Round ${newRoundAt({ before, after }, { round, index })} starts from ${missingPositionText(before, { round, index })}.`,
     ],
     demand: "A new leader must start from a log that an earlier leader had (PullPre).",
   },
@@ -54,10 +55,10 @@ const RULES: readonly Rule[] = [
     reason: /^PullPre: parent \((\d+),(\d+)\) < committed \((\d+),(\d+)\)$/,
     happened(rounds, [round, index, committer, count]) {
       const parent = { round, index };
-      const [start, commit] = logsApart(rounds.after, parent, { round: committer, index: count });
+      const [start, commit] = contrastLogs(rounds.after, parent, { round: committer, index: count });
       return [
         `Round ${newRoundAt(rounds, parent, committer)} starts from ${start}, but round ${committer} has committed ${commit}.`,
-        ...hintAtZero(rounds.after, count),
+        ...hintForZeroCommit(rounds.after, count),
       ];
     },
     demand: "A new leader must keep every committed entry (PullPre).",
@@ -77,24 +78,26 @@ const RULES: readonly Rule[] = [
     happened({ after }, [round, index, least, appended]) {
       if (index > appended)
         return [
-          `Round ${round} commits ${entries(index)} of its own, but has appended ${entries(appended)}.`,
+          `Round ${round} commits ${entryCountText(index)} of its own, but has appended ${entryCountText(appended)}.`,
         ];
       return index === 0 && least === 1
         ? [
             `Round ${round} commits the log that it started from, without an entry of its own.`,
-            ...hintAtZero(after, 0),
+            ...hintForZeroCommit(after, 0),
           ]
-        : [`Round ${round} commits ${entries(index)} of its own, but had committed ${least - 1} already.`];
+        : [
+            `Round ${round} commits ${entryCountText(index)} of its own, but had committed ${least - 1} already.`,
+          ];
     },
     demand: "A commit must cover entries that its round has appended and not yet committed (PushPre).",
   },
   {
     reason: /^PushPre: later owner of round (\d+) adopted \(\d+,\d+\) < \((\d+),(\d+)\)$/,
     happened({ after }, [later, round, index]) {
-      const [start, commit] = logsApart(after, roundAt(after, later)!.parent, { round, index });
+      const [start, commit] = contrastLogs(after, roundAt(after, later)!.parent, { round, index });
       return [
         `Round ${round} commits ${commit}, but round ${later} has already started from ${start}.`,
-        ...hintAtZero(after, index),
+        ...hintForZeroCommit(after, index),
       ];
     },
     demand: "A leader may commit only what every later leader has adopted (PushPre).",
@@ -107,7 +110,7 @@ const RULES: readonly Rule[] = [
   {
     reason: /^the owner of round (\d+) changed$/,
     happened(rounds, [round]) {
-      const [was, is] = bothOf(rounds, round).map(({ owner }) => showOwner(owner));
+      const [was, is] = roundBeforeAndAfter(rounds, round).map(({ owner }) => showOwner(owner));
       return [`${is} leads round ${round}, which ${was} has won before.`];
     },
     demand: "A round has only one leader (refines-ado).",
@@ -115,8 +118,11 @@ const RULES: readonly Rule[] = [
   {
     reason: /^the parent of round (\d+) changed$/,
     happened(rounds, [round]) {
-      const [was, is] = bothOf(rounds, round);
-      const [first, now] = [placedLog(rounds.before, was.parent), placedLog(rounds.after, is.parent)];
+      const [was, is] = roundBeforeAndAfter(rounds, round);
+      const [first, now] = [
+        logWithPosition(rounds.before, was.parent),
+        logWithPosition(rounds.after, is.parent),
+      ];
       return [`Round ${round} had started from ${first}, and now starts from ${now}.`];
     },
     demand: "A leader must keep the log that it started its round from (refines-ado).",
@@ -124,7 +130,10 @@ const RULES: readonly Rule[] = [
   {
     reason: /^a method of round (\d+) was replaced or removed$/,
     happened(rounds, [round]) {
-      const [was, is] = bothOf(rounds, round).map(({ methods }) => methods) as [Method[], Method[]];
+      const [was, is] = roundBeforeAndAfter(rounds, round).map(({ methods }) => methods) as [
+        Method[],
+        Method[],
+      ];
       const at = was.findIndex((method, i) => i >= is.length || !isSameData(method, is[i]));
       const fate = at < is.length ? `is now ${showMethod(is[at]!)}` : "is gone";
       return [`Entry ${at + 1} of round ${round} was ${showMethod(was[at]!)}, and ${fate}.`];
@@ -134,7 +143,7 @@ const RULES: readonly Rule[] = [
   {
     reason: /^a commit of round (\d+) was undone$/,
     happened(rounds, [round]) {
-      const [was, is] = bothOf(rounds, round).map(({ committed: index }) =>
+      const [was, is] = roundBeforeAndAfter(rounds, round).map(({ committed: index }) =>
         index < 0 ? "nothing" : logText(logAt(rounds.after, { round, index })),
       );
       return [`Round ${round} had committed ${was}, and now has committed ${is}.`];
@@ -154,7 +163,7 @@ const RULES: readonly Rule[] = [
   {
     reason: /^\((\d+),(\d+)\) is committed, and round \d+ has (\d+) methods$/,
     happened: (_, [round, index, appended]) => [
-      `Round ${round} has committed ${entries(index)}, but has appended ${entries(appended)}.`,
+      `Round ${round} has committed ${entryCountText(index)}, but has appended ${entryCountText(appended)}.`,
     ],
     demand: "A round's `committed` counts only the entries that the round itself has appended (refines-ado).",
   },
@@ -182,14 +191,14 @@ const RULES: readonly Rule[] = [
   {
     reason: /^(.+) holds position \((\d+),(\d+)\), which is not in the tree$/s,
     happened: ({ after }, [, round, index], [holder]) => [
-      `The log of ${holder} ends at ${missing(after, { round, index })}.`,
+      `The log of ${holder} ends at ${missingPositionText(after, { round, index })}.`,
     ],
     demand: "Every log must be one that some leader has built (log-match).",
   },
   {
     reason: /^(.+?) holds (.*) at \((\d+),(\d+)\), where the branch says (.*)$/s,
     happened: (_, [, , round, index], [holder, held, , , due]) => [
-      `${holder} holds ${held} as the log up to ${placeText({ round, index })}, but the leaders' entries give ${due}.`,
+      `${holder} holds ${held} as the log up to ${positionText({ round, index })}, but the leaders' entries give ${due}.`,
     ],
     demand: "Logs that end at the same entry must be equal (log-match).",
   },
@@ -208,8 +217,11 @@ export function explainRefinement(why: string, rounds: RoundsAround): string[] |
 export const demandFor = (why: string): string | undefined =>
   RULES.find(({ reason }) => reason.test(why))?.demand;
 
-/** A view in which no round says −1 has most likely written 0 for "nothing". */
-function hintAtZero(rounds: AdoR, index: number): string[] {
+/**
+ * A hint at a common mistake. If a commit of index 0 is refused and no round has `committed: -1`, the view probably writes 0 for
+ * "nothing".
+ */
+function hintForZeroCommit(rounds: AdoR, index: number): string[] {
   if (index > 0 || rounds.some(({ committed }) => committed < 0)) return [];
   return [
     "Hint: `committed: 0` says that a round has committed the log that it started from. For nothing, write -1.",
@@ -223,25 +235,25 @@ function newRoundAt({ before, after }: RoundsAround, parent: Position, least = 0
   )!.round;
 }
 
-const bothOf = ({ before, after }: RoundsAround, round: number) =>
+const roundBeforeAndAfter = ({ before, after }: RoundsAround, round: number) =>
   [roundAt(before, round)!, roundAt(after, round)!] as const;
 
-const entries = (count: number): string => ["no entry", "one entry"][count] ?? `${count} entries`;
+const entryCountText = (count: number): string => ["no entry", "one entry"][count] ?? `${count} entries`;
 
-const placeText = ({ round, index }: Position): string =>
+const positionText = ({ round, index }: Position): string =>
   index === 0 ? `the start of round ${round}` : `entry ${index} of round ${round}`;
 
-/** `entry 2 of round 1, but round 1 has appended one entry` */
-function missing(rounds: AdoR, position: Position): string {
+/** Describes a position that is not in the tree: `entry 2 of round 1, but that round has appended one entry`. */
+function missingPositionText(rounds: AdoR, position: Position): string {
   const { length } = roundAt(rounds, position.round)?.methods ?? {};
-  if (length === undefined) return `${placeText(position)}, which does not exist`;
-  return `${placeText(position)}, but that round has appended ${entries(length)}`;
+  if (length === undefined) return `${positionText(position)}, which does not exist`;
+  return `${positionText(position)}, but that round has appended ${entryCountText(length)}`;
 }
 
-/** `entry 1 of round 2 (v1)` */
+/** Names an entry by its position and its method: `entry 1 of round 2 (v1)`. */
 function entryText(rounds: AdoR, position: Position): string {
   const method = roundAt(rounds, position.round)?.methods[position.index - 1];
-  return placeText(position) + (method === undefined ? "" : ` (${showMethod(method)})`);
+  return positionText(position) + (method === undefined ? "" : ` (${showMethod(method)})`);
 }
 
 /** The entries up to a position; `undefined` if a broken view has no such branch. */
@@ -264,15 +276,18 @@ function logText(log: readonly Method[] | undefined): string {
   return `[${[...earlier, ...log.slice(-SHOWN_ENTRIES).map(showMethod)].join(", ")}]`;
 }
 
-/** `[v1] (entry 1 of round 2)` */
-const placedLog = (rounds: AdoR, position: Position): string =>
+/** Shows the log up to a position, and the position: `[v1] (at entry 1 of round 2)`. */
+const logWithPosition = (rounds: AdoR, position: Position): string =>
   logText(logAt(rounds, position)) +
-  (position.round === 0 ? " (before any round)" : ` (at ${placeText(position)})`);
+  (position.round === 0 ? " (before any round)" : ` (at ${positionText(position)})`);
 
-/** The logs of a start and of the commit that it passes over. If their values show no loss, their positions must. */
-function logsApart(rounds: AdoR, start: Position, commit: Position): [string, string] {
+/**
+ * Shows the log that a round starts from, and the committed log that it passes over. If the first has all values of the second, the
+ * values do not show the violation, so both are shown with their positions.
+ */
+function contrastLogs(rounds: AdoR, start: Position, commit: Position): [string, string] {
   const [adopted, committed] = [logAt(rounds, start), logAt(rounds, commit)];
   return isSameData(adopted?.slice(0, committed?.length), committed)
-    ? [placedLog(rounds, start), placedLog(rounds, commit)]
+    ? [logWithPosition(rounds, start), logWithPosition(rounds, commit)]
     : [logText(adopted), logText(committed)];
 }

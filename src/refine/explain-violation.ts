@@ -11,8 +11,8 @@ import { explainRefinement } from "./explain-refinement.ts";
 import { type HasObserver, hasObserver } from "./observer-parts.ts";
 
 /**
- * The field `explanation` for a property that is violated, for the reason `why`, at the end of `approach`. There is none if the
- * reason is in a model's own words.
+ * Explains the violation of `property` at the end of `approach`, whose short reason is `why`. The result is meant to be spread
+ * into a property's result. It is empty if the reason is in a model's own words.
  * @param viewOf lets a caller that caches abstract views supply them.
  */
 export function explainViolation(

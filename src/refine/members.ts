@@ -12,7 +12,7 @@ export interface Members {
   readonly learners?: readonly number[];
 }
 
-/** The members in an observation. A field of that name without `voters` is the harness's own. */
+/** The members in an observation. A field `members` without `voters` means something else to the harness, and is ignored. */
 export function membersOf({ members }: { readonly members?: unknown }): Members | undefined {
   const isOurs = typeof members === "object" && members !== null && "voters" in members;
   return isOurs ? (members as Members) : undefined;
@@ -24,7 +24,10 @@ export const votersOf = ({ voters, outgoing = [] }: Members): number[] => [
   ...new Set([...voters, ...outgoing]),
 ];
 
-/** @param sizeOf how many of so many voters are a quorum */
+/**
+ * Whether the nodes for which `has` is true include a quorum of the configuration.
+ * @param sizeOf gives the size of a quorum for a number of voters
+ */
 export function isQuorum(
   { voters, outgoing }: Members,
   has: (node: number) => boolean,
@@ -34,8 +37,11 @@ export function isQuorum(
   return voters.length > 0 && isQuorumOf(voters) && (outgoing === undefined || isQuorumOf(outgoing));
 }
 
-/** How many of so many voters may be needed to elect or to commit, if `quorum` of them commit. */
-export const neededWith =
+/**
+ * Given the size of a commit quorum for each number of voters, gives the larger of that size and the size of an election quorum,
+ * which must intersect every commit quorum.
+ */
+export const largerQuorumSize =
   (quorum: (voters: number) => number) =>
   (voters: number): number =>
     Math.max(quorum(voters), voters + 1 - quorum(voters));

@@ -63,7 +63,10 @@ export function asObservation(given: unknown, nodes: number): Observation {
 
 const ROLES = ["voters", "outgoing", "learners"];
 
-/** Sorts each list, and leaves out the empty ones but `voters`. */
+/**
+ * Validates the observed members, and makes equal configurations equal values: it sorts each list, and omits empty ones except
+ * `voters`.
+ */
 function asMembers(given: Members, nodes: number): Members {
   const stray = Object.keys(given).find((name) => !ROLES.includes(name));
   if (stray !== undefined) throw noField("the observation", stray, "members", ROLES);
@@ -82,7 +85,10 @@ function asMembers(given: Members, nodes: number): Members {
 
 export const OBSERVED = ["term", "leads", "log", "compacted", "committed", "applied"];
 
-/** The field that another name stands for: libraries' own names, and the names that have been met. */
+/**
+ * For a name that is no field of an observation, the field that it probably means, or `null`. The map starts with names that
+ * libraries commonly use, and caches the answer for each further name.
+ */
 const meanings = new Map<string, string | null>([
   ["ballot", "term"],
   ["commit", "committed"],
@@ -90,7 +96,10 @@ const meanings = new Map<string, string | null>([
   ["entries", "log"],
 ]);
 
-/** A misspelt field would count as one of the harness's own, and the library would be blamed for what is missing. */
+/**
+ * Throws if a field looks like a misspelling of one that is absent. It would otherwise count as one of the harness's own, and the
+ * library would be blamed for what is missing.
+ */
 function refuseNearMiss(name: string, value: unknown, fields: object): void {
   const isLeading = typeof value === "boolean" && /^(is_?)?lead(er|ing)$/i.test(name);
   const meant = isLeading ? "leads" : entry(meanings, name, () => nearestTo(name, OBSERVED) ?? null);
@@ -107,7 +116,7 @@ function refuse(what: string, value: unknown, wanted: string): never {
   throw new TypeError(`${what} is ${show(value)}, and must be ${wanted}`);
 }
 
-/** How many entries a node shows to be committed, in whichever way. */
+/** How many entries a node shows to be committed: by `committed`, or else by a number in `applied`, and at least the compacted ones. */
 export const committedCount = ({ compacted = 0, committed, applied }: Observation): number =>
   Math.max(compacted, committed ?? (typeof applied === "number" ? applied : 0));
 

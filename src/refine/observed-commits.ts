@@ -1,26 +1,33 @@
-/** Compares what nodes have committed and applied. This does not depend on the ADO's tree, so it goes on where that is refused. */
+/**
+ * Compares what nodes have committed and applied. These checks do not use the ADO's tree, so they still work after the ADO refuses a
+ * step.
+ */
 
 import { type Method, showMethod, showOwner } from "../ado/ado-r.ts";
 import { isSameData } from "../schema/plain/same.ts";
 import { isQuorum, showMembers } from "./members.ts";
 import type { Entry, Observation } from "./observation.ts";
-import { type Observed, objecting, showEntries, showEntry } from "./observed.ts";
+import { type Observed, showEntries, showEntry, withObjection } from "./observed.ts";
 
-const disagreeing = (observed: Observed, why: string): Observed => objecting(observed, "agreement", why);
+const objectToDisagreement = (observed: Observed, why: string): Observed =>
+  withObjection(observed, "agreement", why);
 
-/** Objects to a commit that the observer cannot follow. No property of commits may pass it, for a run may check that one alone. */
-export const refusingCommit = (observed: Observed, why: string): Observed =>
+/**
+ * Objects to a commit that the observer cannot follow. It objects for every property about commits, because a run may check only one
+ * of them.
+ */
+export const objectToCommit = (observed: Observed, why: string): Observed =>
   ["agreement", "committed-on-quorum", "refines-ado"].reduce(
-    (so, property) => objecting(so, property, why),
+    (result, property) => withObjection(result, property, why),
     observed,
   );
 
 /** Compares a node's committed entries with those of all nodes so far. */
-export function withCommitted(before: Observed, node: number, committed: readonly Entry[]): Observed {
+export function observeCommitted(before: Observed, node: number, committed: readonly Entry[]): Observed {
   const at = firstDifference(committed, before.committed);
   if (at < 0) return committed.length > before.committed.length ? { ...before, committed } : before;
   const [is, was] = [committed, before.committed].map((entries) => showEntry(entries[at]!));
-  return refusingCommit(
+  return objectToCommit(
     before,
     `two values are committed at index ${at + 1}: ${was}, and ${is} at ${showOwner(node)}`,
   );
@@ -30,18 +37,21 @@ export function withCommitted(before: Observed, node: number, committed: readonl
  * Compares what a node has applied with the committed entries or, if it shows no log, with what others have applied.
  * The log must include the compacted entries.
  */
-export function withApplied(before: Observed, node: number, seen: Observation): Observed {
+export function observeApplied(before: Observed, node: number, seen: Observation): Observed {
   const [{ applied = 0, log }, { committed }] = [seen, before];
   const has = `${showOwner(node)} has applied`;
   if (typeof applied === "number") {
     if (log === undefined) return before;
     if (applied > committed.length)
-      return disagreeing(before, `${has} ${applied} entries, but only ${committed.length} are committed`);
-    // A node can apply more than it knows to be committed itself.
+      return objectToDisagreement(
+        before,
+        `${has} ${applied} entries, but only ${committed.length} are committed`,
+      );
+    // A node may apply entries beyond its own commit index, so checking its committed entries has not covered these.
     const at = firstDifference(log.slice(0, applied), committed);
     if (at < 0) return before;
     const [is, was] = [log, committed].map((entries) => showEntry(entries[at]!));
-    return disagreeing(before, `${has} ${is} at index ${at + 1}, where ${was} is committed`);
+    return objectToDisagreement(before, `${has} ${is} at index ${at + 1}, where ${was} is committed`);
   }
   const expected = log === undefined ? before.applied : valuesIn(committed);
   const isPrefix = firstDifference(applied, expected) < 0;
@@ -52,15 +62,18 @@ export function withApplied(before: Observed, node: number, seen: Observation): 
     log && seen.committed === undefined
       ? "; with a log and a list as `applied`, observe `committed` too"
       : "";
-  return disagreeing(before, `${has} ${showValues(applied)}, but ${other} ${showValues(expected)}${advice}`);
+  return objectToDisagreement(
+    before,
+    `${has} ${showValues(applied)}, but ${other} ${showValues(expected)}${advice}`,
+  );
 }
 
 /** Compares what nodes without a log have applied with what the others have committed. Either may be ahead, as learners are in Paxos. */
-export function withLearnersChecked(observed: Observed): Observed {
+export function checkLearners(observed: Observed): Observed {
   const { applied } = observed;
   const values = valuesIn(observed.committed);
   if (firstDifference(applied, values) < 0) return observed;
-  return disagreeing(
+  return objectToDisagreement(
     observed,
     `a node without a log has applied ${showValues(applied)}, but the committed values are ${showValues(values)}`,
   );
@@ -69,7 +82,7 @@ export function withLearnersChecked(observed: Observed): Observed {
 const valuesIn = (entries: readonly Entry[]): Method[] =>
   entries.flatMap(({ value = null }) => (value === null ? [] : [value]));
 
-/** A text has no quotes, unless it could be taken for another value. */
+/** Shows a value. A string gets quotes only if it could be taken for another value, or for several. */
 const showValue = (value: Method): string =>
   typeof value === "string" && /^(?:$|[-\d"[{]|(?:true|false|null)$)|, /.test(value)
     ? JSON.stringify(value)
@@ -89,8 +102,9 @@ export function holdsLog(seen: Observation | undefined, committed: readonly Entr
 }
 
 /**
+ * Whether a quorum holds the committed entries. If members are observed, it must be one of a configuration that may have committed them.
  * @param holds by node, whether it holds the committed entries
- * @param quorum how many of so many voters must hold them
+ * @param quorum gives the size of a quorum for a number of voters
  */
 export function isHeldByQuorum(
   { committed, committedBy }: Observed,
@@ -116,7 +130,7 @@ export function withQuorumChecked(
   const held = holders.length === 0 ? "no node holds it" : `it is held only by ${holders.join(" and ")}`;
   const among =
     committedBy === undefined ? "" : ` among the voters ${committedBy.map(showMembers).join(" or ")}`;
-  return objecting(
+  return withObjection(
     observed,
     "committed-on-quorum",
     `${showEntries(committed)} is committed${among}, but ${held}`,

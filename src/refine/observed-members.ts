@@ -8,9 +8,9 @@
 
 import { roundAt, showOwner } from "../ado/ado-r.ts";
 import { distinct, isSameData } from "../schema/plain/same.ts";
-import { type Members, neededWith, quorumsOverlap, showMembers } from "./members.ts";
+import { largerQuorumSize, type Members, quorumsOverlap, showMembers } from "./members.ts";
 import type { Entry } from "./observation.ts";
-import { type Forgotten, type Observed, objecting } from "./observed.ts";
+import { type Forgotten, type Observed, withObjection } from "./observed.ts";
 import { entriesTo } from "./observed-rounds.ts";
 
 /** A node after a step, with its whole log. */
@@ -20,15 +20,16 @@ export interface Member {
   readonly leads: boolean;
   readonly log: readonly Entry[];
   readonly members: Members;
-  /** How many of so many voters commit an entry. */
+  /** Gives the size of a commit quorum for a number of voters. */
   readonly quorum: (voters: number) => number;
 }
 
 /**
+ * Records the configuration of a node. If the node leads, it also checks its election and any change of its voters.
  * @param before the observer before it saw the node
  * @param after the observer that has seen the node's log and what it has committed
  */
-export function withMembers(before: Observed, after: Observed, member: Member): Observed {
+export function observeMembers(before: Observed, after: Observed, member: Member): Observed {
   const { node, term, leads, members } = member;
   const now = withoutLearners(members);
   const { configurations: known = [], changes = [] } = before;
@@ -39,7 +40,7 @@ export function withMembers(before: Observed, after: Observed, member: Member): 
   const hasLeft = round?.owner === node && !leads && !isSameData(earlier, now);
   const held = hasLeft && entriesTo(before.rounds, { round: term, index: round.methods.length });
   const observed: Observed = {
-    ...withForgotten(after, held ? [{ members: earlier, count: held.length }] : []),
+    ...trackLeftConfigurations(after, held ? [{ members: earlier, count: held.length }] : []),
     configurations,
     changes: changes.filter(({ index }) => index > after.committed.length),
     ...(after.committed.length > before.committed.length && {
@@ -47,17 +48,19 @@ export function withMembers(before: Observed, after: Observed, member: Member): 
     }),
   };
   if (!leads) return observed;
-  const elected = round ? observed : refusing(observed, objectionToElection(before, member, [earlier, now]));
+  const elected = round
+    ? observed
+    : objectToRefinement(observed, objectionToElection(before, member, [earlier, now]));
   if (isSameData(earlier, now)) return elected;
   const inherited = member.log.findLastIndex((entry) => entry.term !== term) + 1;
   const settled = Math.max(inherited + (round?.methods.length ?? 0), after.committed.length);
-  return changing(elected, member, { from: earlier, to: now, index: settled + 1 });
+  return observeChange(elected, member, { from: earlier, to: now, index: settled + 1 });
 }
 
 const withoutLearners = ({ learners: _learners, ...voting }: Members): Members => voting;
 
 /** Adds configurations that leaders have left, and drops those that can have committed nothing new. */
-export function withForgotten(
+export function trackLeftConfigurations(
   { forgotten = [], ...observed }: Observed,
   more: readonly Forgotten[],
 ): Observed {
@@ -68,8 +71,8 @@ export function withForgotten(
 }
 
 /**
- * The configurations on which a commit may rest that a node shows first. A follower's own may be stale, so those of the
- * entry's leaders count, if any is known.
+ * The configurations whose quorum may have made a commit that this node is the first to show. A follower's own configuration may be
+ * stale, so those of the leaders that could have committed the entry count instead, if any is known.
  */
 function committersOf(
   { rounds, committed, configurations = [], forgotten = [] }: Observed,
@@ -86,10 +89,10 @@ function committersOf(
   return [...(ofLeaders.length > 0 ? ofLeaders : own), ...left];
 }
 
-const refusing = (observed: Observed, why: string | undefined): Observed =>
-  why === undefined ? observed : objecting(observed, "refines-ado", why);
+const objectToRefinement = (observed: Observed, why: string | undefined): Observed =>
+  why === undefined ? observed : withObjection(observed, "refines-ado", why);
 
-/** The voters of a new leader must include one that holds the latest commit. */
+/** Why an election breaks R1: its quorum need not include a node that holds the latest commit. `undefined` if it must include one. */
 function objectionToElection(
   { committed, committedBy, forgotten = [] }: Observed,
   { node, term, log, quorum }: Member,
@@ -102,7 +105,7 @@ function objectionToElection(
   const hasVoters = ({ voters }: Members): boolean => voters.length > 0;
   const [electing, committing] = [acted.filter(hasVoters), committers.filter(hasVoters)];
   const meetsCommit = (one: Members): boolean =>
-    committing.some((other) => quorumsOverlap(one, other, neededWith(quorum)));
+    committing.some((other) => quorumsOverlap(one, other, largerQuorumSize(quorum)));
   if (committing.length === 0 || electing.some(meetsCommit)) return undefined;
   return `${showOwner(node)} wins term ${term} among the voters ${showMembers(electing[0] ?? acted[0]!)}, but index ${committed.length} was committed among ${showMembers(committing[0]!)}, and their quorums need not share a node (Adore's R1)`;
 }
@@ -114,22 +117,26 @@ interface Change {
   readonly index: number;
 }
 
-function changing(
+/** Checks a leader's change of voters against R1, R2 and R3, and records it until it is committed. */
+function observeChange(
   observed: Observed,
   { node, term, log, quorum }: Member,
   { from, to, index }: Change,
 ): Observed {
   const { committed, changes = [] } = observed;
   const what = `${showOwner(node)} changes the voters from ${showMembers(from)} to ${showMembers(to)} in term ${term}`;
-  if (!quorumsOverlap(from, to, neededWith(quorum)))
-    return refusing(observed, `${what}, but their quorums need not share a node (Adore's R1)`);
+  if (!quorumsOverlap(from, to, largerQuorumSize(quorum)))
+    return objectToRefinement(observed, `${what}, but their quorums need not share a node (Adore's R1)`);
   if (index > log.length) return observed;
   const open = changes.find((change) => log[change.index - 1]?.term === change.term);
   if (open !== undefined)
-    return refusing(observed, `${what}, but the change at index ${open.index} is not committed (Adore's R2)`);
+    return objectToRefinement(
+      observed,
+      `${what}, but the change at index ${open.index} is not committed (Adore's R2)`,
+    );
   // Joint consensus is safe without R3: all configurations that can follow one overlap with it and with each other.
   const isJoint = from.outgoing !== undefined || to.outgoing !== undefined;
   if (!isJoint && !committed.some((entry) => entry.term === term))
-    return refusing(observed, `${what}, but has committed no entry of that term (Adore's R3)`);
+    return objectToRefinement(observed, `${what}, but has committed no entry of that term (Adore's R3)`);
   return { ...observed, changes: [...changes, { term, index }].sort((a, b) => a.term - b.term) };
 }

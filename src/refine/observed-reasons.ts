@@ -1,6 +1,7 @@
 /**
- * Says in Raft's words why the ADO has refused an observed step. A reason is a part of the observer's state, so these clauses
- * use only the log in question and what never changes in the tree. They then tell no more states apart than the ADO's rule does.
+ * Says in Raft's words why the ADO has refused an observed step. The reason is stored in the observer's state, so each further
+ * detail in it could split one state into several. These clauses therefore mention only the log in question, and facts of the tree
+ * that never change.
  */
 
 import {
@@ -22,7 +23,7 @@ export interface Tree {
 }
 
 /** Continues "n2 leads term 2 with the log […], but". `wanted` is the round that this log would make. */
-export function againstLeader({ rounds, logTo }: Tree, wanted: Round, log: readonly Entry[]): string {
+export function whyLeaderIsRefused({ rounds, logTo }: Tree, wanted: Round, log: readonly Entry[]): string {
   const { round: term, owner, parent } = wanted;
   const was = roundAt(rounds, term);
   if (was !== undefined) {
@@ -46,7 +47,11 @@ export function againstLeader({ rounds, logTo }: Tree, wanted: Round, log: reado
 }
 
 /** Continues "n1 commits […], but". The commit is a push of the position `at`. */
-export function againstCommit({ rounds, logTo }: Tree, at: Position, committed: readonly Entry[]): string {
+export function whyCommitIsRefused(
+  { rounds, logTo }: Tree,
+  at: Position,
+  committed: readonly Entry[],
+): string {
   const later = rounds.find(({ round, parent }) => round > at.round && comparePositions(parent, at) < 0);
   if (later === undefined) return `the leader of term ${at.round} could not commit that`;
   const lacking = firstLacking(logTo(later.parent), committed);

@@ -18,8 +18,8 @@ import {
 } from "../ado/ado-r.ts";
 import { isSameData } from "../schema/plain/same.ts";
 import type { Entry } from "./observation.ts";
-import { methodOf, NO_OP, type Observed, objecting, showEntries } from "./observed.ts";
-import { againstCommit, againstLeader, type Tree } from "./observed-reasons.ts";
+import { methodOf, NO_OP, type Observed, showEntries, withObjection } from "./observed.ts";
+import { type Tree, whyCommitIsRefused, whyLeaderIsRefused } from "./observed-reasons.ts";
 import { adoSpecification } from "./refines-ado.ts";
 
 /** A node with its whole log. */
@@ -36,11 +36,11 @@ export interface Holder {
 const NOT_IN_TREE = "no valid leader had these entries (they are not in the ADO's tree)";
 
 /** Pulls the round of a leader, and invokes the entries that it has appended. */
-export function lead(before: Observed, leader: Holder): Observed {
+export function observeLeader(before: Observed, leader: Holder): Observed {
   const { node: owner, term, log } = leader;
   const adopted = log.slice(0, log.findLastIndex((entry) => entry.term !== term) + 1);
   const was = roundAt(before.rounds, term);
-  const isKnown = was !== undefined && isAt(before.rounds, was.parent, adopted);
+  const isKnown = was !== undefined && isBranchUpTo(before.rounds, was.parent, adopted);
   const round: Round = {
     round: term,
     owner,
@@ -51,16 +51,16 @@ export function lead(before: Observed, leader: Holder): Observed {
   const rounds = [...before.rounds.filter((other) => other !== was), round].sort((a, b) => a.round - b.round);
   const what = `${showOwner(owner)} leads term ${term} with the log ${showEntries(log)}`;
   const advanced =
-    objectionToLack(before, log, what) ??
-    advance(before, rounds, (tree) => `${what}, but ${againstLeader(tree, round, log)}`);
+    objectToMissingCommits(before, log, what) ??
+    advance(before, rounds, (tree) => `${what}, but ${whyLeaderIsRefused(tree, round, log)}`);
   // The ADO sees only where the adopted entries end, and not what they are.
   const isInvented = !isKnown && advanced.rounds === rounds && !isBranch(rounds, log);
-  const after = isInvented ? objecting(before, "refines-ado", `${what}, but ${NOT_IN_TREE}`) : advanced;
-  return withOwner(before, after, leader);
+  const after = isInvented ? withObjection(before, "refines-ado", `${what}, but ${NOT_IN_TREE}`) : advanced;
+  return observeOwner(before, after, leader);
 }
 
 /** Objects to the second leader of a term, and remembers the first one even if the ADO has no round for it. */
-export function withOwner(
+export function observeOwner(
   before: Observed,
   after: Observed,
   { node: owner, term }: Pick<Holder, "node" | "term">,
@@ -71,13 +71,17 @@ export function withOwner(
       ? after
       : { ...after, strays: [...after.strays, { round: term, owner }] };
   const both = `${showOwner(first.owner)} and ${showOwner(owner)} both lead term ${term}`;
-  return first.owner === owner ? after : objecting(after, "one-leader", both);
+  return first.owner === owner ? after : withObjection(after, "one-leader", both);
 }
 
-/** Where adopted entries end. If leaders accept them anew, that is in the latest round that has adopted just these. */
+/**
+ * The position that a new leader adopts, which is where its adopted entries end. If leaders have such entries accepted anew, it is
+ * the start of the latest earlier round that adopted exactly these entries, if there is one.
+ */
 function parentOf(rounds: AdoR, adopted: readonly Entry[], { term, reaccepts }: Holder): Position {
   const latest =
-    reaccepts && rounds.findLast(({ round, parent }) => round < term && isAt(rounds, parent, adopted));
+    reaccepts &&
+    rounds.findLast(({ round, parent }) => round < term && isBranchUpTo(rounds, parent, adopted));
   return latest ? { round: latest.round, index: 0 } : endOf(adopted);
 }
 
@@ -86,7 +90,7 @@ function parentOf(rounds: AdoR, adopted: readonly Entry[], { term, reaccepts }: 
  * committed although a later round has passed them over (Ongaro & Ousterhout 2014, section 5.4.2). The ADO has no step for that,
  * so they wait for the next push, and all leaders and commits must have them from now on.
  */
-export function push(before: Observed, holder: Holder, count: number): Observed {
+export function observePush(before: Observed, holder: Holder, count: number): Observed {
   const { node, term, log, reaccepts, isHeldByAll } = holder;
   const { rounds, heldByAll = 0 } = before;
   const committed = log.slice(0, count);
@@ -95,9 +99,10 @@ export function push(before: Observed, holder: Holder, count: number): Observed 
     branchPositions(rounds, last).some((at) => comparePositions(at, end) === 0);
   if (committed.length === 0 || isWithin(best(rounds))) return before;
   const what = `${showOwner(node)} commits ${showEntries(committed)}`;
-  if (!isBranch(rounds, committed)) return objecting(before, "refines-ado", `${what}, but ${NOT_IN_TREE}`);
+  if (!isBranch(rounds, committed))
+    return withObjection(before, "refines-ado", `${what}, but ${NOT_IN_TREE}`);
   if (count <= heldByAll && startsWith(before.committed, committed)) return before;
-  const lacking = objectionToLack(before, committed, what);
+  const lacking = objectToMissingCommits(before, committed, what);
   if (lacking !== undefined) return lacking;
   const adopter = reaccepts && rounds.findLast(({ round, parent }) => round <= term && isWithin(parent));
   const at = adopter ? { round: adopter.round, index: 0 } : end;
@@ -105,17 +110,17 @@ export function push(before: Observed, holder: Holder, count: number): Observed 
   const after = advance(
     before,
     apply(rounds, { kind: "push", ...at }),
-    (tree) => `${what}, but ${againstCommit(tree, at, committed)}`,
+    (tree) => `${what}, but ${whyCommitIsRefused(tree, at, committed)}`,
   );
   const isExcused = after.rounds === rounds && isHeldByAll && startsWith(committed, before.committed);
   return isExcused ? { ...before, heldByAll: committed.length } : after;
 }
 
 /** An objection if a log lacks entries that were committed without a push; else `undefined`. */
-function objectionToLack(before: Observed, log: readonly Entry[], what: string): Observed | undefined {
+function objectToMissingCommits(before: Observed, log: readonly Entry[], what: string): Observed | undefined {
   const held = before.committed.slice(0, before.heldByAll ?? 0);
   if (startsWith(log, held)) return undefined;
-  return objecting(before, "refines-ado", `${what}, but ${showEntries(held)} was committed on all nodes`);
+  return withObjection(before, "refines-ado", `${what}, but ${showEntries(held)} was committed on all nodes`);
 }
 
 const startsWith = (log: readonly Entry[], first: readonly Entry[]): boolean =>
@@ -123,18 +128,20 @@ const startsWith = (log: readonly Entry[], first: readonly Entry[]): boolean =>
 
 const ADO = adoSpecification();
 
-/** Takes the step to these rounds, or objects in Raft's words, with the ADO's rule after them. */
+/** Moves the observer to `rounds` if the ADO allows that step. Otherwise it objects in Raft's words, followed by the ADO's formula. */
 function advance(before: Observed, rounds: AdoR, inWords: (tree: Tree) => string): Observed {
   const step = ADO.explain({ rounds: before.rounds, answers: [] }, { rounds, answers: [] });
   if (!("why" in step)) return { ...before, rounds };
   const sentence = inWords({ rounds: before.rounds, logTo: (end) => entriesTo(before.rounds, end) });
-  return objecting(before, "refines-ado", `${sentence} (${step.why})`);
+  return withObjection(before, "refines-ado", `${sentence} (${step.why})`);
 }
 
-export const isBranch = (rounds: AdoR, log: readonly Entry[]): boolean => isAt(rounds, endOf(log), log);
+/** Whether a log is a path from the root of the ADO's tree. */
+export const isBranch = (rounds: AdoR, log: readonly Entry[]): boolean =>
+  isBranchUpTo(rounds, endOf(log), log);
 
 /** Whether the branch up to a position is this log. */
-function isAt(rounds: AdoR, end: Position, log: readonly Entry[]): boolean {
+function isBranchUpTo(rounds: AdoR, end: Position, log: readonly Entry[]): boolean {
   const named = (entries: readonly Entry[]) => entries.map((entry) => [entry.term, methodOf(entry)]);
   return exists(rounds, end) && isSameData(named(entriesTo(rounds, end)), named(log));
 }

@@ -26,6 +26,7 @@ export interface Observed {
   readonly wrong: Objections;
 }
 
+/** A configuration that a leader has left, and whose quorum may have committed entries that no node has shown yet. */
 export interface Forgotten {
   readonly members: Members;
   /** The most entries that it can have committed. */
@@ -38,15 +39,15 @@ export type Objections = { readonly [property: string]: string };
 
 export const NOTHING_OBSERVED: Observed = { rounds: [], strays: [], committed: [], applied: [], wrong: {} };
 
-/** Keeps the first reason for each property. */
-export function objecting(observed: Observed, property: string, why: string): Observed {
+/** Records that the step violates `property`. If the step has a reason for that property already, the earlier one is kept. */
+export function withObjection(observed: Observed, property: string, why: string): Observed {
   return { ...observed, wrong: { [property]: why, ...observed.wrong } };
 }
 
 export const NO_OP = "no-op";
 export const methodOf = ({ value }: Entry): Method => value ?? NO_OP;
 
-/** `2:r1`, the term before the value. */
+/** Shows an entry as its term and its value: `2:r1`. */
 export const showEntry = (entry: Entry): string => `${entry.term}:${showMethod(methodOf(entry))}`;
 
 export const showEntries = (log: readonly Entry[]): string => `[${log.map(showEntry).join(", ")}]`;

@@ -24,12 +24,15 @@ export function observerType(capacity: number): InternedType<Observed> {
   return new ObserverType(NOTHING_OBSERVED, capacity, ({ rounds }) => rounds.map(showRound).join("; "));
 }
 
-/** An invariant that holds unless the observer has objected to the last step in its name. */
+/** An invariant that holds unless the observer has recorded that the last step violates the property `name`. */
 export function unlessObjected<D extends HasObserver>({ always }: Vocabulary<D>, name: string): Property<D> {
   return always((state) => state.ado.wrong[name] ?? true);
 }
 
-/** @param mustCommit whether a run without an invoke and a push is vacuous */
+/**
+ * The built-in properties of an observed system, by name.
+ * @param mustCommit whether a run without an invoke and a push is vacuous
+ */
 export function observerProperties<D extends HasObserver>(
   words: Vocabulary<D>,
   mustCommit: boolean,
@@ -54,7 +57,7 @@ export function observerProperties<D extends HasObserver>(
   };
 }
 
-/** The tree, for the traces of all properties. */
+/** Draws the observer's tree of rounds. It is an object of the system, so that the trace of any property shows it. */
 export function drawObserved({ ado: { rounds } }: HasObserver): DrawnObject[] {
   const tree = drawTree(rounds);
   return [{ name: "ado", owner: tree.caches.at(-1)?.owner ?? null, tree }];

@@ -3,10 +3,17 @@
 import { roundAt, showOwner } from "../ado/ado-r.ts";
 import { majorityOf, membersOf } from "./members.ts";
 import { committedCount, type Entry, type Observation } from "./observation.ts";
-import { type Forgotten, type Objections, type Observed, objecting, showEntries } from "./observed.ts";
-import { refusingCommit, withApplied, withCommitted, withLearnersChecked } from "./observed-commits.ts";
-import { type Member, withForgotten, withMembers } from "./observed-members.ts";
-import { entriesTo, type Holder, isBranch, lead, push, withOwner } from "./observed-rounds.ts";
+import { type Forgotten, type Objections, type Observed, showEntries, withObjection } from "./observed.ts";
+import { checkLearners, objectToCommit, observeApplied, observeCommitted } from "./observed-commits.ts";
+import { type Member, observeMembers, trackLeftConfigurations } from "./observed-members.ts";
+import {
+  entriesTo,
+  type Holder,
+  isBranch,
+  observeLeader,
+  observeOwner,
+  observePush,
+} from "./observed-rounds.ts";
 
 /** What the observer learns in a step. */
 export interface Sight {
@@ -20,7 +27,10 @@ export interface Sight {
 /** What the observer must know besides a sight. */
 type Context = Pick<Holder, "reaccepts" | "isHeldByAll"> & Pick<Member, "quorum">;
 
-/** The observer after a step. If that {@link mayBeExcused}, ask again with `isHeldByAll`, provided that it is true. */
+/**
+ * The observer after a step. Finding out whether all nodes hold the committed entries takes a look at every node, so a caller first
+ * leaves out `isHeldByAll`. If the result {@link mayBeExcused} and all nodes do hold them, it calls again with that option.
+ */
 export function observe(
   before: Observed,
   { nodes, interrupted, wrong = {} }: Sight,
@@ -28,13 +38,13 @@ export function observe(
 ): Observed {
   // In one step of a model, followers may already hold what their leader appends.
   const leadersFirst = nodes.toSorted(([, a], [, b]) => Number(b.leads ?? false) - Number(a.leads ?? false));
-  let observed = { ...(interrupted ? withForgotten(before, interrupted) : before), wrong };
+  let observed = { ...(interrupted ? trackLeftConfigurations(before, interrupted) : before), wrong };
   for (const [node, seen] of leadersFirst)
     observed = observeNode(observed, node, seen, { reaccepts, isHeldByAll, quorum });
   return observed;
 }
 
-/** Whether the ADO has refused a step that commits more entries. */
+/** Whether the ADO has refused a step that commits more entries. Such a commit may still be safe, if all nodes hold the entries. */
 export const mayBeExcused = (before: Observed, after: Observed): boolean =>
   "refines-ado" in after.wrong && after.committed.length > before.committed.length;
 
@@ -44,27 +54,28 @@ function observeNode(before: Observed, node: number, seen: Observation, context:
   const log = wholeLog(before, seen);
   if (log === undefined) {
     const why = `${who} has compacted ${compacted} entries, which no node has committed`;
-    const refused = objecting(refusingCommit(before, why), "log-match", why);
-    return seen.leads ? withOwner(before, refused, { node, term }) : refused;
+    const refused = withObjection(objectToCommit(before, why), "log-match", why);
+    return seen.leads ? observeOwner(before, refused, { node, term }) : refused;
   }
   const holder = { node, term, log, ...context };
   const count = committedCount(seen);
-  let observed = push(seen.leads ? lead(before, holder) : before, holder, count);
-  observed = withCommitted(observed, node, log.slice(0, count));
+  let observed = observePush(seen.leads ? observeLeader(before, holder) : before, holder, count);
+  observed = observeCommitted(observed, node, log.slice(0, count));
   const members = membersOf(seen);
-  if (members) observed = withMembers(before, observed, { ...holder, leads: seen.leads ?? false, members });
+  if (members)
+    observed = observeMembers(before, observed, { ...holder, leads: seen.leads ?? false, members });
   if (!isBranch(observed.rounds, log))
-    observed = objecting(
+    observed = withObjection(
       observed,
       "log-match",
       `${who} holds ${showEntries(log)}, which no valid leader had (it is no branch of the ADO)`,
     );
   if (seen.log !== undefined && count > log.length)
-    observed = refusingCommit(
+    observed = objectToCommit(
       observed,
       `${who} has committed ${count} entries, and holds only ${log.length}`,
     );
-  return withLearnersChecked(withApplied(observed, node, { ...seen, ...(seen.log && { log }) }));
+  return checkLearners(observeApplied(observed, node, { ...seen, ...(seen.log && { log }) }));
 }
 
 /** A node's log with its compacted entries; `undefined` if nobody knows those. */

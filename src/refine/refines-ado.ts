@@ -1,4 +1,13 @@
-/** The specification for protocols: every step is a sequence of ADO-R events, or a stutter. */
+/**
+ * Refinement of the ADO: every step of a protocol must be a sequence of events that ADO-R allows, or a stutter. A model maps each of
+ * its states to a view (`ado-view.ts`). The specification in this file derives the events of a step from the views before and after
+ * it, and checks each against the guards of `ado/ado-r.ts`. A model never names its pulls, invokes and pushes, so it cannot claim
+ * one that its view does not show. A refused step gets a short reason, which `explain-violation.ts` later puts into sentences.
+ *
+ * A model or library without a view of its own reports the term, log and commit index of each node (`observation.ts`). `observer.ts`
+ * derives the rounds from these and keeps them in the state (`observed.ts`), and `with-observer.ts` adds that observer to a model.
+ * `with-history.ts` and `with-conjuncts.ts` extend a model for a proof.
+ */
 
 import {
   type AdoR,
@@ -69,7 +78,7 @@ export function adoSpecification(options: RefinesAdoOptions = {}, ...more: []): 
         firstDefined(answers, (answer) => wrongAnswer(rounds, answer, options))
       );
     },
-    explain: (before, after) => explain(before.rounds, after.rounds, options),
+    explain: (before, after) => explainStep(before.rounds, after.rounds, options),
     events: [...EVENTS, ...(options.events ?? [])],
     witnesses: options.events ?? [],
     ...(options.outcomes ? { outcomes: options.outcomes } : {}),
@@ -86,21 +95,28 @@ const LATE_EVENTS = ["LatePull", "LatePush"];
 
 const adoSpecifications = new WeakMap<object, { options: RefinesAdoOptions; made: Specification<AdoView> }>();
 
-/** The members that decide what a specification allows. */
+/** The functions of a specification that decide what it allows. */
 const RULES = ["initial", "invariant", "explain"] as const;
 
-/** The options with which {@link adoSpecification} created it; `undefined` for any other object, or if a rule was replaced. */
+/**
+ * The options with which {@link adoSpecification} created a specification; `undefined` for any other object, or if a rule was
+ * replaced.
+ */
 export function adoOptionsOf(specification: object): RefinesAdoOptions | undefined {
   const known = adoSpecifications.get(specification);
   const isAsMade = RULES.every((rule) => Reflect.get(specification, rule) === known?.made[rule]);
   return isAsMade ? known?.options : undefined;
 }
 
-/** Whether it is as {@link adoSpecification} created it. No other specification proves refinement of the ADO, whatever its name. */
+/**
+ * Whether {@link adoSpecification} created a specification, and its rules are unchanged. No other one proves refinement of the ADO,
+ * whatever its name.
+ */
 export const isAdoSpecification = (specification: object): boolean =>
   adoOptionsOf(specification) !== undefined;
 
-function explain(before: AdoR, after: AdoR, options: AdoROptions): Explanation {
+/** The names of the events that lead from `before` to `after`, or why the ADO refuses the step. */
+function explainStep(before: AdoR, after: AdoR, options: AdoROptions): Explanation {
   const events = eventsBetween(before, after);
   if (typeof events === "string") return { why: events };
   const names: string[] = [];
@@ -121,6 +137,7 @@ function explain(before: AdoR, after: AdoR, options: AdoROptions): Explanation {
   return { events: names };
 }
 
+/** Why a client's answer is false: its position is not committed, or its result is not that of the log. `undefined` if it is true. */
 function wrongAnswer(rounds: AdoR, { at, result }: Answered, options: RefinesAdoOptions): string | undefined {
   viewComparison.hasHappened = true;
   const isOnBranch = branchPositions(rounds, best(rounds)).some(

@@ -1,4 +1,4 @@
-/** Adds conjuncts to a model from outside, as the file does that `muchado prove --infer --out` writes. */
+/** Adds conjuncts to a model without editing it. The file that `muchado prove --infer --out` writes uses this. */
 
 import type { Model } from "../model/model.ts";
 import type { Invariant } from "../model/property.ts";
@@ -18,7 +18,7 @@ export function withConjuncts<M extends Model>(
     const added = conjuncts(bounds as never, Object.fromEntries(hints) as never, own as never);
     const known = Object.keys(own.invariant ?? {});
     requireNew("conjunct", added, known);
-    // The entry of a conjunct stays as it is, since further names would keep it from being a corollary.
+    // Other claims may rest on the new conjuncts. An existing conjunct does not, since that would keep it from being a corollary.
     const restsOn = Object.entries(own.restsOn ?? {}).map(([claim, others]) => [
       claim,
       known.includes(claim) ? others : [...others, ...Object.keys(added)],

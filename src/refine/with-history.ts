@@ -40,7 +40,10 @@ export function withHistory<const B extends string, const F extends Fields, Choi
   };
 }
 
-/** A proof does not read this, but has a form of its own that keeps the history apart. */
+/**
+ * Adds the fields and updates of `history` to a system. The prover does not interpret this function: it substitutes `addHistory` of
+ * `prove/system/history.ts`, which keeps the updates apart from the actions.
+ */
 export function systemWithHistory<D, F extends Fields>(
   system: System<D>,
   history: () => HistoryParts<D, F>,

@@ -28,8 +28,9 @@ export interface ObserveOptions<D> {
   readonly reaccepts?: boolean;
 }
 
+/** The most distinct values that the observer's field can have in one search. */
 const MAX_TREES = 2 ** 20;
-/** The most results of the observer that are remembered. */
+/** The most results of the observer that are cached. Beyond that the cache is emptied, to limit its memory. */
 const MAX_KEPT = 2 ** 18;
 
 /**
@@ -80,7 +81,7 @@ export function withObserver<D, Choices>(
     return isHeldByAll ? observe(before, sight, { reaccepts, isHeldByAll, quorum }) : after;
   }
 
-  const observing = <A extends Action<D>>(action: A): A => {
+  const withObservation = <A extends Action<D>>(action: A): A => {
     const body = (state: D & HasObserver, choice: never) => {
       const answer = action.body(state, choice);
       if (answer !== false) update(state);
@@ -89,8 +90,8 @@ export function withObserver<D, Choices>(
     wrapped.set(body, wrapped.get(action.body) ?? action.body);
     return { ...action, body };
   };
-  const each = <A extends Action<D>>(actions: { readonly [name: string]: A } = {}) =>
-    Object.fromEntries(Object.entries(actions).map(([name, action]) => [name, observing(action)]));
+  const allWithObservation = <A extends Action<D>>(actions: { readonly [name: string]: A } = {}) =>
+    Object.fromEntries(Object.entries(actions).map(([name, action]) => [name, withObservation(action)]));
   const words = vocabulary as Vocabulary<D & HasObserver>;
   const properties = observerProperties<D & HasObserver>(words, true);
   const replaced = Object.keys(inner.properties ?? {}).filter((name) => name in properties);
@@ -98,9 +99,9 @@ export function withObserver<D, Choices>(
     objects: (state) => drawObserved(state as HasObserver),
     ...inner,
     state: inner.state.with({ ado }),
-    init: observing(inner.init ?? { parameters: {}, body() {} }),
-    actions: each(inner.actions),
-    faults: each(inner.faults),
+    init: withObservation(inner.init ?? { parameters: {}, body() {} }),
+    actions: allWithObservation(inner.actions),
+    faults: allWithObservation(inner.faults),
     properties: { ...(properties as System<D>["properties"]), ...inner.properties },
     warnings: [
       ...(inner.warnings ?? []),

@@ -1,4 +1,10 @@
-/** Tests of a real system that are drawn from a model: `muchado/testing`. */
+/**
+ * Model-based testing, the entry point `muchado/testing`: tests of a real system that are drawn from a model.
+ *
+ * fast-check draws a first state and a sequence of actions, and shrinks a sequence that fails. `driven-run.ts` takes each step on
+ * the model, and on the system through the user's adapter (`driven-system.ts`). `observed.ts` compares the two at the start and
+ * after every step. The system is only ever asked to take a step that is enabled in the model.
+ */
 
 import fc from "fast-check";
 import { type Instance, instantiateInHand } from "../model/instance.ts";

@@ -83,7 +83,10 @@ export class DrivenRun<S> {
   }
 }
 
-/** A step as it is drawn: an action, and which of the steps that it has where its turn comes. */
+/**
+ * A step as fast-check draws it: an action, and a number that picks one of the action's enabled steps in the state that the run has
+ * reached.
+ */
 export class DrivenStep<S> implements fc.AsyncCommand<DrivenRun<S>, S> {
   readonly #instance: Instance;
   readonly #transition: Transition;

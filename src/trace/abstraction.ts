@@ -6,7 +6,7 @@ import { explanationOf, type Refines, STUTTER, viewIn } from "../model/property.
 
 type Refinement = Refines<unknown, unknown>;
 
-/** Plain states are immutable, so a view is valid for as long as its state lives. */
+/** The cached views, by property and state. Plain states are immutable, so a view is valid for as long as its state lives. */
 const views = new WeakMap<Refinement, WeakMap<object, unknown>>();
 
 /** The abstract view of a plain state, computed on first use. */
@@ -17,7 +17,7 @@ export function viewOf(instance: Instance, property: Refinement, state: object):
   return known.get(state);
 }
 
-/** That view as lines. A specification may print it as one text. */
+/** The abstract view of a state, as printed lines. A specification may print one string instead, which is split. */
 export function linesOfView(instance: Instance, property: Refinement, state: object): readonly string[] {
   const printed = property.specification.print(viewOf(instance, property, state)) as
     | readonly string[]

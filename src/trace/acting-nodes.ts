@@ -56,7 +56,7 @@ interface PartOfNode {
   read(state: unknown): unknown;
 }
 
-/** Lists nodes first, because they are the actors. */
+/** The parts of the state that belong to nodes, and then those of shared objects. Nodes come first because they take the steps. */
 function partsOf(type: AnyType): PartOfNode[] {
   const parts = partsByNode(type, [], (value) => value);
   return [...parts.filter(({ isObject }) => !isObject), ...parts.filter(({ isObject }) => isObject)];

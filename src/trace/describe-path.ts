@@ -33,7 +33,7 @@ export function* describing(
   const first = {
     state: before,
     view: print(before),
-    chosen: chosenIn(instance, before, starts),
+    chosen: chosenFields(instance, before, starts),
     ...(summarize && starts.length === 1 && isSameState(starts[0]!, before) && { isOnly: true as const }),
   };
   const steps: TraceStep[] = [];
@@ -60,11 +60,11 @@ export function* describing(
   return { first, steps: withOvertakings(steps) };
 }
 
-/** The maximum number of first states to compare with. */
+/** How many first states are enumerated to find the fields in which they differ. A model may have too many to list them all. */
 const MAX_FIRST_STATES = 64;
 
-/** See {@link FirstState.chosen}. */
-function chosenIn(instance: Instance, first: object, starts: readonly object[]): string[] {
+/** The fields of `first` that differ from their defaults or from one of `starts`, each as `path: value`. */
+function chosenFields(instance: Instance, first: object, starts: readonly object[]): string[] {
   const others = [instance.root.initial, ...starts];
   const [own, ...lines] = [first, ...others].map((state) =>
     printedFields(instance.root, state).map(fieldLine),

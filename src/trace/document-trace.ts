@@ -57,7 +57,7 @@ export function* documenting(
     const inputs = blackBoxOf(instance)?.inputsOf(...step);
     return inputs === undefined ? {} : { inputs: copy(inputs) };
   };
-  const messenger = new Messenger(instance, trace.first.state);
+  const tracker = new MessageTracker(instance, trace.first.state);
   const copies = new PlainCopies();
   const copy = <T>(value: T): T => copies.of(value) as T;
   // States are already plain data, except for interned values, and copying large states is slow.
@@ -78,7 +78,7 @@ export function* documenting(
     yield;
     const { action, choice, label, state, ...told } = step;
     const fields = changedFields(root, before, state);
-    const passage = messenger.passage(action, choice, before, state);
+    const traffic = tracker.describeStep(action, choice, before, state);
     const inputs = inputsOf(before, step);
     before = state;
     steps.push({
@@ -89,7 +89,7 @@ export function* documenting(
       tree: copy(treeOf(state)),
       ...objectsOf(state),
       ...inputs,
-      ...passage,
+      ...traffic,
     });
   }
   return {
@@ -142,7 +142,7 @@ export function propertyNamed({ properties }: Instance, name: string): Property<
 }
 
 /** Determines, step by step, which nodes act and what happens to messages. */
-class Messenger {
+class MessageTracker {
   readonly #instance: Instance;
   readonly #mailboxes: readonly Mailbox[];
   readonly #transfers: Transfers;
@@ -161,7 +161,7 @@ class Messenger {
     this.#delivered = new Set(drawn);
   }
 
-  passage(
+  describeStep(
     action: string,
     choice: DocumentedStep["choice"],
     before: object,
@@ -177,7 +177,7 @@ class Messenger {
       isFault,
       nodeAt: ({ network }) => this.#nearest(network, nodes),
       taken: (mailbox) => [
-        ...(mailbox.kind === "channel" ? [] : parametersFrom(mailbox, transition, choice)),
+        ...(mailbox.kind === "channel" ? [] : messagesInParameters(mailbox, transition, choice)),
         ...(found.get(mailbox.within) ?? []).map(mailbox.print),
       ],
     });
@@ -208,7 +208,8 @@ class Messenger {
   }
 }
 
-function parametersFrom(
+/** The messages of a mailbox that a step takes as parameters, as printed. */
+function messagesInParameters(
   { within, print }: Mailbox,
   { parameters }: Transition,
   choice: DocumentedStep["choice"],

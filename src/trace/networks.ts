@@ -29,7 +29,7 @@ export interface Mailbox {
 
 /** All mailboxes of a state, in the order of its fields. */
 export function mailboxesOf(root: RecordPlace<object, unknown>): Mailbox[] {
-  return inRecord(root, "", (state) => state);
+  return mailboxesInRecord(root, "", (state) => state);
 }
 
 /** Whether a type is an array of channels. */
@@ -41,14 +41,14 @@ function isChannel(type: AnyType): type is ListPlace<unknown, unknown> {
   return type instanceof ListPlace && type.item instanceof VariantType;
 }
 
-function inRecord(
+function mailboxesInRecord(
   record: RecordPlace<object, unknown>,
   path: string,
   read: (state: object) => unknown,
 ): Mailbox[] {
   return record.fields.flatMap(([name, field]) => {
     const readField = (state: object): unknown => (read(state) as { [field: string]: unknown })[name];
-    if (field instanceof RecordPlace) return inRecord(field, join(path, name), readField);
+    if (field instanceof RecordPlace) return mailboxesInRecord(field, join(path, name), readField);
     if (areChannels(field)) return channelsIn(field, join(path, name), readField);
     if (field instanceof CellsPlace && field.item instanceof InboxType)
       return inboxesIn(field, join(path, name), readField);

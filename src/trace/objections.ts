@@ -6,7 +6,7 @@ import { type HasObserver, hasObserver } from "../refine/observer-parts.ts";
 /** `property: reason` if the step into this state violates a property of the observer, whether or not the run checks it. */
 export function objectionIn(instance: Instance, state: object): string | undefined {
   if (!hasObserver(instance)) return undefined;
-  // A property that the model is without does not apply to it.
+  // The observer also objects for properties that the model has left out. Those objections are not reported.
   const properties = systemOf.get(instance.transitions)?.properties ?? {};
   const found = Object.entries((state as HasObserver).ado.wrong).findLast(([name]) => name in properties);
   return found?.join(": ");

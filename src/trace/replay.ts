@@ -32,7 +32,7 @@ import type { DocumentedState, DocumentedStep } from "./trace.ts";
 import type { TraceDocument } from "./trace-document.ts";
 import { watchedDraft } from "./watched-draft.ts";
 
-/** The bounds of a trace, without those that `model` fixes and cannot be built at. */
+/** The bounds at which to replay a trace. If `model` cannot be rebuilt at the trace's bounds, those that it fixes are left out. */
 export function boundsOn(model: Model, { bounds }: Pick<TraceDocument, "bounds">): TraceDocument["bounds"] {
   try {
     if (model.at?.(bounds, {}) !== undefined) return bounds;
@@ -115,16 +115,16 @@ export function replayOnEither(
   instance: Instance,
   document: TraceDocument,
 ): { readonly answer: Replay; readonly instance: Instance } {
-  const found = { answer: guarded(() => follow(instance, document)), instance };
+  const found = { answer: guarded(() => replaySteps(instance, document)), instance };
   if (found.answer.outcome === "diverges" && blackBoxOf(instance)?.forgoSymmetry())
     return replayOnEither(instance, document);
   const whole = found.answer.outcome === "diverges" ? wholeOf(instance) : undefined;
   if (whole === undefined) return found;
-  const answer = follow(whole, document);
+  const answer = replaySteps(whole, document);
   return answer.outcome === "diverges" ? found : { answer, instance: whole };
 }
 
-function follow(instance: Instance, document: TraceDocument): Replay {
+function replaySteps(instance: Instance, document: TraceDocument): Replay {
   const { first, steps } = document.trace;
   const property = propertyNamed(instance, document.property.name);
   if (property === undefined) throw new RangeError(`the model has no property ${document.property.name}`);
@@ -144,17 +144,17 @@ function follow(instance: Instance, document: TraceDocument): Replay {
   }
   let difference = recorded.compare(0, first, start);
   let state = start;
-  const wrong = isGiven ? undefined : shownAt(question, 0, undefined, start);
+  const wrong = isGiven ? undefined : findingAt(question, 0, undefined, start);
   const taken: PlainStep[] = [];
-  const failing = (why: string | null): Replay => {
+  const failsWith = (why: string | null): Replay => {
     const explained =
       why !== null && explainViolation(instance, property, why, { first: start, steps: taken }, viewOf);
     return { ...UNANSWERED, outcome: "fails", step: taken.length, why, ...explained, difference };
   };
-  if (wrong !== undefined) return failing(wrong);
+  if (wrong !== undefined) return failsWith(wrong);
   for (const [i, step] of steps.entries()) {
     if (i < INSPECTED_STEPS) auditStates(instance, [state], [[document.property.name, property]]);
-    const next = take(instance, state, step);
+    const next = takeRecordedStep(instance, state, step);
     if ("kind" in next) {
       return { ...UNANSWERED, outcome: "diverges", step: i + 1, refusal: next, difference };
     }
@@ -162,8 +162,8 @@ function follow(instance: Instance, document: TraceDocument): Replay {
     taken.push(next);
     state = next.after;
     difference ??= recorded.compare(i + 1, step, state);
-    const why = shownAt(question, i + 1, { state: before, action: step.action }, state);
-    if (why !== undefined) return failing(why);
+    const why = findingAt(question, i + 1, { state: before, action: step.action }, state);
+    if (why !== undefined) return failsWith(why);
   }
   if (isOfRuns(property)) {
     const loopSteps = steps.length - (document.trace.loop?.from ?? steps.length);
@@ -215,8 +215,11 @@ interface Question {
   readonly property: Property<unknown>;
 }
 
-/** Returns the violation in a state, `null` if the last state is still a witness, and otherwise `undefined`. */
-function shownAt(
+/**
+ * Why the state after step `number` violates the property; `null` if it is the last state and still a witness; otherwise
+ * `undefined`.
+ */
+function findingAt(
   { instance, document, property }: Question,
   number: number,
   before: { readonly state: object; readonly action: string } | undefined,
@@ -236,7 +239,11 @@ function shownAt(
   return eventsOf(instance, property, action, { before: state, after }).includes(event) ? null : undefined;
 }
 
-function take(instance: Instance, state: object, step: DocumentedStep): Refusal | PlainStep {
+/**
+ * Takes the step that has a recorded step's label, or says why it cannot. Of several, it prefers one that reaches the recorded
+ * state.
+ */
+function takeRecordedStep(instance: Instance, state: object, step: DocumentedStep): Refusal | PlainStep {
   const transition = instance.transitions.find(({ name }) => name === step.action);
   if (transition === undefined) return { kind: "no action", action: step.action };
   const named = [...attempts(instance, state, transition)].filter(({ label }) => label.text === step.label);
@@ -245,11 +252,11 @@ function take(instance: Instance, state: object, step: DocumentedStep): Refusal 
   if (taken !== undefined) return taken;
   const [refused] = named;
   if (refused !== undefined)
-    return { kind: "guard", label: step.label, read: readBy(instance, state, transition, refused) };
-  return otherParameters(transition, step) ?? missingChoice(instance, state, transition, step);
+    return { kind: "guard", label: step.label, read: readsOfStep(instance, state, transition, refused) };
+  return parameterMismatch(transition, step) ?? missingChoice(instance, state, transition, step);
 }
 
-function otherParameters({ parameters }: Transition, { label }: DocumentedStep): Refusal | undefined {
+function parameterMismatch({ parameters }: Transition, { label }: DocumentedStep): Refusal | undefined {
   const [given, known] = [parametersIn(label), parameters.map(([name]) => name)];
   const missing = known.filter((name) => !given.includes(name));
   const unknown = given.filter((name) => !known.includes(name));
@@ -273,7 +280,7 @@ function parametersIn(label: string): string[] {
 }
 
 /** The fields that a body reads before it returns. */
-export function readBy(
+export function readsOfStep(
   instance: Instance,
   state: object,
   { body }: Transition,
@@ -306,12 +313,12 @@ function missingChoice(
     );
   };
   const [parameter, choices] = open.find((entry, i) => !isOpen(entry, i)) ?? open[0] ?? ["", []];
-  const standing = standingOf(instance, state, label, parameter);
+  const standing = actorFields(instance, state, label, parameter);
   return { kind: "no choice", label, parameter, choices, ...(standing.length > 0 && { standing }) };
 }
 
 /** The fields of a step's actor, if the parameter names one: `move: c2: …`. */
-function standingOf(instance: Instance, state: object, label: string, parameter: string): string[] {
+function actorFields(instance: Instance, state: object, label: string, parameter: string): string[] {
   const value = label.slice(label.indexOf(`${parameter}: `) + parameter.length + 2);
   const actor = /^(\w+): /.exec(value)?.[1];
   if (actor === undefined) return [];
@@ -335,14 +342,14 @@ class RecordedStates {
   compare(step: number, { fields, state, view }: DocumentedState, now: object): Replay["difference"] {
     if (!isRecorded(this.#instance, state, now)) return { step, fields: this.differences(fields, now) };
     for (const field of fields) this.#fields.set(field.path, field);
-    const seen = this.#seenOtherwise(view, now);
+    const seen = this.#viewDifferences(view, now);
     return seen.length === 0 ? null : { step, fields: seen };
   }
 
-  /** Lines of the abstract state that are only in the trace, or only now. */
-  #seenOtherwise(view: readonly string[] | null, now: object): string[] {
+  /** The lines of the abstract view that only the trace has, or only the current model. */
+  #viewDifferences(view: readonly string[] | null, now: object): string[] {
     if (view === null || this.#property.kind !== "refines") return [];
-    return only("abstract", view, linesOfView(this.#instance, this.#property, now));
+    return listDifferences("abstract", view, linesOfView(this.#instance, this.#property, now));
   }
 
   differences(changed: readonly PrintedField[], now: object): string[] {
@@ -360,13 +367,13 @@ function differenceOf(
 ): string[] {
   if (JSON.stringify(recorded) === JSON.stringify(now)) return [];
   if (recorded !== undefined && now !== undefined && "elements" in recorded && "elements" in now) {
-    return only(path, recorded.elements, now.elements);
+    return listDifferences(path, recorded.elements, now.elements);
   }
   return [`${path}: ${textOf(recorded)} in the trace, ${textOf(now)} now`];
 }
 
 /** Describes the symmetric difference of two lists. */
-function only(path: string, recorded: readonly string[], now: readonly string[]): string[] {
+function listDifferences(path: string, recorded: readonly string[], now: readonly string[]): string[] {
   return [
     ...without(recorded, now).map((text) => `${path}: ${text} only in the trace`),
     ...without(now, recorded).map((text) => `${path}: ${text} only now`),

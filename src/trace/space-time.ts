@@ -65,7 +65,7 @@ export function layOut(
   ]);
   const known = new Set<string | null>([...nodes, ...named.filter((node) => node !== null)]);
   // Events without a node get an extra lane, as do all steps of a model without nodes.
-  const isBeside = known.size === 0 || named.includes(null) || hasUnsent(trace.steps);
+  const isBeside = known.size === 0 || named.includes(null) || hasInitialMessage(trace.steps);
   const lanes = [...known, ...(isBeside ? [null] : [])].map((node, i) => ({
     node,
     x: (i + 0.5) * laneDistance,
@@ -93,7 +93,7 @@ export function layOut(
 }
 
 /** Whether a message arrives that was already in the first state. */
-function hasUnsent(steps: readonly DocumentedStep[]): boolean {
+function hasInitialMessage(steps: readonly DocumentedStep[]): boolean {
   const sent = new Set<number>();
   return steps.some(({ transfers }) =>
     transfers.some(({ kind, id }) => {

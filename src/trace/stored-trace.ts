@@ -18,7 +18,7 @@ export interface LongTrace extends Omit<TraceDocument, "version" | "trace"> {
 
 export type StoredTrace = TraceDocument | LongTrace;
 
-export function stored(document: TraceDocument): StoredTrace {
+export function toStoredTrace(document: TraceDocument): StoredTrace {
   if (!isLong(document.trace)) return document;
   const { first, steps, ...rest } = document.trace;
   let fields = first.fields;
@@ -33,8 +33,8 @@ export function stored(document: TraceDocument): StoredTrace {
   };
 }
 
-/** @throws RangeError if a patch does not fit */
-export function restored(document: StoredTrace): TraceDocument {
+/** The document with the whole state in each step. @throws RangeError if a patch does not fit */
+export function fromStoredTrace(document: StoredTrace): TraceDocument {
   if (document.version === 1) return document;
   const { first, steps, ...rest } = document.trace;
   let before = first.fields;

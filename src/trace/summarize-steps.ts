@@ -30,7 +30,7 @@ import type { TraceStep } from "./trace.ts";
 
 type Refinement = Refines<unknown, unknown>;
 
-/** `undefined` for a plain model without a view: only its changed fields tell what a step does. */
+/** The function that summarizes each step. A plain model without a view has none: only its changed fields tell what a step does. */
 export function summarizerOf(instance: Instance, refines: Refinement | undefined): Summarize | undefined {
   const system = systemOf.get(instance.transitions);
   const own = system && summarizers.get(system);
@@ -128,7 +128,7 @@ function eventWords(event: AdoEvent, rounds: AdoR): string {
   }
 }
 
-/** A step that is refused may name a position that no round has. */
+/** Shows the log up to a position. A step that the ADO refuses may name a position that no round has, so this does not throw. */
 function logAt(rounds: AdoR, position: Position): string {
   try {
     return `[${branch(rounds, position).map(showMethod).join(", ")}]`;

@@ -7,7 +7,7 @@ import { firstDefined } from "../base/first-defined.ts";
 import { tellingError } from "../base/schema-error.ts";
 import { jsonText } from "../schema/plain/json-text.ts";
 import type { Shape } from "../schema/shape.ts";
-import { LONG_VERSION, restored, type StoredTrace, stored } from "./stored-trace.ts";
+import { fromStoredTrace, LONG_VERSION, type StoredTrace, toStoredTrace } from "./stored-trace.ts";
 import schema from "./trace.schema.json" with { type: "json" };
 import { TRACE_FORMAT, type TraceDocument } from "./trace-document.ts";
 
@@ -39,8 +39,8 @@ function validator(version: unknown): ValidateFunction {
 
 /** The bytes of a trace file. */
 export function encodeTrace(document: TraceDocument, encoding: TraceEncoding): Uint8Array {
-  if (encoding === "msgpack") return packer().pack(stored(document));
-  return new TextEncoder().encode(jsonText(stored(document)));
+  if (encoding === "msgpack") return packer().pack(toStoredTrace(document));
+  return new TextEncoder().encode(jsonText(toStoredTrace(document)));
 }
 
 /**
@@ -59,7 +59,7 @@ export function decodeTrace(bytes: Uint8Array): TraceDocument {
   }
   const validate = validator(version);
   if (!validate(decoded)) throw damaged(firstProblem(validate.errors!));
-  const document = whole(decoded as unknown as StoredTrace);
+  const document = applyPatches(decoded as unknown as StoredTrace);
   const { first, steps, loop } = document.trace;
   if (loop !== undefined && loop.from > steps.length)
     throw damaged(`it goes on after step ${loop.from}, and has ${steps.length}`);
@@ -71,9 +71,9 @@ export function decodeTrace(bytes: Uint8Array): TraceDocument {
   return document;
 }
 
-function whole(document: StoredTrace): TraceDocument {
+function applyPatches(document: StoredTrace): TraceDocument {
   try {
-    return restored(document);
+    return fromStoredTrace(document);
   } catch (error) {
     if (error instanceof RangeError) throw damaged(error.message);
     throw error;

@@ -1,8 +1,10 @@
 /**
- * The shape of a trace: a first state, steps, and perhaps a loop.
+ * A trace shows a counterexample or a witness: a first state, steps, and perhaps a loop. This file defines its shape.
  *
  * `describe-path.ts` builds a trace from the bare states that a search returns, and `--json` prints it. For files and pages,
- * `document-trace.ts` adds the details that diagrams need; a run that writes neither does not pay for them.
+ * `document-trace.ts` adds the details that diagrams need; a run that writes neither does not pay for them. The result is a trace
+ * document (`trace-document.ts`), which `trace-bytes.ts` encodes and `space-time.ts` lays out. A document contains only JSON values,
+ * and all that is needed to view the trace without its model. `replay.ts` takes its steps again on the model as it is now.
  */
 
 import type { Loop } from "../liveness/describe-run.ts";

@@ -68,15 +68,15 @@ function watchRows(
 }
 
 function watchCells({ index, item }: CellsPlace<unknown>, draft: Cells, { path, watcher }: Place): unknown {
-  const tell = (value: unknown, i: number): unknown => {
+  const reportRead = (value: unknown, i: number): unknown => {
     watcher.read?.(elementPath(path, index, i), item.print(value));
     return value;
   };
   const methods: Pick<Cells, "get" | "values"> = {
-    get: (at) => tell(draft.get(at), index.encode(at, path)),
-    values: () => draft.values().map(tell),
+    get: (at) => reportRead(draft.get(at), index.encode(at, path)),
+    values: () => draft.values().map(reportRead),
   };
-  return watchElements(draft as never, index, tell, methods);
+  return watchElements(draft as never, index, reportRead, methods);
 }
 
 interface Cells {
@@ -106,8 +106,8 @@ function watchSet(
   draft: SetDraft<unknown>,
   { path, watcher }: Place,
 ): unknown {
-  const tellAll = (): void => watcher.read?.(path, type.print(draft.values()));
-  const tell = (element: unknown): unknown => {
+  const reportWholeSet = (): void => watcher.read?.(path, type.print(draft.values()));
+  const reportRead = (element: unknown): unknown => {
     if (element === undefined) return element;
     watcher.found?.(type, element);
     watcher.read?.(path, type.item.print(element));
@@ -126,13 +126,13 @@ function watchSet(
   const asked: { readonly [method in keyof SetDraft<unknown>]?: (argument: never) => unknown } = {
     match: (fields) => {
       const element = draft.match(fields);
-      if (element === undefined) tellAll();
-      return tell(element);
+      if (element === undefined) reportWholeSet();
+      return reportRead(element);
     },
     find: (test) => {
       const element = draft.find(test);
-      if (element === undefined) tellAll();
-      return tell(element);
+      if (element === undefined) reportWholeSet();
+      return reportRead(element);
     },
     has: (element) => {
       const isThere = draft.has(element);
@@ -141,23 +141,23 @@ function watchSet(
       const isAsked = (other: unknown) =>
         fields.every(([name, value]) => isSameData(Object(other)[name], value));
       if (isThere && watcher.counted) counted(draft.find(isAsked));
-      tellAll();
+      reportWholeSet();
       return isThere;
     },
     some: (test) => {
-      tellAll();
+      reportWholeSet();
       return draft.some(counting(test));
     },
     count: (test) => {
-      tellAll();
+      reportWholeSet();
       return draft.count(counting(test));
     },
   };
-  const looking = ["size", "every", "values"];
+  const readingAll = ["size", "every", "values"];
   return new Proxy(draft, {
     get(target, name) {
       if (Object.hasOwn(asked, name)) return asked[name as keyof typeof asked];
-      if (looking.includes(name as string)) tellAll();
+      if (readingAll.includes(name as string)) reportWholeSet();
       if (name === "size" && watcher.counted) for (const element of draft.values()) counted(element);
       return Reflect.get(target, name);
     },

@@ -2,7 +2,7 @@
 
 import type { Instance } from "../model/instance.ts";
 import { attempts, openChoices, type PlainStep } from "../model/plain.ts";
-import { type Refusal, readBy, readsOf } from "../trace/replay.ts";
+import { type Refusal, readsOf, readsOfStep } from "../trace/replay.ts";
 import { type Candidate, KnownSteps, NO_STEP } from "./known-steps.ts";
 import type { ModelEvent } from "./log.ts";
 import { isSequence, type Known, type Reading } from "./mapping.ts";
@@ -76,7 +76,7 @@ function refusalOf(
     return {
       kind: "guard",
       label: refused.label.text,
-      read: readBy(instance, state, transition, refused),
+      read: readsOfStep(instance, state, transition, refused),
     };
   // Blame the first parameter that has no matching value.
   const open = openChoices(instance, state, only);

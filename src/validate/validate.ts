@@ -1,4 +1,13 @@
-/** Trace validation: decides whether the log of a real system is a run of a model. */
+/**
+ * Trace validation decides whether the log of a real system is a run of a model. A user's mapping (`mapping.ts`) translates each
+ * event of the log into the steps that it may stand for.
+ *
+ * The log is read twice: `survey.ts` counts its events and finds the bounds, and `log.ts` then yields a stream of events for each
+ * node. `search.ts` extends a run event by event with the steps of `known-steps.ts`; at a dead end it backtracks, and fills in steps
+ * that the log does not show. `property-monitor.ts` evaluates safety properties along the run, and `refusals.ts` says why no event
+ * can come next. A *place* is a state together with the part of the log that is explained there. A log counts as explained only if
+ * one run of the model has all events that the mapping does not ignore.
+ */
 
 import { withArrays } from "../base/long-list.ts";
 import { finish, Interrupted, type Interruptible } from "../explore/paths/interruptible.ts";
@@ -110,7 +119,7 @@ export function* validating(
 ): Interruptible<Validation> {
   const thinned = new Set<Network>();
   try {
-    const validation = yield* following(model, log, mapping, { ...options, thinned });
+    const validation = yield* followLog(model, log, mapping, { ...options, thinned });
     const { verdict, limit } = validation;
     const isSound = !isAnyLookedInto(thinned);
     if (limit === "time" || limit === "interrupted")
@@ -121,7 +130,7 @@ export function* validating(
     // The model may have thrown because a message that it sent was dropped.
     if (thinned.size === 0) throw error;
   }
-  return yield* following(model, log, mapping, options);
+  return yield* followLog(model, log, mapping, options);
 }
 
 /** Whether model code inspected a network from which messages were dropped, and so may have been misled. */
@@ -129,7 +138,7 @@ const isAnyLookedInto = (thinned: Iterable<Network> = []): boolean =>
   [...thinned].some(({ isLookedInto }) => isLookedInto);
 
 /** Follows a log once. With `thinned`, drops old messages and records their networks there. */
-function* following(
+function* followLog(
   model: Model,
   log: Iterable<LoggedEvent>,
   mapping: Mapping,
@@ -139,7 +148,7 @@ function* following(
   const limits = { ...defaultLimits, ...given };
   requireMapping(mapping);
   const found = yield* survey(log, mapping, onRead);
-  const instance = built(() => instantiatePlainly(model, { ...found.bounds, ...bounds }, faults));
+  const instance = buildInstance(() => instantiatePlainly(model, { ...found.bounds, ...bounds }, faults));
   const streams = new Streams(log, mapping, found);
   const known = new KnownSteps(instance, mapping.logged);
   const search = new Search(known, streams, limits);
@@ -208,7 +217,7 @@ function* following(
   return explained;
 }
 
-function built(build: () => Instance): Instance {
+function buildInstance(build: () => Instance): Instance {
   try {
     return build();
   } catch (cause) {
@@ -253,21 +262,21 @@ function runTo(instance: Instance, place: SearchNode, most: number): Omit<Logged
   const forgotten = first.count + first.filled;
   const received = new Set(rest.flatMap(stepsTo).flatMap(({ label }) => Object.values(label.choice)));
   const known = new WeakMap<object, unknown>();
-  const told = (state: object): object =>
+  const shownState = (state: object): object =>
     withArrays(
       forgotten === 0 ? state : withoutOld(instance, state, first.state, { needed: received }),
       known,
     );
   return {
     forgotten,
-    first: told(first.state),
+    first: shownState(first.state),
     steps: rest.flatMap((reached) =>
       stepsTo(reached).map(({ label, after }) => ({
         label,
         event: reached.event,
         // Computed on demand: most runs are never read, and states can be large.
         get after() {
-          return told(after);
+          return shownState(after);
         },
       })),
     ),

@@ -9,7 +9,7 @@ import { PageFile } from "../../runner/files/page-file.ts";
 import { checkWritable } from "../../runner/files/writable.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { jsonPieces } from "../../schema/plain/json-text.ts";
-import { stored } from "../../trace/stored-trace.ts";
+import { toStoredTrace } from "../../trace/stored-trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import type { Typed } from "../options/command-line.ts";
 import { wholeNumber } from "../options/option-values.ts";
@@ -40,7 +40,7 @@ export async function show(typed: Typed): Promise<number> {
     return 0;
   }
   if (typed.has("json")) {
-    printPieces(jsonPieces(stored(document)));
+    printPieces(jsonPieces(toStoredTrace(document)));
     return 0;
   }
   const paint = painter(hasColor(typed.has("no-color")));

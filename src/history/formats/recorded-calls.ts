@@ -173,7 +173,7 @@ export function nameOf(value: Value): string {
 }
 
 /** The events as they happened: by `index` if each has one of its own, else by `time`, else as they stand. Such a field may
- *  mean something else: it counts only if each client's calls and returns take turns then. */
+ *  mean something else: it counts only if each client's calls and returns alternate then. */
 function inTheirOrder(events: readonly RecordedEvent[], file: RecordFile): readonly RecordedEvent[] {
   for (const order of [byIndex, byTime]) {
     const ordered = order(events, file);

@@ -45,15 +45,15 @@ export class OrderSearch {
 
   /** That `first` comes before `second`. */
   before(first: number, second: number): Literal {
-    const isTurned = first > second;
-    const [low, high] = isTurned ? [second, first] : [first, second];
+    const isReversed = first > second;
+    const [low, high] = isReversed ? [second, first] : [first, second];
     const pair = low * this.#events + high;
     let variable = this.#variables.get(pair);
     if (variable === undefined) {
       variable = this.#variable(low, high);
       this.#variables.set(pair, variable);
     }
-    return 2 * variable + Number(isTurned);
+    return 2 * variable + Number(isReversed);
   }
 
   /** A statement of its own. */

@@ -95,8 +95,10 @@ function furthestOrders<State>(
   return { orders: [before.includes(stuck) ? before.slice(0, before.indexOf(stuck)) : before], stuck };
 }
 
-/** Binary search among the returns, near the front first: the first one that stopped the search of the whole
- *  history is most often the culprit. */
+/**
+ * Finds the return at which the shortest prefix without a linearization ends. It is a galloping search that starts at `furthest`,
+ * because the return that stopped the search of the whole history is most often the culprit.
+ */
 function shortestBadPrefix(
   history: History,
   part: readonly number[],
@@ -109,12 +111,12 @@ function shortestBadPrefix(
   let bad = returns.length - 1;
   let isShortest = true;
   for (let stride = 1; good + 1 < bad; ) {
-    const probe = good + Math.min(stride, (bad - good) >>> 1);
-    const outcome = searchPrefix(prefixOf(history, part, returns[probe]!).operations);
+    const candidate = good + Math.min(stride, (bad - good) >>> 1);
+    const outcome = searchPrefix(prefixOf(history, part, returns[candidate]!).operations);
     if (outcome.kind === "none") {
-      bad = probe;
+      bad = candidate;
     } else {
-      good = probe;
+      good = candidate;
       isShortest = outcome.kind === "found";
       stride *= 2;
     }

@@ -1,4 +1,13 @@
-/** The entry point of the linearizability checker: searches each part and merges the results. */
+/**
+ * The module `history` judges what clients saw of a system. A history (`history/operations`) is recorded in a model or read from a
+ * file (`history/formats`). This file decides whether it is linearizable with respect to a sequential object, such as those of
+ * `history/objects`. `history/isolation/check-isolation.ts` decides the like for transactions.
+ *
+ * `parts.ts` splits the history into independent parts, and `search.ts` looks for a linearization of each. For a queue, a stack or a
+ * set, `collections.ts` may have a polynomial monitor decide instead. The orders of the parts are merged, and `replay.ts` checks the
+ * result on the object, so the answer "linearizable" never rests on the search alone. A part that a limit leaves undecided is never
+ * taken for a violation. If there is no linearization, `explain.ts` finds out why.
+ */
 
 import { endOf, type History, requireWellFormed } from "../operations/history.ts";
 import { firstUnwritten, type Unwritten } from "../operations/origins.ts";
@@ -53,12 +62,15 @@ export const defaultLimits: SearchLimits = {
 };
 
 /**
- * Most searches end within these limits, in all or for each operation. A harder one first looks for values that nobody
- * wrote.
+ * The configurations that the first search of a part may visit: a fixed number, or a number for each operation if that is more. Most
+ * searches end within them. Before a harder one goes on, the part is scanned for values that nobody wrote.
  */
 const CONFIGURATIONS_BEFORE_LOOKING = 2000;
 const CONFIGURATIONS_OF_EACH = 5;
-/** With more additions, a search that looks ahead comes first, and may take so many times as long. */
+/**
+ * If a part has more additions than this, a search that looks ahead comes first. It may visit `AHEAD_FACTOR` times as many
+ * configurations.
+ */
 const FEW_ADDITIONS = 8;
 const AHEAD_FACTOR = 20;
 

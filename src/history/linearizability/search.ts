@@ -85,7 +85,7 @@ class Search<State> {
   readonly #visited = new VisitedConfigurations();
   readonly #completeCount: number;
   readonly #isReadOnly: Uint8Array;
-  readonly #previousTwin: Int32Array;
+  readonly #previousEqualCall: Int32Array;
 
   // The partial linearization, and for each of its operations what was the case before it was taken.
   readonly #order: Int32Array;
@@ -121,7 +121,7 @@ class Search<State> {
     this.#isReadOnly = new Uint8Array(
       operations.map((operation) => (object.isReadOnly?.(operation) ? 1 : 0)),
     );
-    this.#previousTwin = previousTwins(this.#automaton, this.#completeCount, count);
+    this.#previousEqualCall = previousEqualCalls(this.#automaton, this.#completeCount, count);
     this.#order = new Int32Array(count);
     this.#stateBefore = new Int32Array(count);
     this.#wallBefore = new Int32Array(count);
@@ -215,12 +215,14 @@ class Search<State> {
     return true;
   }
 
-  /** A pending operation that changes nothing need not be linearized, nor one whose equal is still to be
-   *  had. */
+  /**
+   * Whether an operation is worth linearizing next. A pending one is not if it changes nothing, or if an earlier pending one with
+   * the same method and arguments is not linearized yet, and so can take its place.
+   */
   #isUseful(operation: number, after: number): boolean {
     if (operation < this.#completeCount) return true;
-    const twin = this.#previousTwin[operation]!;
-    return after !== this.#state && (twin === NO_TWIN || this.#linearized.has(twin));
+    const previous = this.#previousEqualCall[operation]!;
+    return after !== this.#state && (previous === NO_EQUAL_CALL || this.#linearized.has(previous));
   }
 
   /** Whether `operation` leads to the same state without the pending operation that was taken last. Where that
@@ -272,15 +274,15 @@ class Search<State> {
   }
 }
 
-const NO_TWIN = -1;
+const NO_EQUAL_CALL = -1;
 
-/** For each pending operation the one called last before it with the same method and arguments. */
-function previousTwins(automaton: Automaton<unknown>, firstPending: number, count: number): Int32Array {
-  const twins = new Int32Array(count).fill(NO_TWIN);
+/** For each pending operation, the latest earlier pending one with the same method and arguments, or `NO_EQUAL_CALL`. */
+function previousEqualCalls(automaton: Automaton<unknown>, firstPending: number, count: number): Int32Array {
+  const previous = new Int32Array(count).fill(NO_EQUAL_CALL);
   const latest = new Map<number, number>();
   for (let operation = firstPending; operation < count; operation++) {
-    twins[operation] = latest.get(automaton.classOf(operation)) ?? NO_TWIN;
+    previous[operation] = latest.get(automaton.classOf(operation)) ?? NO_EQUAL_CALL;
     latest.set(automaton.classOf(operation), operation);
   }
-  return twins;
+  return previous;
 }

@@ -135,7 +135,7 @@ function versionsOf(
   operations: readonly Operation[],
   times: readonly Transaction[],
 ): Versions {
-  const isInTurn = writers.every(
+  const areWritersSequential = writers.every(
     (one, i) => i === 0 || times[writers[i - 1]!]!.returned < times[one]!.invoked,
   );
   const changedBy = sightings.reduce(
@@ -153,8 +153,13 @@ function versionsOf(
         times[one]!.returned > (lastDone?.invoked ?? -Infinity),
     );
     if (lastDone === undefined && isInitial === isPresent && invoked < changedBy) sources.push(INITIAL);
-    const after = isInTurn ? writers.indexOf(sources[0]!) + 1 : 0;
+    const after = areWritersSequential ? writers.indexOf(sources[0]!) + 1 : 0;
     return { transaction: reader, sources, after, value: isPresent };
   });
-  return { key: null, chain: isInTurn ? writers : [], loose: isInTurn ? [] : writers, reads };
+  return {
+    key: null,
+    chain: areWritersSequential ? writers : [],
+    loose: areWritersSequential ? [] : writers,
+    reads,
+  };
 }

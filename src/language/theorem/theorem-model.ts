@@ -1,7 +1,7 @@
 /** Builds the model that the checker explores for a compiled theorem. */
 
 import type { Method } from "../../ado/ado-r.ts";
-import { clientHash, unordered } from "../../ado/client-signs.ts";
+import { clientHash, unorderedHash } from "../../ado/client-signs.ts";
 import { ANY_TIMES, type Condensed, untouched } from "../../ado/condensed.ts";
 import type { Renaming, SharedObjects } from "../../ado/shared-objects.ts";
 import { entry } from "../../base/entry.ts";
@@ -325,7 +325,7 @@ function objectType(
     const nameOf = nameIn(Array.from({ length: ids!.size }, (_, other) => (other === id ? 0 : 1)));
     const known = new Map<Method, number>();
     return (state: Method): number =>
-      entry(known, state, () => unordered(restate!(state as readonly Value[], nameOf)));
+      entry(known, state, () => unorderedHash(restate!(state as readonly Value[], nameOf)));
   });
   return new Part(first, {
     print: (object) => printObject(fields, object),

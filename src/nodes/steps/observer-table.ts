@@ -1,7 +1,7 @@
 /** The observer on numbers, memoized. */
 
 import { entry } from "../../base/entry.ts";
-import { type Observed, objecting } from "../../refine/observed.ts";
+import { type Observed, withObjection } from "../../refine/observed.ts";
 import { holdsLog, isHeldByQuorum, withQuorumChecked } from "../../refine/observed-commits.ts";
 import { mayBeExcused, observe, type Sight } from "../../refine/observer.ts";
 import type { InternedType } from "../../schema/types/interned.ts";
@@ -89,6 +89,6 @@ export class ObserverTable {
   }
 
   objecting(ado: number, property: string, why: string): number {
-    return numberIn(this.#type, objecting(this.#type.decode(ado), property, why));
+    return numberIn(this.#type, withObjection(this.#type.decode(ado), property, why));
   }
 }

@@ -96,7 +96,7 @@ export class Diagram {
     this.#legend.replaceChildren(...legendItems(this.#layout));
     this.#content.style.height = this.#isPrinted ? "" : `${this.#layout.height}px`;
     this.#draw();
-    this.#turnHeads(columns.laneWidth);
+    this.#rotateLaneNames(columns.laneWidth);
   }
 
   /** The height that each row needs for its text. */
@@ -185,7 +185,7 @@ export class Diagram {
   }
 
   /** Turns the lanes' names upright if they would overlap. */
-  #turnHeads(laneWidth: number): void {
+  #rotateLaneNames(laneWidth: number): void {
     const heads = [...this.#heads.children];
     const length = this.#heads.classList.contains("upright") ? "clientHeight" : "clientWidth";
     const longest = Math.max(...heads.map((head) => head.firstElementChild![length]));

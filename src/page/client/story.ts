@@ -1,7 +1,7 @@
 /** The data that a page shows: a path through the state space, and a mark for each of its states. */
 
 import type { PrintedField } from "../../schema/fields.ts";
-import { returnTo } from "../../trace/describe-loop.ts";
+import { loopMarkerLines } from "../../trace/describe-loop.ts";
 import { type DocumentedState, type DocumentedStep, type FirstState, firstLabel } from "../../trace/trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import { type Mark, violationMark } from "../page-data.ts";
@@ -66,7 +66,7 @@ export class DisplayedPath {
       ...(trace.first.isAssumed && { verdict: "not inductive" }),
     };
     const marks = trace.steps.map((_, number): Mark | null => {
-      const [text] = returnTo(trace, number);
+      const [text] = loopMarkerLines(trace, number);
       return text === undefined ? null : { tone: "loop", text };
     });
     return new DisplayedPath(trace, nodes, [...marks, last]);

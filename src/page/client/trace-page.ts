@@ -1,8 +1,8 @@
 /** The page that shows traces. It opens at the last step, where the violation is. */
 
-import { ASSUMPTION, unshownBy } from "../../trace/assumed-state.ts";
-import { fairnessOf } from "../../trace/describe-loop.ts";
-import { restored, type StoredTrace } from "../../trace/stored-trace.ts";
+import { ASSUMPTION, unprovedStepText } from "../../trace/assumed-state.ts";
+import { fairnessLines } from "../../trace/describe-loop.ts";
+import { fromStoredTrace, type StoredTrace } from "../../trace/stored-trace.ts";
 import { DATA_ID, type TracePage } from "../page-data.ts";
 import { h } from "./dom.ts";
 import { settled } from "./settled.ts";
@@ -33,7 +33,7 @@ const theme = themeButton();
 /** Shows a trace at a step, or at its end. */
 function show(trace: StoredTrace, step: number | undefined): void {
   const { target, bounds, faults, seed, property, repeat, tool } = trace;
-  const story = DisplayedPath.of(restored(trace));
+  const story = DisplayedPath.of(fromStoredTrace(trace));
   const isBad = property.verdict === "violated";
   const isExpected = property.isExpected === true;
   const violated = trace.trace.first.isAssumed ? "not inductive" : "violated";
@@ -64,7 +64,7 @@ function show(trace: StoredTrace, step: number | undefined): void {
         : complaint(property.why.split("\n")[0]!, property.explanation),
       ...firstWrong(story),
       trace.trace.first.isAssumed ? assumption(story, property.name) : null,
-      ...[...fairnessOf(trace.trace), ...undecided].map((line) => h("p", { class: "remark" }, line)),
+      ...[...fairnessLines(trace.trace), ...undecided].map((line) => h("p", { class: "remark" }, line)),
       h(
         "p",
         { class: "repeat" },
@@ -95,7 +95,11 @@ function firstWrong({ steps }: DisplayedPath): HTMLElement[] {
 
 /** The note on what a counterexample to induction does and does not show. */
 function assumption(story: DisplayedPath, property: string): HTMLElement {
-  const sentences = [unshownBy(story, property), ASSUMPTION, "if none does, add a conjunct that excludes it"];
+  const sentences = [
+    unprovedStepText(story, property),
+    ASSUMPTION,
+    "if none does, add a conjunct that excludes it",
+  ];
   const text = sentences.map((sentence) => `${sentence[0]!.toUpperCase()}${sentence.slice(1)}.`).join(" ");
   return h("p", { class: "assumption" }, text);
 }

@@ -1,6 +1,6 @@
 /** Formats the result of `muchado replay`. */
 
-import { ASSUMPTION, unshownBy } from "../../trace/assumed-state.ts";
+import { ASSUMPTION, unprovedStepText } from "../../trace/assumed-state.ts";
 import { reasonParts } from "../../trace/reason-parts.ts";
 import type { Refusal, Replay } from "../../trace/replay.ts";
 import { isJustRun, type TraceDocument } from "../../trace/trace-document.ts";
@@ -58,7 +58,7 @@ function failingLines(
     `${paint.bad("still fails")}: ${where}, ${when}`,
     ...reasonLines(reason, heading),
     ...(trace.first.isAssumed
-      ? [`  not inductive: ${printable(unshownBy(trace, property.name))}`, `  ${ASSUMPTION}`]
+      ? [`  not inductive: ${printable(unprovedStepText(trace, property.name))}`, `  ${ASSUMPTION}`]
       : []),
     ...[...steps, ...sequelLines(sequel, heading)].map((line) => `  ${line}`),
   ];

@@ -1,4 +1,12 @@
-/** Formats runs for a terminal: the verdict first, then its reasons, then the command that repeats the run. */
+/**
+ * The module `report` turns results into text and documents. It writes to no stream or file itself: its functions return strings
+ * or plain data, which the caller prints or stores.
+ *
+ * This file formats a run for a terminal: the verdict first, then its reasons, then the command that repeats the run. It takes
+ * counterexamples from `report/traces`, and what weakens the verdict from `report/caveats`. The other folders serve several runs,
+ * pipelines, exported traces, histories and `explain`. `report/text` has what they share, such as `printable`, which escapes a
+ * model's text so that it cannot control a terminal or a CI log.
+ */
 
 import type { Growing } from "../../explore/search/growing.ts";
 import { assignmentsText } from "../../model/assignments.ts";

@@ -1,7 +1,7 @@
 /** Formats a trace file for `muchado show`: a heading, the steps, and the commands that repeat it. */
 
-import { ASSUMPTION, unshownBy } from "../../trace/assumed-state.ts";
-import { fairnessOf } from "../../trace/describe-loop.ts";
+import { ASSUMPTION, unprovedStepText } from "../../trace/assumed-state.ts";
+import { fairnessLines } from "../../trace/describe-loop.ts";
 import { reasonParts } from "../../trace/reason-parts.ts";
 import { isJustRun, type TraceDocument } from "../../trace/trace-document.ts";
 import { plural } from "../text/figures.ts";
@@ -36,11 +36,11 @@ export function showText(stored: TraceDocument, options: ShowOptions): string {
   const lines = [
     `${what} ${paint.strong(printable(target))}${configuration(document)}, ${length}`,
     ...reasonLines({ ...property, why }, options, property.verdict === "violated" ? "bad" : "good"),
-    ...(isAssumed ? [`  ${printable(unshownBy(trace, property.name))}`, `  ${ASSUMPTION}`] : []),
+    ...(isAssumed ? [`  ${printable(unprovedStepText(trace, property.name))}`, `  ${ASSUMPTION}`] : []),
     ...(seed === null ? [] : [`  found at random, with seed ${seed}`]),
     ...selectedLines(document, options),
     ...sequelLines(reasonParts(property.name, why).sequel, options).map((line) => `  ${line}`),
-    ...fairnessOf(trace).map((line) => `  ${printable(line)}`),
+    ...fairnessLines(trace).map((line) => `  ${printable(line)}`),
     paint.faint(`  repeat: ${printable(repeat)}`),
     paint.faint(`  replay: muchado replay${file === undefined ? "" : ` ${printable(shellWord(file))}`}`),
   ];

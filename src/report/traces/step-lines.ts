@@ -1,7 +1,7 @@
 /** Prints a trace with one line for each step: who, what, and its effect. */
 
 import type { SourceLine, StepSummary } from "../../model/step-summary.ts";
-import { returnTo } from "../../trace/describe-loop.ts";
+import { loopMarkerLines } from "../../trace/describe-loop.ts";
 import { firstLabel, type Trace, type TraceStep } from "../../trace/trace.ts";
 import { printable } from "../text/printable.ts";
 import type { TextOptions } from "../text/text-options.ts";
@@ -78,7 +78,7 @@ function rowsOf(trace: Trace, { from = 0, to: wanted = Infinity, wrongAt }: Exce
     const { firstWrong } = steps[number - 1]!;
     return [
       ...(firstWrong === undefined ? [] : [`✗ first goes wrong: ${firstWrong}`]),
-      ...returnTo(trace, number),
+      ...loopMarkerLines(trace, number),
     ];
   };
   for (let first = Math.max(1, from), last = first; first <= to; first = last + 1) {
@@ -105,7 +105,9 @@ function rowsOf(trace: Trace, { from = 0, to: wanted = Infinity, wrongAt }: Exce
 /** The first state is worth a row only if it is one of several, or if a loop leads back to it. */
 function firstRows(trace: Trace): Row[] {
   const { first } = trace;
-  const remarks = [...(first.isOnly ? [] : (first.chosen ?? [])), ...returnTo(trace, 0)].map(printable);
+  const remarks = [...(first.isOnly ? [] : (first.chosen ?? [])), ...loopMarkerLines(trace, 0)].map(
+    printable,
+  );
   const row = { number: "0", actor: "", place: "", cause: firstLabel(first), effects: [], isWrong: false };
   return remarks.length === 0 ? [] : [{ ...row, remarks }];
 }

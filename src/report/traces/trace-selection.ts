@@ -1,7 +1,7 @@
 /** Selects the part of a trace to show: a range of steps, one field, and either whole states or changes. */
 
 import { fieldLine } from "../../schema/fields.ts";
-import { returnTo } from "../../trace/describe-loop.ts";
+import { loopMarkerLines } from "../../trace/describe-loop.ts";
 import { reasonParts } from "../../trace/reason-parts.ts";
 import { type DocumentedState, type DocumentedStep, firstLabel } from "../../trace/trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
@@ -41,7 +41,7 @@ export function select(
       fields: [
         ...(isFull ? wholeState(fields, step === undefined ? [] : changes, isIn) : told.map(withCallOnce)),
         ...(isFull && only === undefined ? (step?.notes ?? []) : []),
-        ...returnTo(trace, number),
+        ...loopMarkerLines(trace, number),
       ],
       events: step?.events ?? [],
       view: abstractLines(state, number === 0 ? undefined : states[number - 1]),

@@ -1,6 +1,6 @@
 /** Prints a trace: each step with its changes, and the abstract level beside or below it. `step-lines.ts` has the brief form. */
 
-import { fairnessOf, returnTo } from "../../trace/describe-loop.ts";
+import { fairnessLines, loopMarkerLines } from "../../trace/describe-loop.ts";
 import { firstLabel, type Trace, type TraceStep } from "../../trace/trace.ts";
 import { count } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
@@ -60,10 +60,10 @@ interface Row {
 /** Prints a whole trace. `why` is the violation on the abstract level at its end. */
 export function traceLines(trace: Trace, options: TraceOptions, why?: string): string[] {
   const { first, steps } = trace;
-  const fairness = fairnessOf(trace).map(printable);
+  const fairness = fairnessLines(trace).map(printable);
   if (!options.isVerbose && hasSummaries(trace))
     return [...stepLines(trace, { wrongAt: wrongStep(trace) }, options), ...fairness];
-  const told = (number: number, fields: readonly string[]) => [...fields, ...returnTo(trace, number)];
+  const told = (number: number, fields: readonly string[]) => [...fields, ...loopMarkerLines(trace, number)];
   const start: Shown = {
     number: 0,
     label: firstLabel(first),

@@ -5,7 +5,7 @@ import { pageHtml } from "../../page/page-html.ts";
 import { runText, undecidedLines } from "../../report/runs/run-text.ts";
 import { painter } from "../../report/text/paint.ts";
 import { withShownReason } from "../../report/traces/shown-reason.ts";
-import { stored } from "../../trace/stored-trace.ts";
+import { toStoredTrace } from "../../trace/stored-trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import type { Run } from "../../verdict/run.ts";
 import { writeAtomically } from "./atomic-write.ts";
@@ -37,7 +37,7 @@ export class PageFile {
     const traces = [
       ...this.#traces.filter(isViolation),
       ...this.#traces.filter((trace) => !isViolation(trace)),
-    ].map((trace) => stored(withShownReason(trace)));
+    ].map((trace) => toStoredTrace(withShownReason(trace)));
     const [first] = traces;
     const title = first === undefined ? "no trace to show" : `${first.target}: ${first.property.name}`;
     const plain = { width: undefined, paint: painter(false), hasCoverage: true, isVerbose: true };

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { Packr } from "msgpackr";
 import { describe, expect, test } from "vitest";
 import { longWay } from "../../explore/test/fixtures/long-way.ts";
-import { type LongTrace, stored } from "../stored-trace.ts";
+import { type LongTrace, toStoredTrace } from "../stored-trace.ts";
 import { decodeTrace, encodeTrace } from "../trace-bytes.ts";
 import { documentsOf } from "./fixtures/documents.ts";
 
@@ -10,7 +10,7 @@ const [short, long] = [1000, 1001].map((steps) => documentsOf(longWay, { steps }
 
 describe("the file of a trace", () => {
   test("has whole states up to 1,000 steps", () => {
-    expect(stored(short!)).toBe(short);
+    expect(toStoredTrace(short!)).toBe(short);
   });
 
   test.each(["msgpack", "json"] as const)("is small beyond that, and read as it was, as %s", (encoding) => {
@@ -22,7 +22,7 @@ describe("the file of a trace", () => {
   });
 
   test("has what changes in the place of states", () => {
-    const { version, trace } = stored(long!) as LongTrace;
+    const { version, trace } = toStoredTrace(long!) as LongTrace;
     expect(version).toBe(2);
     expect(trace.steps[1]).toEqual({
       action: "send",
@@ -43,7 +43,7 @@ describe("the file of a trace", () => {
   });
 
   test("is refused where a change does not fit", () => {
-    const file = structuredClone(stored(long!)) as LongTrace;
+    const file = structuredClone(toStoredTrace(long!)) as LongTrace;
     (file.trace.steps[7]!.patch[0] as { path: string }).path = "/state/counts";
     expect(() => decodeTrace(new Packr({ useRecords: false }).pack(file))).toThrow(
       "a damaged trace: there is no /state/counts",

@@ -8,7 +8,7 @@ import { itfText } from "../../report/exports/export-itf.ts";
 import { mermaidText } from "../../report/exports/export-mermaid.ts";
 import { statusOf } from "../../report/runs/run-text.ts";
 import { array, flag, oneOf, range } from "../../schema/schema.ts";
-import { fairnessOf } from "../../trace/describe-loop.ts";
+import { fairnessLines } from "../../trace/describe-loop.ts";
 import { documentTrace } from "../../trace/document-trace.ts";
 import { replay } from "../../trace/replay.ts";
 import { decodeTrace, encodeTrace } from "../../trace/trace-bytes.ts";
@@ -84,7 +84,7 @@ describe("a property of whole runs", () => {
     expect(decides!.why).toBe(
       "nothing has to happen after step 0, though propose() could: no value is chosen",
     );
-    expect(fairnessOf(decides!.trace!)).toEqual([
+    expect(fairnessLines(decides!.trace!)).toEqual([
       'no action is fair: mark those that must eventually run with action(…, { fair: "weak" })',
     ]);
   });

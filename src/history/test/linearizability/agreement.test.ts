@@ -92,7 +92,7 @@ describe("histories of broken objects", () => {
     return { initial: [0, 0], apply: run, key: canonicalText };
   }
 
-  const twins = {
+  const mutants = {
     "reads lag one write behind": broken(([now, before], method, args) =>
       method === "read" ? [[now, before], before] : [[args[0]!, now], null],
     ),
@@ -105,12 +105,12 @@ describe("histories of broken objects", () => {
     ),
   };
 
-  test.each(Object.entries(twins))("are found out when %s", (_, twin) => {
+  test.each(Object.entries(mutants))("are found out when %s", (_, mutant) => {
     const choose = choicesOf(7);
     const call = () =>
       choose(2) === 0 ? { method: "read", args: [] } : { method: "write", args: [choose(3)] };
     const history = randomHistory({
-      object: twin,
+      object: mutant,
       clients: 3,
       operations: 200,
       lostPerMille: 0,
