@@ -1,4 +1,4 @@
-/** Doubts about who gets a message. */
+/** Warns of message types that may not reach the nodes that the model intends. */
 
 import type { AnyType } from "../schema/drafts/type.ts";
 import { NodeType } from "../schema/types/values.ts";

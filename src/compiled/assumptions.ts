@@ -1,4 +1,4 @@
-/** What a verdict about compiled nodes rests on, each as a clause. */
+/** Lists the assumptions that a verdict about compiled nodes rests on. */
 
 import { assume, assumeOf } from "../explain/assumptions.ts";
 import type { RunChoice } from "../model/foreign-code.ts";

@@ -1,7 +1,7 @@
 /** Turns a choice of an action's parameters into a call of a handler. */
 
 import type { ParameterValues } from "../model/choice.ts";
-import type { Parameters } from "../model/model.ts";
+import type { Action, Parameters } from "../model/model.ts";
 import { show } from "../schema/drafts/errors.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
 import { asDomain } from "../schema/received.ts";
@@ -12,6 +12,15 @@ import { isNumber, Marshal } from "./structs/marshal.ts";
 import { signaturesOf } from "./structs/struct-choice.ts";
 
 export type CallOf = (choice: ParameterValues) => HandlerCall | undefined;
+
+/** An action that calls a function. Its body is built later, once its name is known. */
+export interface Call extends Action<never> {
+  callsOf(name: string): CallOf;
+  /** The names of the function's arguments after the state. */
+  readonly given: readonly string[];
+  /** The type of the message that it receives, if any. */
+  readonly receives: string | undefined;
+}
 
 const NO_VALUES: readonly number[] = [];
 /** The type that a parameter is assumed to have if the module does not describe it. */

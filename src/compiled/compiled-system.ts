@@ -1,6 +1,14 @@
 /**
- * A system whose nodes run compiled code. Its state has the fields of their structs by the names that they have in the
- * code; its actions are the functions that the code exports.
+ * Builds a system whose nodes run compiled code. Its state has the fields of the code's structs under their own names, and its
+ * actions call the functions that the code exports, the handlers. This file is the entry point `muchado/compiled`.
+ *
+ * `compile.ts` turns C into WebAssembly, unless the model brings a module. `wasm` instruments the module, `debug` reads the layout
+ * of its structs, and `structs` matches those with the model's fields. For a step, `node-steps.ts` looks the call up in its memo.
+ * On a miss, `node-runner.ts` writes the node's fields into the struct, has `machine.ts` run the handler, and reads back the
+ * fields, the stores and the messages. A trap becomes part of the state, and violates the property `no-trap`.
+ *
+ * The memo and the search rely on one invariant: a handler is a function of its node's struct and its input. `machine.ts` and
+ * `memory` look for state that is kept elsewhere and for results that depend on uninitialized memory, and report both as errors.
  */
 
 import type { ParameterValues } from "../model/choice.ts";
@@ -27,7 +35,7 @@ import { type NodeType, Volatile } from "../schema/types/values.ts";
 import { unwrapped } from "../schema/types/wide.ts";
 import { addressWarnings } from "./address-warnings.ts";
 import { assumptionsOf } from "./assumptions.ts";
-import { argumentCalls, type CallOf, messageCalls } from "./choice-calls.ts";
+import { argumentCalls, type Call, type CallOf, messageCalls } from "./choice-calls.ts";
 import { codeDigest, compile } from "./compile.ts";
 import { type CompiledNodes, checkCompiledNodes } from "./compiled-nodes.ts";
 import { beforeLastStore, type CrashPoint, crashPrefixesFor, showPoint } from "./crash-point.ts";
@@ -65,15 +73,6 @@ export interface CompiledVocabulary<D, M extends MessageTypes> extends Vocabular
   called<const P extends Parameters>(parameters?: P): Action<D>;
   /** A crash at any point, after which the node restarts with a call of `restart`. The default budget is 1. */
   crash(restart: string, options?: { budget?: number }): Fault<D>;
-}
-
-/** An action that calls a function. Its body is built later, once its name is known. */
-interface Call extends Action<never> {
-  callsOf(name: string): CallOf;
-  /** The names of the function's arguments after the state. */
-  readonly given: readonly string[];
-  /** The type of the message that it receives, if any. */
-  readonly receives: string | undefined;
 }
 
 /** A draft of the state, whatever the fields. */
@@ -115,15 +114,14 @@ class CompiledNodeActions {
   #steps!: NodeSteps;
   #restarts!: RestartCrashes;
   #prefixesOf = beforeLastStore;
-  /** The functions with which nodes restart. */
   readonly #restartNames: string[] = [];
-  /** The parameter `point` of each crash, and the names of those among the faults. */
+  /** The parameter `point` of each crash. It identifies the crash among the faults, whose names are known only later. */
   readonly #points = new Set<unknown>();
   readonly #faultNames = new Map<unknown, string>();
   readonly #nodes: NodeType;
   /** The type of a node's durable fields. */
   readonly #durable: RecordPlace<object, unknown>;
-  /** Crashes between two calls. */
+  /** For each node, the crash point between two calls. */
   readonly #idlePoints: readonly CrashPoint[];
   readonly #network: Messages<MessageTypes>;
   readonly #messages: { readonly [type: string]: { readonly [field: string]: AnyType } };
@@ -288,7 +286,7 @@ class CompiledNodeActions {
       this.#calls.push({ parameters: action.parameters, callOf });
       const body = (s: Draft, choice: ParameterValues): boolean => {
         const call = callOf(choice);
-        return call !== undefined && s.trap === "" && this.#settle(s, call, false);
+        return call !== undefined && s.trap === "" && this.#runHandler(s, call, false);
       };
       return [name, { ...action, body }];
     });
@@ -305,7 +303,7 @@ class CompiledNodeActions {
   }
 
   /** Calls a handler and sends its messages. If the code traps, it records that in the state. */
-  #settle(s: Draft, call: HandlerCall, isRestart: boolean): boolean {
+  #runHandler(s: Draft, call: HandlerCall, isRestart: boolean): boolean {
     const { handler, message } = call;
     try {
       const effects = this.#steps.take(draftsOf(s, call.at), call, isRestart);
@@ -338,7 +336,10 @@ class CompiledNodeActions {
       for (const choice of this.#choices(s, Object.entries(parameters))) {
         const call = callOf(choice);
         if (call === undefined) continue;
-        for (const effects of this.#prefixesOf(this.#steps.probe(draftsOf(s, call.at), call), call)) {
+        for (const effects of this.#prefixesOf(
+          this.#steps.previewEffects(draftsOf(s, call.at), call),
+          call,
+        )) {
           const during = { call, message: this.#print(call), effects };
           points.push({ at: call.at, node: this.#nodes.print(call.at), during });
         }
@@ -376,7 +377,7 @@ class CompiledNodeActions {
       s.trap = error.message;
       return true;
     }
-    return this.#settle(s, call, true) || during !== undefined || restarts !== undefined;
+    return this.#runHandler(s, call, true) || during !== undefined || restarts !== undefined;
   }
 
   /** Applies the effects that a call had before its node crashed.  @throws Trap */

@@ -1,4 +1,4 @@
-/** Where a node crashes. */
+/** The points at which a node can crash: between two calls, or after some of the effects of a call. */
 
 import type { Parts } from "../model/model.ts";
 import { isOfProgress } from "../model/property.ts";
@@ -19,13 +19,13 @@ export interface CrashPoint {
 
 export type Restarts = readonly (readonly Effect[])[];
 
-/** The prefixes of a call's effects at which it can crash, other than as between two calls. */
+/** Gives the prefixes of a call's effects after which a crash must be tried, because no crash between two calls has the same result. */
 export type CrashPrefixes = (effects: readonly Effect[], call: HandlerCall) => (readonly Effect[])[];
 
 const prefixesOf = (effects: readonly Effect[], least: number, most: number): (readonly Effect[])[] =>
   Array.from({ length: most - least + 1 }, (_, i) => effects.slice(0, least + i));
 
-/** Enough if a message that never arrives is as good as one that was never sent. */
+/** The nonempty prefixes that end before the last store. They suffice if a message that never arrives is as good as one never sent. */
 export const beforeLastStore: CrashPrefixes = (effects) =>
   prefixesOf(
     effects,
@@ -34,8 +34,9 @@ export const beforeLastStore: CrashPrefixes = (effects) =>
   );
 
 /**
- * For a property of progress it is not, so a call can then crash before each effect. A property that only reads the network keeps
- * the fewer points: a view may take a message as the record of what its sender has stored.
+ * Chooses the crash points that a model's properties need. For a property of progress, an unsent message differs from an
+ * undelivered one, so a call can crash before each effect. A property that only reads the network gets {@link beforeLastStore},
+ * since a view may take a message as the record of what its sender has stored.
  * @param isTaken whether a call removes its message from the network, so that a crash before its first effect loses it
  */
 export function crashPrefixesFor({ properties = {} }: Parts<unknown>, isTaken: boolean): CrashPrefixes {

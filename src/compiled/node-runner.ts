@@ -200,13 +200,13 @@ export class NodeRunner {
   }
 
   /** The effects that a handler would have, in order. It changes no draft. */
-  probe(node: unknown, call: HandlerCall): readonly Effect[] {
+  previewEffects(node: unknown, call: HandlerCall): readonly Effect[] {
     this.#place(node, call.at);
     return this.#run(call).effects;
   }
 
-  /** Like {@link probe}, for a node that restarts from its durable state. */
-  probeRestart(disk: unknown, call: HandlerCall): readonly Effect[] {
+  /** Like {@link previewEffects}, for a node that restarts from its durable state. */
+  previewRestartEffects(disk: unknown, call: HandlerCall): readonly Effect[] {
     this.#placeStored(disk, call.at);
     return this.#run(call).effects;
   }

@@ -40,7 +40,7 @@ export class NodeSteps {
     const node = packedBitsOf(drafts.node);
     const disk = drafts.disk && packedBitsOf(drafts.disk);
     // Plain data serves to confirm a few steps, so it bypasses the memo.
-    if (node === undefined) return this.#make(drafts, call, isRestart);
+    if (node === undefined) return this.#runUncached(drafts, call, isRestart);
     const before = this.#free;
     load(before, call.at, node, disk);
     const calls = this.#callsFor(before);
@@ -56,7 +56,7 @@ export class NodeSteps {
     }
     let [effects, trap]: [readonly Effect[], Trap | undefined] = [NOTHING, undefined];
     try {
-      effects = this.#make(drafts, call, isRestart);
+      effects = this.#runUncached(drafts, call, isRestart);
     } catch (error) {
       if (!(error instanceof Trap)) throw error;
       trap = error;
@@ -72,14 +72,14 @@ export class NodeSteps {
   }
 
   /** The effects that a handler would have, in order. It changes no draft. */
-  probe(drafts: NodeDrafts, call: HandlerCall): readonly Effect[] {
+  previewEffects(drafts: NodeDrafts, call: HandlerCall): readonly Effect[] {
     const node = packedBitsOf(drafts.node);
-    if (node === undefined) return this.#runner.probe(drafts.node, call);
+    if (node === undefined) return this.#runner.previewEffects(drafts.node, call);
     load(this.#free, call.at, node, drafts.disk && packedBitsOf(drafts.disk));
     const known = this.#callsFor(this.#free)
       .get(call.handler)
       ?.get(call.message ?? call.values.join());
-    return known && !known.trap ? known.effects : this.#runner.probe(drafts.node, call);
+    return known && !known.trap ? known.effects : this.#runner.previewEffects(drafts.node, call);
   }
 
   #callsFor(before: number[]): Calls<Outcome> {
@@ -99,7 +99,7 @@ export class NodeSteps {
     return last.calls;
   }
 
-  #make(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean): readonly Effect[] {
+  #runUncached(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean): readonly Effect[] {
     const effects = isRestart ? this.#runner.restart(drafts, call) : this.#runner.call(drafts, call);
     this.canBeCut ||= this.#prefixesOf(effects, call).length > 0;
     return effects;

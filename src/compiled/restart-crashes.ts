@@ -70,7 +70,7 @@ export class RestartCrashes {
     const seen = new Set([JSON.stringify([first, []])]);
     for (const before of found) {
       if (before.disk === undefined || before.restarts.length > MAX_IN_A_ROW) continue;
-      for (const cut of this.#prefixesOf(this.#runner.probeRestart(before.disk, call), call)) {
+      for (const cut of this.#prefixesOf(this.#runner.previewRestartEffects(before.disk, call), call)) {
         const next = { disk: this.#stored(before.disk, cut), restarts: [...before.restarts, cut] };
         const sent = next.restarts.flat().flatMap((one) => (one.kind === "send" ? JSON.stringify(one) : []));
         const key = JSON.stringify([next.disk, (this.#isCounted ? sent : [...new Set(sent)]).sort()]);

@@ -1,4 +1,15 @@
-/** Programs in `.ado`, read and made into models: what `muchado/language` offers. */
+/**
+ * The `.ado` language: turns each theorem of a program into a model that the checker can search. This file is the entry point
+ * `muchado/language`.
+ *
+ * `syntax` and `parser` turn the text into a syntax tree, and `types` checks it. `compile` lowers procedures and methods to
+ * control-flow graphs, and interprets them. `steps` computes what each client can do next, and `theorem` assembles clients, objects
+ * and claim into a model. `editor` answers an editor's queries, and the other files in this folder run a program outside a search.
+ *
+ * Only a program without errors is compiled. A client rests only between calls or before a pull, an invocation or a push, and its
+ * local computation is deterministic. So a search interleaves those operations and the starts of calls, and never single
+ * statements.
+ */
 
 import type { ModelReference } from "../model/load.ts";
 import type { Model } from "../model/model.ts";
@@ -18,9 +29,9 @@ export interface TheoremEntry {
   readonly name: string;
   readonly model: Model;
   readonly reference: ModelReference;
-  /** The same model, whatever file the program is in: what goes wrong is then told without the file. */
+  /** A reference to the same model that does not depend on the path of the program, so its error messages name no file. */
   readonly origin: ModelReference;
-  /** Its application, to be run by clients on objects that are somewhere else. */
+  /** The theorem's application, for running its clients against real replicated logs instead of the model's objects. */
   readonly program: RunnableProgram;
 }
 
@@ -35,8 +46,9 @@ export function protocolsOf(source: string, file = "", read?: ReadFile): string[
 }
 
 /**
- * All theorems of a program, in the order of the file; `file` is for messages, and where imports are found from. Where it is `known` which
- * protocols there are, one that is not is an error of the program; otherwise it is one of the system of its theorem.
+ * All theorems of a program in the order of the file, or its errors. `file` appears in messages, and imports are relative to it. If
+ * `known` lists the protocols that exist, an unknown protocol is an error of the program. Otherwise it is reported only when the
+ * system of its theorem is built.
  */
 export function theoremsOf(
   file: string,
@@ -64,7 +76,7 @@ export function theoremsOf(
   try {
     return { entries: [...typed.names.theorems.keys()].map(entryOf) };
   } catch (error) {
-    // A constant or a first value that cannot be computed.
+    // Compiling evaluates constants and initial values, so an error in one of them appears only here.
     if (!(error instanceof EvaluationError)) throw error;
     return { errors: [errorAt(program, error.span, error.message, error.hint)] };
   }

@@ -1,11 +1,11 @@
-/** From the text of a program to what can be compiled. */
+/** The front end: from a program's text to the typed program that the compiler takes. */
 
 import { existsSync, readFileSync } from "node:fs";
 import { parseWithImports, type ReadFile } from "./parser/join-imports.ts";
 import type { LanguageError } from "./syntax/errors.ts";
 import { type Checked, checkProgram } from "./types/check.ts";
 
-/** Parses and checks in one go, with what the program imports. Names and types are looked at only if all texts can be read. */
+/** Parses a program with its imports, and type-checks it unless one of the files has a syntax error. */
 export function readProgram(
   source: string,
   file: string,

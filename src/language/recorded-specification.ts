@@ -6,7 +6,7 @@ import type { History } from "../history/operations/history.ts";
 import { recordingOf, type Shape } from "../history/operations/recording.ts";
 import type { SequentialObject } from "../history/operations/sequential-object.ts";
 import { canonicalText, type Value as HistoryValue, isList } from "../history/operations/value.ts";
-import { type CompiledAdo, compileAdo, withDeclared } from "./compile/flow.ts";
+import { allConstants, type CompiledAdo, compileAdo } from "./compile/flow.ts";
 import { callOf, specificationOf } from "./compile/specification.ts";
 import type { Value } from "./compile/values.ts";
 import { parseWithImports, type ReadFile } from "./parser/join-imports.ts";
@@ -56,7 +56,7 @@ export function specificationIn(
     );
   }
   const substitution = new Map(open.map((key) => [key, typed.unifier.fresh()]));
-  const ado = compileAdo(typed, { ado: chosen, substitution }, withDeclared(typed, new Map()));
+  const ado = compileAdo(typed, { ado: chosen, substitution }, allConstants(typed, new Map()));
   const forms = new Map([...methods].map(([method, signature]) => [method, methodFormsOf(typed, signature)]));
   const object = recordedObject(ado, forms);
   const fieldForms = [...fields].map(([field, type]) => [field, recordedForm(typed, type)] as const);

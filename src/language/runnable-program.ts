@@ -6,7 +6,7 @@ import { beginCall, type Fault, requestAt, resume } from "./compile/run-procedur
 import { isFail, type Value } from "./compile/values.ts";
 import { type MethodForms, methodFormsOf } from "./recorded-value.ts";
 import { type ReplicatedLog, ReplicatedObject } from "./replicated-object.ts";
-import { faultText } from "./steps/client.ts";
+import { runtimeErrorText } from "./steps/client.ts";
 import type { TypedProgram } from "./types/typed.ts";
 
 /** A call of a procedure; arguments and results are written as in a recorded history. */
@@ -121,7 +121,7 @@ export class ProgramClient {
   }
 
   #sound<T>(outcome: T | Fault): T {
-    if (isFault(outcome)) throw new Error(faultText(this.#theorem, outcome));
+    if (isFault(outcome)) throw new Error(runtimeErrorText(this.#theorem, outcome));
     return outcome;
   }
 }

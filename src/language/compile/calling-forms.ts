@@ -54,13 +54,13 @@ function emitOnce(lowering: Lowering, call: MethodCall, isFreshRequest = true): 
   const skip = lowering.branch(hasSucceeded(lowering, call), span);
   emitInvoke(lowering, call, -1, isFreshRequest);
   lowering.operation({ kind: "push", object, result, span });
-  lowering.aim([skip], lowering.here);
+  lowering.patchJumps([skip], lowering.here);
 }
 
 /** Goes back to `start` while the answer is FAIL. */
 function emitUntil(lowering: Lowering, call: MethodCall, start: number): void {
   const again = lowering.branch(hasSucceeded(lowering, call), call.span);
-  lowering.aim([again], start);
+  lowering.patchJumps([again], start);
 }
 
 function hasSucceeded(lowering: Lowering, call: MethodCall): Term {

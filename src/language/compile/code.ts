@@ -3,10 +3,11 @@
 import type { BinaryOperator, Span } from "../syntax/ast.ts";
 import { isFail, type Value } from "./values.ts";
 
-/** A method, or a procedure compiled to a control-flow graph: a list of instructions that name each other by position.
- *  It works on a frame: what its owner has (fields of the object, variables of the client), then the parameters, then
- *  the locals. A position that holds an operation is a program counter at which a client may rest; all other
- *  instructions belong to the step before them. */
+/**
+ * A method or a procedure as a control-flow graph: a list of instructions that refer to each other by index. It works on a frame of
+ * slots: first those of its owner (the object's fields, or the client's variables), then the parameters, then the locals. A client
+ * can rest only at an operation; every other instruction belongs to the step before it.
+ */
 export interface Code {
   readonly name: string;
   /** Names of the slots of the frame; those of hidden locals begin with `#`. */
@@ -32,8 +33,10 @@ export type Instruction =
   | { readonly kind: "jump"; readonly to: number }
   | { readonly kind: "return"; readonly value: Term; readonly span: Span };
 
-/** One operation on one object; its answer goes to the slot `result` (-1: nowhere), and the next instruction follows.
- *  `live` lists the slots whose values are still wanted by a client that rests here. */
+/**
+ * A pull, an invocation or a push on one object. Its answer goes to the slot `result`, or nowhere if that is -1, and control goes
+ * on to the next instruction. `live` lists the slots that a client resting here may still read.
+ */
 export type Operation = {
   readonly object: Term;
   readonly result: number;
@@ -45,7 +48,7 @@ export type Operation = {
       readonly kind: "invoke";
       readonly method: string;
       readonly arguments: readonly Term[];
-      /** The identity of the call, where the method asks for it. */
+      /** The value of `request`, which identifies the call. It is present only if the method reads it. */
       readonly request?: Term;
     }
 );
@@ -68,7 +71,7 @@ export function successorsOf(instruction: Instruction, at: number): readonly num
   }
 }
 
-/** How a condition compares what is in a slot with FAIL, if that is all it does. */
+/** The operator of a condition of the form `slot == FAIL` or `slot != FAIL`; `undefined` for any other condition. */
 export function failTest(condition: Term, slot: number): "==" | "!=" | undefined {
   if (condition.kind !== "binary") return undefined;
   const { operator, left, right } = condition;
@@ -94,7 +97,7 @@ export type Term = { readonly span: Span } & (
   | { readonly kind: "record"; readonly name: string; readonly fields: readonly (readonly [string, Term])[] }
   | { readonly kind: "field"; readonly of: Term; readonly name: string }
   | { readonly kind: "component"; readonly of: Term; readonly index: number }
-  /** An entry of a map; `absent` if it was never written, which is an error if that is `unset`. */
+  /** An entry of a map. One that was never written has the value `absent`; if that is `unset`, reading it is an error. */
   | { readonly kind: "entry"; readonly of: Term; readonly key: Term; readonly absent: Value }
   /** The value of the entry at a position, in the order of the keys. */
   | { readonly kind: "nth"; readonly of: Term; readonly position: Term }

@@ -15,14 +15,15 @@ import { formatWarning } from "../syntax/errors.ts";
 import { printTheoremLine } from "../syntax/print.ts";
 import { printExpression } from "../syntax/print-expression.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
-import { isBound, wrongCount } from "../types/check-theorem.ts";
-import { type TypedDapp, type TypedProgram, withUsesOf } from "../types/typed.ts";
+import { countError, isBound } from "../types/check-theorem.ts";
+import { restrictUsesTo, type TypedDapp, type TypedProgram } from "../types/typed.ts";
 import { withNumbers } from "../types/with-numbers.ts";
 import { type ClientNames, clientNames } from "./client-names.ts";
 import type { Term } from "./code.ts";
 import { EvaluationError, evaluateTruth, type PredicateView } from "./evaluate.ts";
 import {
   type Application,
+  allConstants,
   type CompiledAdo,
   compileAdo,
   compileObjectAlone,
@@ -31,7 +32,6 @@ import {
   emptyOwner,
   givenValues,
   ownerOf,
-  withDeclared,
 } from "./flow.ts";
 import { expandBody } from "./lower-body.ts";
 import { lowerExpression } from "./lower-expression.ts";
@@ -42,35 +42,35 @@ import { unset, type Value } from "./values.ts";
 
 /** The aspects of logical time that a search must cover; see {@link timesThatMatter}. */
 interface TimesThatMatter {
-  /** Whether pulls can skip times in all that there is: certificates and checkpoints count on it. */
+  /** Whether pulls can skip times when no step is omitted. It enters the digest, so certificates and checkpoints depend on it. */
   readonly canSkipTimes: boolean;
-  /** Whether pulls may take any free time; where nobody could tell, they skip none. */
+  /** Whether the search lets a pull take any free time. If no client or claim could observe that, a pull skips no time. */
   readonly skipsTimes: boolean;
-  /** Whether pulls that fail may spend times; where nobody could tell, they change nothing. */
+  /** Whether the search lets a failed pull use up times. If no client or claim could observe that, it changes nothing. */
   readonly spendsTimes: boolean;
-  /** Whether a pull that comes late may lead a client somewhere that no other step does. */
+  /** Whether a late pull, one at a time before the latest, may lead a client to a state that no other step leads to. */
   readonly showsLatePulls: boolean;
-  /** Whether clients that were pre-empted need no place in the tree, if none of them pulls late. */
+  /** Whether a pre-empted client's position in the ADO's tree can be dropped, provided that no client pulls late. */
   readonly invokesAsOwner: boolean;
 }
 
-/** A theorem as a run needs it. */
+/** A theorem with all that its model is built from: compiled code, claim, workloads and bounds. */
 export interface CompiledTheorem extends TimesThatMatter {
   readonly name: string;
   readonly expected: "holds" | "violated";
   readonly application: Application;
-  /** Whether what clients do depends on nothing that a leader may say who was deposed; see {@link trustsPushesOnly}. */
+  /** Whether no client acts on an answer that a deposed leader may give; see {@link trustsPushesOnly}. */
   readonly trustsPushesOnly: boolean;
   readonly claim: CompiledClaim;
-  /** By client, from 1: its calls in order; each is one of several alternatives. */
+  /** For each client, its calls in order. Each call is a list of alternatives. Client 1 is at index 0. */
   readonly workloads: readonly (readonly (readonly CompiledCall[])[])[];
   readonly bounds: Bounds;
-  /** What it claims, and what is given besides the bounds, in one line. */
+  /** The claim and the rest of `given` without the bounds, printed in one line. */
   readonly text: string;
   readonly protocol?: { readonly name: string; readonly bounds: ReadonlyMap<string, number> };
-  /** How clients are renamed, where all are interchangeable. Found out when it is asked. */
+  /** How to rename clients for symmetry reduction, or why they are not interchangeable. It is computed on demand. */
   readonly clientNames: () => ClientNames;
-  /** Those of the program and of this theorem, each with its place. */
+  /** The warnings about the program and about this theorem, each with its place in the source. */
   readonly warnings: readonly string[];
   /** The numbers that a run may change, besides `clients`, `calls`, `times` and the faults: `methods`, and given constants. */
   readonly adjustable: readonly string[];
@@ -86,7 +86,7 @@ export type CompiledClaim =
 
 export interface Predicate {
   readonly term: Term;
-  /** As it is written, in one line. */
+  /** The source of the predicate, in one line. */
   readonly text: string;
   /** How many locals its quantifiers need. */
   readonly locals: number;
@@ -97,7 +97,10 @@ export interface CompiledCall {
   readonly arguments: readonly Value[];
 }
 
-/** `calls` is already part of the workloads. An omitted bound is unlimited, but an omitted fault never happens. */
+/**
+ * The bounds of a theorem, except `calls`, which is compiled into the workloads. An omitted bound is unlimited, but an omitted
+ * fault never happens.
+ */
 export interface Bounds {
   readonly clients: number;
   readonly times?: number;
@@ -109,7 +112,7 @@ export interface Bounds {
 
 /** Compiles one theorem of a program that is free of errors. */
 export function compileTheorem(program: TypedProgram, theorem: Theorem): CompiledTheorem {
-  const typed = withUsesOf(program, theorem);
+  const typed = restrictUsesTo(program, theorem);
   const settings = theorem.given.filter((given): given is Setting => given.kind === "setting");
   const given = givenValues(typed, settings);
   checkComputedBounds(theorem, given);
@@ -120,7 +123,7 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
   const application = isObject
     ? compileObjectAlone(typed, typed.subjects.get(theorem)!, constants)
     : compileProcedures(typed, subject, constants);
-  const owner = emptyOwner(typed, withDeclared(typed, constants));
+  const owner = emptyOwner(typed, allConstants(typed, constants));
   const protocol = theorem.protocol;
   const workloads = Array.from({ length: bounds.clients }, (_, i) =>
     compileWorkload(owner, theorem.given, i + 1, given.get("calls") as number | undefined),
@@ -133,13 +136,13 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
     ...timesThatMatter(theorem, typed.dapps.get(subject), application, bounds),
     claim: compileClaim(typed, theorem, owner.constants),
     workloads,
-    clientNames: () => whyUnlike(workloads) ?? clientNames(typed, theorem, application),
+    clientNames: () => workloadAsymmetry(workloads) ?? clientNames(typed, theorem, application),
     bounds,
     adjustable: [
       "methods",
       ...[...constants].flatMap(([name, value]) => (typeof value === "number" ? name : [])),
     ],
-    restated: (numbers) => compileWith(program, theorem, numbers),
+    restated: (numbers) => compileWithNumbers(program, theorem, numbers),
     warnings: typed.warnings
       .filter((warning) => (warning.theorem ?? theorem.name.text) === theorem.name.text)
       .map(formatWarning),
@@ -154,8 +157,8 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
   };
 }
 
-/** @throws BoundsError with the first error that these numbers cause */
-function compileWith(program: TypedProgram, stated: Theorem, numbers: Assignments): CompiledTheorem {
+/** Compiles a theorem again with `numbers` in its `given`.  @throws BoundsError with the first error that these numbers cause */
+function compileWithNumbers(program: TypedProgram, stated: Theorem, numbers: Assignments): CompiledTheorem {
   const refusal = ({ message }: { readonly message: string }): BoundsError =>
     new BoundsError(`${stated.name.text}: with ${assignmentsText(numbers)}, ${message}`);
   const { typed, theorem, errors } = withNumbers(program, stated, numbers);
@@ -167,8 +170,8 @@ function compileWith(program: TypedProgram, stated: Theorem, numbers: Assignment
   }
 }
 
-/** Why the calls of clients tell them apart, if they do. */
-function whyUnlike(workloads: CompiledTheorem["workloads"]): string | undefined {
+/** The reason why the workloads rule out symmetry between clients; `undefined` if they do not. */
+function workloadAsymmetry(workloads: CompiledTheorem["workloads"]): string | undefined {
   if (workloads.length === 1) return "it has one client only";
   const isShared = workloads.every((workload) => JSON.stringify(workload) === JSON.stringify(workloads[0]));
   return isShared ? undefined : "its clients make different calls";
@@ -185,9 +188,11 @@ export function evaluatePredicate(predicate: Predicate, world: PredicateView): b
 }
 
 /**
- * Whether all operations have a calling form. A form pulls, invokes and pushes, and what comes of it is the push's answer or
- * FAIL; so it is all the same whether a client that cannot push any more learns so from its pull, its invocation or its push.
- * A client that is alone is not deposed, but its node may crash: it only must not look at what an invocation answers.
+ * Whether clients act only on the answers of pushes. That is so if every operation is part of a calling form, such as `o.m()!`. A
+ * form pulls, invokes and pushes, and its result is the push's answer or FAIL. So it does not matter whether a client that can no
+ * longer push learns this from its pull, its invocation or its push.
+ *
+ * A single client is never deposed, but its node may crash. It may use bare operations, if it ignores the answers of invocations.
  */
 export function trustsPushesOnly({ declaration }: TypedDapp, clients: number): boolean {
   return declaration.procedures.every(({ body }) => {
@@ -201,13 +206,14 @@ export function trustsPushesOnly({ declaration }: TypedDapp, clients: number): b
 }
 
 /**
- * Whether anybody could tell that pulls skip times, on which others may then come late, or that pulls that fail spend times.
+ * Decides whether a client or the claim could observe that pulls skip times, at which others may then pull late, or that failed
+ * pulls use up times. The search omits the steps that nobody could observe.
  *
- * Where failures are not counted, whoever would lose what he owns to a pull that fails may as well fail by himself, and times
- * that it would spend can as well be skipped. Nor does it then show that a pull came late, where all operations have a calling
- * form: all that is seen of one is whether its method is committed, those that are were pulled for in the order of their times, and
- * every other one might as well have failed. Other programs are looked at by {@link hidesLatePulls}. But one who comes late may be stuck,
- * which claims about calls that return ask about.
+ * If failures are not counted, any operation may fail. An owner that a failed pull would pre-empt may as well fail by itself, and
+ * the times that this pull would use up may as well be skipped. A late pull is then invisible too, if all operations are in calling
+ * forms: a form shows only whether its method was committed, committed methods were pulled for in the order of their times, and
+ * every other form might as well have failed. {@link hidesLatePulls} analyses the programs that have bare operations. A client that
+ * pulls late may be stuck, however, and claims that calls return observe this.
  */
 function timesThatMatter(
   { claim, protocol }: Theorem,
@@ -231,27 +237,31 @@ function timesThatMatter(
   };
 }
 
-/** The theorem with all that can happen by the published rules, be it that nobody can tell; itself if nothing is left out. */
-export function withAllSteps(theorem: CompiledTheorem): CompiledTheorem {
+/** The theorem with every step that the ADO's published rules allow, even unobservable ones. Returns `theorem` if it omits none. */
+export function restoreOmittedSteps(theorem: CompiledTheorem): CompiledTheorem {
   const { protocol, canSkipTimes, skipsTimes, spendsTimes, invokesAsOwner } = theorem;
   if (protocol !== undefined || (skipsTimes === canSkipTimes && spendsTimes && !invokesAsOwner))
     return theorem;
-  const restated: CompiledTheorem["restated"] = (numbers) => withAllSteps(theorem.restated(numbers));
+  const restated: CompiledTheorem["restated"] = (numbers) => restoreOmittedSteps(theorem.restated(numbers));
   return { ...theorem, skipsTimes: canSkipTimes, spendsTimes: true, invokesAsOwner: false, restated };
 }
 
-/** The theorem with pulls that neither skip nor spend times, so that none comes late. */
+/** The theorem with pulls that neither skip times nor use them up by failing, so that no time is left open for a late pull. */
 export function withoutOpenTimes(theorem: CompiledTheorem): CompiledTheorem {
   return { ...theorem, skipsTimes: false, spendsTimes: false };
 }
 
-/** A bound with the name of a constant may be computed, and the type checker sees only literals.  @throws EvaluationError */
+/**
+ * Checks the range of computed bounds. A bound that has the name of a constant may be computed, and the type checker sees only
+ * literals.
+ * @throws EvaluationError
+ */
 function checkComputedBounds(theorem: Theorem, values: ReadonlyMap<string, Value>): void {
   const clients = values.get("clients") as number;
   for (const item of theorem.given) {
     if (item.kind !== "setting" || !isBound(item.name.text)) continue;
     const { text } = item.name;
-    const message = wrongCount(text, values.get(text) as number);
+    const message = countError(text, values.get(text) as number);
     if (message !== undefined) throw new EvaluationError(item.value.span, message, `write \`${text} = 2\``);
   }
   for (const item of theorem.given) {
@@ -280,7 +290,10 @@ function numbersOf(owner: Owner, settings: readonly Setting[]): ReadonlyMap<stri
   );
 }
 
-/** The calls of one client: its own, or what each does; `calls` repeats the last step, or cuts the sequence short. */
+/**
+ * The calls of one client: those of its `client` clause, or else those of `each`. For `each`, the bound `calls` repeats the last
+ * step or cuts the sequence short.
+ */
 function compileWorkload(
   owner: Owner,
   given: readonly CheckItem[],

@@ -18,7 +18,7 @@ import { nothingValue, type Value } from "./values.ts";
 /** An application ready to run: its objects, its clients' variables, and its procedures as control-flow graphs. */
 export interface Application {
   readonly name: string;
-  /** Where the spans in it point to. */
+  /** The source text that the spans of its code refer to. */
   readonly source: Source;
   readonly objects: readonly CompiledObject[];
   readonly variables: readonly { readonly name: string; readonly initial: Value }[];
@@ -33,7 +33,7 @@ export interface CompiledObject {
 
 export interface CompiledAdo {
   readonly name: string;
-  /** Where its methods are written. */
+  /** The source text that the spans of its methods refer to. */
   readonly source: Source;
   readonly fields: readonly string[];
   /** The states in which the object may begin: one, unless a field begins as `any`. */
@@ -50,13 +50,13 @@ export function compileProcedures(
 ): Application {
   const dapp = typed.dapps.get(name);
   if (dapp === undefined) throw new Error(`there is no DApp called ${name}`);
-  const owner = ownerOf(typed, dapp, withDeclared(typed, constants));
+  const owner = ownerOf(typed, dapp, allConstants(typed, constants));
   const variables = dapp.declaration.variables.map((variable) => ({
     name: variable.name.text,
     initial: constantValue(owner, variable.initial),
   }));
   if (owner.requestSlot !== undefined) variables.push({ name: "#requests", initial: 0 });
-  // Those that take objects are expanded in others only.
+  // A procedure that takes objects is only inlined into its callers, and gets no code of its own.
   const called = dapp.declaration.procedures.filter(
     ({ name }) => !takesObjects(dapp.procedures.get(name.text)!),
   );
@@ -70,7 +70,7 @@ export function compileProcedures(
   };
 }
 
-/** One use of an ADO as an application of its own: each method is a procedure that calls it at most once. */
+/** Compiles an ADO as an application, for a theorem about the object itself. Each method gets a procedure that calls it at most once. */
 export function compileObjectAlone(
   typed: TypedProgram,
   instance: ObjectInstance,
@@ -78,8 +78,8 @@ export function compileObjectAlone(
 ): Application {
   const name = instance.ado;
   const { declaration } = typed.ados.get(name)!;
-  const all = withDeclared(typed, constants);
-  const asksRequest = declaration.methods.some((method) => asks(method));
+  const all = allConstants(typed, constants);
+  const asksRequest = declaration.methods.some((method) => readsRequest(method));
   const owned = asksRequest ? ["#requests"] : [];
   const owner: Owner = { ...emptyOwner(typed, all), owned, ...(asksRequest ? { requestSlot: 0 } : {}) };
   const procedures = declaration.methods.map(
@@ -119,7 +119,7 @@ export function compileAdo(
     fields: owner.owned,
     initialStates: initialStatesOf(declaration, (field) => {
       const own = initial.find(({ name }) => name.text === field.name.text);
-      return own === undefined ? firstValues(owner, field.initial) : firstValues(plain, own.value);
+      return own === undefined ? initialValuesOf(owner, field.initial) : initialValuesOf(plain, own.value);
     }),
     methods: new Map(
       declaration.methods.map((method) => [method.name.text, compileBody(owner, method)] as const),
@@ -133,7 +133,7 @@ export function constantValue(owner: Owner, expression: Expression, me?: number)
   return evaluate(term, [], me === undefined ? {} : { me });
 }
 
-/** An owner that has nothing but constants. */
+/** A context for compiling that has constants, but no variables, objects or procedures. */
 export function emptyOwner(typed: TypedProgram, constants: ReadonlyMap<string, Value>): Owner {
   return {
     typed,
@@ -148,8 +148,8 @@ export function emptyOwner(typed: TypedProgram, constants: ReadonlyMap<string, V
   };
 }
 
-/** The constants of the program, those in `given` replaced or added. */
-export function withDeclared(
+/** The values of all constants: those that the program declares, and those in `given`, which take precedence. */
+export function allConstants(
   typed: TypedProgram,
   given: ReadonlyMap<string, Value>,
 ): ReadonlyMap<string, Value> {
@@ -168,7 +168,7 @@ export function withDeclared(
  * on the setting itself, as in `N = N + 1`. Then it has its declared value. A bound never changes a constant of its name.
  */
 export function givenValues(typed: TypedProgram, settings: readonly Setting[]): ReadonlyMap<string, Value> {
-  const declared = withDeclared(typed, new Map());
+  const declared = allConstants(typed, new Map());
   const given = new Map(settings.flatMap((one) => (isBound(one.name.text) ? [] : [[one.name.text, one]])));
   const definitions = new Map<string, Definition>([...typed.names.constants, ...given]);
   const values = new Map<Definition, Value>();
@@ -194,9 +194,9 @@ export function ownerOf(typed: TypedProgram, dapp: TypedDapp, constants: Readonl
     objects.set(name, objects.size);
   }
   const asksRequest = (ado: string, method: string) =>
-    typed.names.ados.get(ado)!.methods.some((m) => m.name.text === method && asks(m));
+    typed.names.ados.get(ado)!.methods.some((m) => m.name.text === method && readsRequest(m));
   const isAsked = [...dapp.objects.values()].some(({ instance }) =>
-    typed.names.ados.get(instance.ado)!.methods.some(asks),
+    typed.names.ados.get(instance.ado)!.methods.some(readsRequest),
   );
   const variables = [...dapp.variables.keys()];
   return {
@@ -210,7 +210,7 @@ export function ownerOf(typed: TypedProgram, dapp: TypedDapp, constants: Readonl
   };
 }
 
-/** The objects in the order of the head, each member of a family by itself. */
+/** The names of the objects in the order of the DApp's parameters, with each family expanded into its members. */
 function objectNames(dapp: Dapp, constants: ReadonlyMap<string, Value>): { name: string; family?: string }[] {
   return dapp.objects.flatMap((object) => {
     if (object.kind === "object") return [{ name: object.name.text }];
@@ -247,7 +247,7 @@ function compileBody(owner: Owner, procedure: Procedure): Code {
   return lowering.code(procedure.name.text);
 }
 
-/** `proc m(args) { return o.m(args)?; }` */
+/** Compiles the procedure `proc m(args) { return o.m(args)?; }` for a method `m`. */
 function compileWrapper(owner: Owner, method: Procedure): Code {
   const lowering = new Lowering(owner, expandBody);
   const { span } = method.name;
@@ -260,7 +260,7 @@ function compileWrapper(owner: Owner, method: Procedure): Code {
       object: { kind: "literal", value: 0, span },
       method: method.name.text,
       arguments: parameters,
-      asksRequest: asks(method),
+      asksRequest: readsRequest(method),
       result,
       span,
     },
@@ -270,12 +270,12 @@ function compileWrapper(owner: Owner, method: Procedure): Code {
   return lowering.code(method.name.text);
 }
 
-/** Whether the method looks at which call it answers. */
-function asks(method: Procedure): boolean {
+/** Whether the method reads `request`, the identity of the call that invoked it. */
+function readsRequest(method: Procedure): boolean {
   return expressionsIn(method.body).some((expression) => expression.kind === "request");
 }
 
-/** Every combination of first values. */
+/** The initial states of an ADO: every combination of its fields' initial values. */
 function initialStatesOf({ fields }: Ado, valuesOf: (field: Variable) => readonly Value[]): Value[][] {
   return fields.reduce<Value[][]>(
     (states, field) => {
@@ -286,7 +286,7 @@ function initialStatesOf({ fields }: Ado, valuesOf: (field: Variable) => readonl
   );
 }
 
-function firstValues(owner: Owner, initial: Expression): Value[] {
+function initialValuesOf(owner: Owner, initial: Expression): Value[] {
   if (initial.kind !== "any") return [constantValue(owner, initial)];
   const type = owner.typed.unifier.look(owner.typed.types.get(initial)!);
   if (type.kind !== "enumeration") return [false, true];

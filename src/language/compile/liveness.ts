@@ -3,9 +3,9 @@
 import { type Instruction, isOperation, partsOfTerm, successorsOf, type Term, termsOf } from "./code.ts";
 
 /**
- * Fills in the `live` slots of each operation: those that may be read before they are set again, its own operands
- * included. The owner's slots are always live, and not listed. A model forgets dead locals, so two rests that differ only
- * in those are one state.
+ * Fills in the `live` slots of each operation: those that may be read before they are set again, its own operands included. The
+ * owner's slots are always live, and not listed. The interpreter unsets dead locals, so that clients which differ only in those are
+ * in the same state.
  */
 export function withLiveness(instructions: readonly Instruction[], owned: number): Instruction[] {
   const liveBefore = liveSlots(instructions);
@@ -16,7 +16,7 @@ export function withLiveness(instructions: readonly Instruction[], owned: number
   });
 }
 
-/** By instruction: the slots that may be read from there on before they are set again. */
+/** For each instruction, the slots that may be read from there on before they are set again. */
 export function liveSlots(instructions: readonly Instruction[]): readonly ReadonlySet<number>[] {
   const liveBefore = instructions.map(() => new Set<number>());
   let isGrowing = true;
@@ -39,14 +39,14 @@ function addLive(
   before: Set<number>,
 ): void {
   for (const next of successorsOf(instruction, at)) {
-    for (const slot of liveBefore[next] ?? []) if (slot !== setBy(instruction)) before.add(slot);
+    for (const slot of liveBefore[next] ?? []) if (slot !== overwrittenSlot(instruction)) before.add(slot);
   }
   for (const term of termsOf(instruction)) addSlots(term, before);
   if (instruction.kind === "set" && instruction.path.length > 0) before.add(instruction.slot);
 }
 
 /** The slot whose whole value the instruction replaces. */
-function setBy(instruction: Instruction): number | undefined {
+function overwrittenSlot(instruction: Instruction): number | undefined {
   if (instruction.kind === "set") return instruction.path.length === 0 ? instruction.slot : undefined;
   return "result" in instruction ? instruction.result : undefined;
 }

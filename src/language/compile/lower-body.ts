@@ -7,8 +7,10 @@ import { keep, lowerAll, lowerCall, lowerExpression, runsProcedure } from "./low
 import type { Lowering } from "./lowering.ts";
 import { aborted, fail, nothingValue, unset } from "./values.ts";
 
-/** The statements of a body whose parameters are in `lowering.locals` already. Locals begin without a value; in a
- *  procedure that is expanded (`isInner`), perhaps in a loop, they are emptied each time. */
+/**
+ * Lowers a body whose parameters are already in `lowering.locals`. Locals begin without a value. An inlined procedure (`isInner`)
+ * may run repeatedly in a loop, so it gets instructions that unset its locals each time.
+ */
 export function expandBody(lowering: Lowering, procedure: Procedure, isInner = false): void {
   for (const name of assignedNames(procedure.body)) {
     if (lowering.locals.has(name.text) || isTaken(lowering, name.text)) continue;
@@ -19,7 +21,7 @@ export function expandBody(lowering: Lowering, procedure: Procedure, isInner = f
   lowerStatements(lowering, procedure.body);
 }
 
-/** Whether the name means something that is no local. */
+/** Whether the name already refers to a field, variable, object, enumeration member or constant, so that it cannot be a local. */
 function isTaken(lowering: Lowering, name: string): boolean {
   const { owner } = lowering;
   return (
@@ -47,7 +49,7 @@ function lowerStatement(lowering: Lowering, statement: Statement): void {
       if (statement.expression.kind === "call") lowerCall(lowering, statement.expression, false);
       else {
         const term = lowerExpression(lowering, statement.expression);
-        // Nobody reads the value of `the(x);`, but it is an error for None.
+        // The value of `the(x);` is unused, but it must be evaluated, because it is an error if `x` is None.
         if (term.kind === "apply") keep(lowering, term);
       }
       break;
@@ -76,7 +78,7 @@ function lowerStatement(lowering: Lowering, statement: Statement): void {
       lowerReturn(lowering, statement);
       break;
     case "abort": {
-      // Unlike `return`, it also leaves the procedures into which this one is expanded.
+      // Unlike `return`, `abort` also leaves the procedures into which this one is inlined.
       const { span } = statement;
       lowering.emit({ kind: "return", value: { kind: "literal", value: aborted, span }, span });
       break;
@@ -84,7 +86,10 @@ function lowerStatement(lowering: Lowering, statement: Statement): void {
   }
 }
 
-/** The slot that `target` is a part of, and the way there. Keys are put by where what is evaluated after them may change them. */
+/**
+ * The slot that an assignment to `target` changes, and the path to the changed part. With `keepsKeys`, keys are saved in hidden
+ * locals, because code that is evaluated after them may change their variables.
+ */
 function lowerPlace(
   lowering: Lowering,
   target: Expression,
@@ -121,35 +126,35 @@ function lowerIf(lowering: Lowering, statement: Statement & { kind: "if" }): voi
     lowerStatements(lowering, branch.body);
     const isLast = i === statement.branches.length - 1 && statement.otherwise === undefined;
     if (!isLast) ends.push(lowering.jump());
-    lowering.aim([skip], lowering.here);
+    lowering.patchJumps([skip], lowering.here);
   });
   lowerStatements(lowering, statement.otherwise ?? []);
-  lowering.aim(ends, lowering.here);
+  lowering.patchJumps(ends, lowering.here);
 }
 
 function lowerWhile(lowering: Lowering, statement: Statement & { kind: "while" }): void {
   const start = lowering.here;
   const end = lowering.branch(lowerExpression(lowering, statement.condition), statement.condition.span);
   const { breaks, continues } = lowerLoopBody(lowering, statement.body);
-  lowering.aim(continues, start);
+  lowering.patchJumps(continues, start);
   lowering.jump(start);
-  lowering.aim([end, ...breaks], lowering.here);
+  lowering.patchJumps([end, ...breaks], lowering.here);
 }
 
-/** `for i in a..b`: `i` is b at the end, and what it was at a `break`. */
+/** Lowers `for i in a..b`. After the last iteration `i` is b, and after a `break` it keeps its value. */
 function lowerRange(lowering: Lowering, statement: Statement & { kind: "for-range" }): void {
   const { span } = statement.variable;
   const [from, to] = lowerAll(lowering, [statement.from, statement.to]);
   const limit = to!.kind === "literal" ? to! : keep(lowering, to!);
   const { slot } = lowerPlace(lowering, nameExpression(statement.variable));
   lowering.set(slot, from!, span);
-  const end = countUp(lowering, slot, limit, span, () => lowerLoopBody(lowering, statement.body));
+  const end = emitCountingLoop(lowering, slot, limit, span, () => lowerLoopBody(lowering, statement.body));
   if (from!.kind !== "literal" || limit.kind !== "literal") return;
   if ((from!.value as number) <= (limit.value as number))
     lowering.counted.push({ end, slot, limit: limit.value });
 }
 
-/** `for x in list`: the list is evaluated once; the values come in the order of its keys. */
+/** Lowers `for x in list`. The list is evaluated once, and its values come in the order of their keys. */
 function lowerEach(lowering: Lowering, statement: Statement & { kind: "for-each" }): void {
   const { span } = statement.variable;
   const lowered = lowerExpression(lowering, statement.list);
@@ -161,14 +166,14 @@ function lowerEach(lowering: Lowering, statement: Statement & { kind: "for-each"
       ? { kind: "literal", value: lowered.elements.length, span }
       : { kind: "apply", builtIn: "len", argument: list, span };
   const { slot } = lowerPlace(lowering, nameExpression(statement.variable));
-  countUp(lowering, position, length, span, () => {
+  emitCountingLoop(lowering, position, length, span, () => {
     lowering.set(slot, { kind: "nth", of: list, position: lowering.term(position, span), span }, span);
     return lowerLoopBody(lowering, statement.body);
   });
 }
 
-/** Does `body` while the counter is below the limit, counting it up each time.  @returns the branch that ends it */
-function countUp(
+/** Emits a loop that runs `body` and increments the counter while it is below the limit.  @returns the index of its exit branch */
+function emitCountingLoop(
   lowering: Lowering,
   counter: number,
   limit: Term,
@@ -179,11 +184,11 @@ function countUp(
   const start = lowering.here;
   const end = lowering.branch({ kind: "binary", operator: "<", left: count, right: limit, span }, span);
   const { breaks, continues } = body();
-  lowering.aim(continues, lowering.here);
+  lowering.patchJumps(continues, lowering.here);
   const one: Term = { kind: "literal", value: 1, span };
   lowering.set(counter, { kind: "binary", operator: "+", left: count, right: one, span }, span);
   lowering.jump(start);
-  lowering.aim([end, ...breaks], lowering.here);
+  lowering.patchJumps([end, ...breaks], lowering.here);
   return end;
 }
 

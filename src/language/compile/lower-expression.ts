@@ -178,7 +178,7 @@ function lowerBinary(lowering: Lowering, binary: Expression & { kind: "binary" }
   const goesOn: Term = operator === "&&" ? value : { kind: "unary", operator: "!", operand: value, span };
   const skip = lowering.branch(goesOn, span);
   lowering.set(slot, lowerExpression(lowering, right), right.span);
-  lowering.aim([skip], lowering.here);
+  lowering.patchJumps([skip], lowering.here);
   return value;
 }
 
@@ -284,7 +284,7 @@ function expandProcedure(
   lowering.expansion = { result, returns: [] };
   lowering.expandInner(procedure);
   lowering.set(result, { kind: "literal", value: nothingValue, span }, span);
-  lowering.aim(lowering.expansion.returns, lowering.here);
+  lowering.patchJumps(lowering.expansion.returns, lowering.here);
   lowering.locals = locals;
   lowering.handed = outer;
   lowering.expansion = expansion;

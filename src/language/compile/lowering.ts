@@ -110,8 +110,8 @@ export class Lowering {
     return this.emit({ kind: "jump", to });
   }
 
-  /** Aims the branches and jumps at `positions` to `target`. */
-  aim(positions: readonly number[], target: number): void {
+  /** Backpatches the branches and jumps at `positions`, so that they lead to `target`. */
+  patchJumps(positions: readonly number[], target: number): void {
     for (const position of positions) {
       const instruction = this.#instructions[position]!;
       this.#instructions[position] =

@@ -8,7 +8,7 @@ export function printState(fields: readonly string[], state: readonly Value[]): 
   return fields.map((field, i) => `${field} = ${printValue(state[i]!)}`).join(", ");
 }
 
-/** The object as a trace shows it: its committed state, what is not committed, and whose turn it is. */
+/** The object as a trace shows it: its committed state, the number of uncommitted methods, its owner, and the times left. */
 export function printObject(fields: readonly string[], object: Condensed): string {
   const { committed, ado, left } = object;
   const owner = ownerOf(object);

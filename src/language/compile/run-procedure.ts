@@ -12,7 +12,7 @@ import {
 } from "./evaluate.ts";
 import { nothingValue, unset, type Value } from "./values.ts";
 
-/** A mistake of the program that a run came upon. `errorAt` shows it with its place. */
+/** A run-time error of the program, unrelated to the faults of a model. `errorAt` shows it with its place in the source. */
 export interface Fault {
   readonly kind: "fault";
   readonly message: string;
@@ -20,7 +20,7 @@ export interface Fault {
   readonly span: Span;
 }
 
-/** Where a client stands in a procedure: before an operation, or behind its end. */
+/** Where the interpreter has stopped in a procedure: before an operation, after the return, or at an error. */
 export type Rest =
   /** `at` is the position of the operation to be done next; dead locals of the frame are unset. */
   | { readonly kind: "waiting"; readonly at: number; readonly frame: readonly Value[] }
@@ -40,7 +40,7 @@ export type Request =
     };
 
 /** How many instructions one step may take before it counts as endless. */
-const maxInstructions = 10_000;
+const MAX_INSTRUCTIONS = 10_000;
 
 /** Begins a call of a procedure: from its first instruction to its first operation. `owned` are the client's variables. */
 export function beginCall(
@@ -51,7 +51,7 @@ export function beginCall(
 ): Rest {
   const locals = code.slots.length - owned.length - parameters.length;
   const frame = [...owned, ...parameters, ...new Array<Value>(locals).fill(unset)];
-  return guarded(() => runFrom(code, 0, frame, surroundings));
+  return catchFault(() => runFrom(code, 0, frame, surroundings));
 }
 
 /** Goes on from the operation at `rest`, which answered `answer`, to the next operation or the end. */
@@ -64,17 +64,17 @@ export function resume(
   const operation = code.instructions[rest.at] as Operation;
   const frame = [...rest.frame];
   if (operation.result >= 0) frame[operation.result] = answer;
-  return guarded(() => runFrom(code, rest.at + 1, frame, surroundings));
+  return catchFault(() => runFrom(code, rest.at + 1, frame, surroundings));
 }
 
-/** What the client asks for at `rest`. */
+/** The operation that a client waiting at `rest` does next, with its operands evaluated. */
 export function requestAt(
   code: Code,
   rest: Rest & { kind: "waiting" },
   surroundings: EvaluationContext,
 ): Request | Fault {
   const operation = code.instructions[rest.at] as Operation;
-  return guarded(() => {
+  return catchFault(() => {
     const object = evaluate(operation.object, rest.frame, surroundings) as number;
     if (operation.kind !== "invoke") return { kind: operation.kind, object };
     return {
@@ -119,7 +119,7 @@ export interface Invoked {
   readonly request: Request & { readonly kind: "invoke" };
 }
 
-/** Runs methods one after another on an object that begins as `first`: the state behind them, and what the last one answers. */
+/** Runs the methods of `log` in order from the state `first`. Returns the final state and the answer of the last method. */
 export function runRequests(
   type: { readonly methods: ReadonlyMap<string, Code> },
   first: readonly Value[],
@@ -134,7 +134,7 @@ export function runRequests(
 }
 
 /** Turns an evaluation error into a fault. */
-function guarded<R>(run: () => R): R | Fault {
+function catchFault<R>(run: () => R): R | Fault {
   try {
     return run();
   } catch (error) {
@@ -147,7 +147,7 @@ function guarded<R>(run: () => R): R | Fault {
 /** Runs up to the next operation; `frame` is changed in place. */
 function runFrom(code: Code, from: number, frame: Value[], surroundings: EvaluationContext): Rest {
   let at = from;
-  for (let count = 0; count < maxInstructions; count++) {
+  for (let count = 0; count < MAX_INSTRUCTIONS; count++) {
     const instruction = code.instructions[at]!;
     switch (instruction.kind) {
       case "set": {
@@ -180,7 +180,7 @@ function runFrom(code: Code, from: number, frame: Value[], surroundings: Evaluat
   }
   throw new EvaluationError(
     spanNear(code, at),
-    `this loop does not end within ${maxInstructions.toLocaleString("en")} instructions`,
+    `this loop does not end within ${MAX_INSTRUCTIONS.toLocaleString("en")} instructions`,
     "leave it earlier; in a procedure, an operation on an object may stand in it",
   );
 }

@@ -15,7 +15,7 @@ export interface Caller {
   readonly call: number;
 }
 
-/** An ADO run one method at a time, for histories whose calls are made by {@link callOf}. */
+/** The ADO as a sequential object, which runs one method at a time. Its calls must be encoded by {@link callOf}. */
 export function specificationOf(ado: CompiledAdo): SequentialObject<readonly Value[]> {
   return {
     initial: ado.initialStates[0]!,
@@ -38,17 +38,20 @@ export function specificationOf(ado: CompiledAdo): SequentialObject<readonly Val
     describe: (state) => printState(ado.fields, state),
     isReadOnly: ({ method }) => {
       const code = ado.methods.get(method);
-      return code !== undefined && !writes(code);
+      return code !== undefined && !writesFields(code);
     },
   };
 }
 
-/** A call as {@link specificationOf} takes it. Its caller is part of it only where the method looks at it. */
+/**
+ * Encodes a call for {@link specificationOf}. The first two arguments are `me` and `request`. Each is `null` unless the method
+ * reads it, so that calls of different clients can be equal.
+ */
 export function callOf(ado: CompiledAdo, method: string, given: readonly Value[], { me, call }: Caller) {
   const code = ado.methods.get(method)!;
   const args: readonly Value[] = [
-    looksAt(code, "me") ? me : null,
-    looksAt(code, "request") ? [me, call] : null,
+    readsTerm(code, "me") ? me : null,
+    readsTerm(code, "request") ? [me, call] : null,
     ...given,
   ];
   return { method, args: args as unknown as readonly HistoryValue[] };
@@ -58,12 +61,12 @@ export function callOf(ado: CompiledAdo, method: string, given: readonly Value[]
 export const argumentsIn = (args: readonly HistoryValue[]): readonly Value[] =>
   args.slice(2) as unknown as readonly Value[];
 
-/** Whether some instruction may change what the owner has. */
-function writes({ instructions, owned }: Code): boolean {
+/** Whether some instruction may assign to a field of the object. */
+function writesFields({ instructions, owned }: Code): boolean {
   return instructions.some((instruction) => instruction.kind === "set" && instruction.slot < owned);
 }
 
-function looksAt({ instructions }: Code, kind: "me" | "request"): boolean {
+function readsTerm({ instructions }: Code, kind: "me" | "request"): boolean {
   const isIn = (term: Term): boolean => term.kind === kind || partsOfTerm(term).some(isIn);
   return instructions.some((instruction) => termsOf(instruction).some(isIn));
 }

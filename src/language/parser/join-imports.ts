@@ -1,4 +1,4 @@
-/** A program with the declarations of the files that it imports, as if all stood in one. */
+/** Resolves imports: joins a program and the files that it imports into one syntax tree. */
 
 import { dirname, join, resolve } from "node:path";
 import type { Declaration, Import, Program, Span } from "../syntax/ast.ts";
@@ -8,12 +8,12 @@ import { type Parsed, parseProgram } from "./parse.ts";
 /** The text of a file.  @throws Error that says why there is none */
 export type ReadFile = (path: string) => string;
 
-/** The program that `source` spells, its own declarations behind those that it imports. Theorems of other files are left out. */
+/** Parses `source` and its imports. Imported declarations come first, and the theorems of imported files are left out. */
 export function parseWithImports(source: string, file: string, read: ReadFile): Parsed {
-  return new Joining(source, read).join(parseProgram(source, file));
+  return new ImportJoiner(source, read).join(parseProgram(source, file));
 }
 
-class Joining {
+class ImportJoiner {
   readonly #read: ReadFile;
   readonly #imported: { readonly file: string; readonly start: number }[] = [];
   readonly #errors: LanguageError[] = [];
@@ -27,7 +27,7 @@ class Joining {
   }
 
   join(parsed: Parsed): Parsed {
-    const declarations = [...this.#importedBy(parsed, []), ...parsed.program.declarations];
+    const declarations = [...this.#importedDeclarations(parsed, []), ...parsed.program.declarations];
     const imported = this.#imported.length > 0 ? { imported: this.#imported } : {};
     return {
       program: { ...parsed.program, source: this.#source, ...imported, declarations },
@@ -36,7 +36,7 @@ class Joining {
   }
 
   /** The declarations that a file imports. `importers` is the chain of files that led to it. */
-  #importedBy({ program, errors }: Parsed, importers: readonly string[]): Declaration[] {
+  #importedDeclarations({ program, errors }: Parsed, importers: readonly string[]): Declaration[] {
     this.#errors.push(...errors);
     return program.declarations.flatMap((one) =>
       one.kind === "import" ? this.#import(one, program, [...importers, program.file]) : [],
@@ -67,12 +67,12 @@ class Joining {
     this.#imported.push({ file, start });
     const parsed = parseProgram(text, file);
     const own = parsed.program.declarations.filter(({ kind }) => kind !== "theorem" && kind !== "import");
-    return [...this.#importedBy(parsed, importers), ...moved(own, start)];
+    return [...this.#importedDeclarations(parsed, importers), ...shiftSpans(own, start)];
   }
 }
 
-/** The declarations with their places in a text that has theirs from `start` on. */
-function moved(declarations: readonly Declaration[], start: number): Declaration[] {
+/** Copies of the declarations with each span shifted by `start`, the offset of their file in the joined source text. */
+function shiftSpans(declarations: readonly Declaration[], start: number): Declaration[] {
   const text = JSON.stringify(declarations, (key, value: unknown) => {
     if (key !== "span") return value;
     const span = value as Span;

@@ -46,7 +46,7 @@ function parseClaim(reader: TokenReader): Claim {
     const kind = reader.take().text as "always" | "never" | "sometimes";
     return { kind, subject: reader.expectName("claim"), predicate: parseExpression(reader) };
   }
-  // An application may be called so.
+  // These words are not reserved and may name an application, so only a later `returns` makes them part of a claim.
   if (reader.isWord(...RETURNING) && reader.at(1).kind === "name" && reader.at(2).text === "returns") {
     const kind = reader.take().text as Returning;
     const subject = reader.expectName("claim");
@@ -76,7 +76,7 @@ function parseProtocol(reader: TokenReader): NonNullable<Theorem["protocol"]> {
 
 function parseGiven(reader: TokenReader): CheckItem {
   const { span } = reader.next;
-  // `each = 2` would be a constant of that name.
+  // `each` and `client` are not reserved: `each = 2` sets a constant of that name.
   const isSetting = reader.at(1).kind === "=" || reader.at(1).kind === ":=";
   if (!isSetting && takeWord(reader, "each")) {
     return { kind: "each", steps: parseWorkload(reader), span: reader.since(span) };

@@ -15,7 +15,7 @@ export interface Parsed {
   readonly errors: readonly LanguageError[];
 }
 
-/** How long a program may be, in characters: hundreds of times longer than those that people write. */
+/** The limit on the length of a program, in characters. It is hundreds of times the length of those that people write. */
 const MAX_CHARACTERS = 1_000_000;
 
 /** The program that `source` spells, in time linear in its length. Never throws: whatever is wrong is in `errors`. */
@@ -34,14 +34,14 @@ export function parseProgram(source: string, file: string): Parsed {
     report(start, `this program has ${length} characters, more than ${most}`, "split it up");
     return result([]);
   }
-  const strange = strangeCharacter(source);
-  if (strange !== undefined) {
-    report(strange, "this is not a text file (UTF-8)", "save it as UTF-8");
+  const binary = findBinaryCharacter(source);
+  if (binary !== undefined) {
+    report(binary, "this is not a text file (UTF-8)", "save it as UTF-8");
     return result([]);
   }
   const { tokens, damaged } = tokenize(source, report);
   if (reportDeepest(tokens, report)) return result([]);
-  const inParser: Report = (at, message, hint) => {
+  const reportUnlessDamaged: Report = (at, message, hint) => {
     if (!damaged.has(at.line)) report(at, message, hint);
   };
   const end = tokens.at(-1)!;
@@ -50,14 +50,18 @@ export function parseProgram(source: string, file: string): Parsed {
     const next = pieces[i + 1];
     const first = next?.tokens[0];
     return (
-      readDeclaration(piece, first === undefined ? end : as(next?.kind ?? "stop", first), inParser) ?? []
+      readDeclaration(
+        piece,
+        first === undefined ? end : as(next?.kind ?? "stop", first),
+        reportUnlessDamaged,
+      ) ?? []
     );
   });
   return result(declarations);
 }
 
-/** The first character that a text does not have: a NUL, or what stands for bytes that are no character. */
-function strangeCharacter(source: string): Span | undefined {
+/** The place of the first character that marks a binary file: a NUL, or U+FFFD, which stands for bytes that are not UTF-8. */
+function findBinaryCharacter(source: string): Span | undefined {
   const start = source.search(/[\0\ufffd]/);
   if (start < 0) return undefined;
   const lines = source.slice(0, start).split("\n");

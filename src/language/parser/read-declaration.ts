@@ -14,16 +14,18 @@ import {
 import { hasMembers, type Piece, splitMembers } from "./split-tokens.ts";
 import { TokenReader, Unreadable } from "./token-reader.ts";
 
-/** Reads one declaration, before `next`; the members of an ADO or DApp one by one, so that an error in one hides none in the
- *  others. */
+/**
+ * Parses one declaration; `next` is the token after it. The members of an ADO or a DApp are parsed one by one, so that an error in
+ * one does not hide errors in the others.
+ */
 export function readDeclaration(piece: Piece, next: Token, report: Report): Declaration | undefined {
   const { kind, tokens, superfluous } = piece;
   const reader = new TokenReader([...tokens, next], report);
   const declarations = declarationWords.map(labelOf);
   if (reader.next.kind !== kind) reader.complain("declaration", ...declarations);
   if (kind === undefined) return undefined;
-  const members = hasMembers(kind) ? new Members(piece, next, report) : undefined;
-  const read = members ? members.read() : attempt(() => parseDeclaration(reader, kind));
+  const members = hasMembers(kind) ? new MemberReader(piece, next, report) : undefined;
+  const read = members ? members.read() : tryParse(() => parseDeclaration(reader, kind));
   const declaration = read && isShallow(read, report) ? read : undefined;
   if ((members ?? reader).missesBrace) return declaration;
   for (const { span } of superfluous) {
@@ -33,7 +35,7 @@ export function readDeclaration(piece: Piece, next: Token, report: Report): Decl
 }
 
 /** The result of `read`, or `undefined` if it meets unreadable text. */
-function attempt<T>(read: () => T): T | undefined {
+function tryParse<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {
@@ -42,7 +44,7 @@ function attempt<T>(read: () => T): T | undefined {
   }
 }
 
-/** The words of members, in an ADO and in a DApp. */
+/** For each keyword of an ADO's members, the one that a DApp uses instead, and the reverse. */
 const counterparts = new Map([
   ["shared", "var"],
   ["method", "proc"],
@@ -51,7 +53,7 @@ const counterparts = new Map([
 ]);
 
 /** Reads an ADO or a DApp. */
-class Members {
+class MemberReader {
   missesBrace = false;
   readonly #owner: "ADO" | "DApp";
   readonly #piece: Piece;
@@ -71,13 +73,13 @@ class Members {
     const { tokens } = this.#piece;
     const [head, ...members] = splitMembers(tokens);
     const isAdo = this.#owner === "ADO";
-    const read = this.#piecewise(head!, members[0], (reader) =>
+    const read = this.#readPart(head!, members[0], (reader) =>
       isAdo
         ? ({ kind: "ado", ...parseAdoHead(reader) } as const)
         : ({ kind: "dapp", ...parseDappHead(reader) } as const),
     );
     members.forEach((member, i) => {
-      this.#piecewise(member, members[i + 1], (reader) => this.#readMember(reader));
+      this.#readPart(member, members[i + 1], (reader) => this.#readMember(reader));
     });
     if (read === undefined) return undefined;
     const first = tokens[0]!.span;
@@ -87,25 +89,25 @@ class Members {
     return { ...read, variables, procedures, span };
   }
 
-  /** Reads the head or a member, and the closing brace behind the last one. */
-  #piecewise<T>(
+  /** Parses the head or one member with `read`. After the last member it also expects the closing brace. */
+  #readPart<T>(
     tokens: readonly Token[],
     following: readonly Token[] | undefined,
     read: (reader: TokenReader) => T,
   ) {
     const reader = new TokenReader([...tokens, following?.[0] ?? this.#next], this.#report);
-    const found = attempt(() => {
+    const found = tryParse(() => {
       const part = read(reader);
       const isLast = following === undefined;
-      if (isLast && reader.takeIf("}") === undefined) this.#failBehind(reader);
-      if (!reader.isOver) this.#failBehind(reader);
+      if (isLast && reader.takeIf("}") === undefined) this.#failAfterMember(reader);
+      if (!reader.isOver) this.#failAfterMember(reader);
       return part;
     });
     this.missesBrace ||= reader.missesBrace;
     return found;
   }
 
-  #failBehind(reader: TokenReader): never {
+  #failAfterMember(reader: TokenReader): never {
     const members = this.#owner === "ADO" ? ["`shared`", "`method`"] : ["`var`", "`proc`"];
     return reader.fail(this.#owner === "ADO" ? "ado" : "dapp", ...members, "`}`");
   }

@@ -14,7 +14,7 @@ export interface StateAccess<Draft> {
 }
 
 /** Generates the access to a state with these objects and clients, and with the field `seen` if `hasSeen`. */
-export function accessTo<Draft>(
+export function generateAccess<Draft>(
   objects: readonly string[],
   clients: readonly string[],
   hasSeen: boolean,

@@ -10,7 +10,14 @@ import { printState } from "../compile/print-state.ts";
 import { type Request, runRequest } from "../compile/run-procedure.ts";
 import { fail, isAborted, isFail, printValue, type Value } from "../compile/values.ts";
 import { answerEvent, methodLimitEvent, ranOut } from "./account.ts";
-import { type Client, type ClientState, callText, faultText, type Intent, type Progress } from "./client.ts";
+import {
+  type Client,
+  type ClientState,
+  callText,
+  type Intent,
+  type Progress,
+  runtimeErrorText,
+} from "./client.ts";
 import { changesOf } from "./readings.ts";
 
 /** The kind of a step. Each kind belongs to an action or a fault of the model. */
@@ -19,7 +26,7 @@ export type Kind = "call" | "pull" | "pullFails" | "invoke" | "push" | "pushFail
 /** One outcome of a client's next step. It covers only the client and the object that the client operates on. */
 export type Attempt = {
   readonly kind: Kind;
-  /** `c1: set("a", "x"): lk.pull() = OK at time 2` */
+  /** The step as a trace shows it, such as `c1: set("a", "x"): lk.pull() = FAIL`. */
   readonly text: () => string;
 } & (AttemptEffects | { readonly broken: string });
 
@@ -78,12 +85,12 @@ export class Attempts {
     }
     const answers = answersOf(this.#theorem, this.#objects, client, intent.request, object!);
     return (kind) => {
-      const attempts = answers(kind).map((answer) => this.#answered(client, intent, object!, answer));
+      const attempts = answers(kind).map((answer) => this.#attemptFor(client, intent, object!, answer));
       return attempts.length > 1 ? distinct(attempts) : attempts;
     };
   }
 
-  #answered(
+  #attemptFor(
     client: Client,
     intent: Intent & { kind: "operation" },
     object: Condensed,
@@ -95,7 +102,7 @@ export class Attempts {
     const { progress, event } = this.#reaction(client, intent, answer.value);
     if (progress.kind === "broken") return { kind, text, broken: progress.message };
     const index = intent.request.object;
-    const after = answer.after(client.claims(progress.state)[index]!);
+    const after = answer.after(client.remainingUses(progress.state)[index]!);
     const changes = this.#changes(index, object, after);
     return attempt(kind, text, progress, { object: { index, after }, event, told, changes });
   }
@@ -132,7 +139,7 @@ export function callAttempt(client: Client, intent: Intent & { kind: "call" | "b
   });
 }
 
-/** `c1: set("a", "x"): lk.pull()` */
+/** The text of a step up to its answer, such as `c1: set("a", "x"): lk.pull()`. */
 export function askedText(client: Client, { began, request }: Intent & { kind: "operation" }): string {
   const start = began === undefined ? "" : `${callText(began.procedure, began.arguments)}: `;
   return `c${client.me}: ${start}${client.operationText(request)}`;
@@ -251,7 +258,7 @@ function answersOfPull(
       };
       return { kind, value: seen as readonly Value[], after, how };
     });
-  const asItWas: CondenseResult = (claim) => objects.condense(object, me, claim);
+  const asItWas: CondenseResult = (use) => objects.condense(object, me, use);
   const skipping = (kind: Kind): Answer[] => (skipsTimes ? won(kind, 1, object.left) : []);
   const next = won("pull", 0, 1);
   if (next.length === 0) {
@@ -290,7 +297,7 @@ function answerOfInvoke(
   const isOver = methods !== undefined && countOf(object, me) >= methods;
   const state = isOver ? undefined : objects.stateForNext(object, me);
   if (state === undefined) {
-    const after: CondenseResult = (claim) => objects.condense(object, me, claim);
+    const after: CondenseResult = (use) => objects.condense(object, me, use);
     const told = isOver ? methodLimitEvent(request.method) : answerEvent("invocation", request.method, fail);
     const how = () => (isOver || !objects.hasOwnersOnly ? "FAIL" : "too late to matter");
     return { kind: "invoke", value: fail, after, how, told };
@@ -299,7 +306,8 @@ function answerOfInvoke(
   const done = objects.effectOf(request, state, () =>
     runRequest(type, state as readonly Value[], me, request),
   );
-  if (done.kind === "fault") return { kind: "invoke", broken: faultText(theorem, done), how: () => "?" };
+  if (done.kind === "fault")
+    return { kind: "invoke", broken: runtimeErrorText(theorem, done), how: () => "?" };
   const value = objects.valueOf(done.answer as Method) as Value;
   const after = objects.invokes(object, me, done.state as Method, value as Method, methods !== undefined);
   const told = answerEvent("invocation", request.method, value);
@@ -313,10 +321,10 @@ function answersOfPush(
   me: number,
   object: Condensed,
 ): Answer[] {
-  const asItWas: CondenseResult = (claim) => objects.condense(object, me, claim);
+  const asItWas: CondenseResult = (use) => objects.condense(object, me, use);
   const won = objects.pushes(object, me).flatMap(({ after, seen, count }): Answer[] => {
     const value = seen as Value;
-    // A flattened tree has forgotten how many methods led to an adopted state.
+    // With unbounded times the tree is flattened, so the number of methods that led to an adopted state is unknown.
     const what = count === 1 ? "" : `, with ${object.left === ANY_TIMES ? "others" : count - 1} before it`;
     return [
       { kind: "push", value, after, how: () => `${answerText(value)}${what}` },

@@ -2,11 +2,11 @@
 
 import { answerEvent } from "./account.ts";
 import { callText, type Intent } from "./client.ts";
-import { pulledBy, type Rehearsal, type Scene, sceneKey } from "./rehearsal.ts";
+import { pulledObject, type Rehearsal, type Scene, sceneKey } from "./rehearsal.ts";
 
 /** Some calls, each of which began after the one before it had ended. */
 export interface CallSequence {
-  /** `c1's set("a", "x")` */
+  /** The calls as warnings show them, such as `c1's set("a", "x")`. */
   readonly calls: readonly string[];
   /** How many of them succeeded. */
   readonly succeeded: number;
@@ -23,9 +23,9 @@ interface Reached extends CallSequence {
 /** The time that a client's pull takes when `latest` is the latest so far. */
 export type NextTime = (latest: number, client: number) => number;
 
-/** The steps after which a call counts as waiting for another client. */
+/** A call that has not ended after this many steps counts as waiting for another client. */
 const MAX_CALL_STEPS = 300;
-/** The steps of all calls together. They take about a third of a second. */
+/** The limit on the steps of all calls together, which keeps this count to about a third of a second. */
 const MAX_STEPS = 50_000;
 
 /** A sequence for each way in which calls can end up, and whether these are all. */
@@ -50,7 +50,7 @@ export function callSequences(
     for (let intent = first, own = 0; own < MAX_CALL_STEPS; own++, steps++) {
       const step = rehearsal.step(scene, i, intent);
       if (step === undefined) return undefined;
-      const pulled = pulledBy(intent);
+      const pulled = pulledObject(intent);
       if (pulled !== undefined && mayWait) {
         // The client could have waited where its loop begins, so the loop takes no times.
         const key = sceneKey(scene);

@@ -90,7 +90,7 @@ export class Client {
   readonly #options: ClientOptions;
   /** The names of the variables whose changes are counted: those that a predicate may read. */
   readonly #watched: readonly string[];
-  readonly #claims = new WeakMap<ClientState, readonly RemainingUse[]>();
+  readonly #remainingUses = new WeakMap<ClientState, readonly RemainingUse[]>();
   readonly #uses = new Map<string, readonly (readonly Use[])[]>();
   /** For each number of finished calls, how the remaining calls may use each object. */
   readonly #later: readonly (readonly Use[])[];
@@ -150,11 +150,11 @@ export class Client {
   }
 
   /** For each object, what the client may still do with it before its next pull. */
-  claims(state: ClientState): readonly RemainingUse[] {
-    return entry(this.#claims, state, () => this.#claimsAt(state));
+  remainingUses(state: ClientState): readonly RemainingUse[] {
+    return entry(this.#remainingUses, state, () => this.#remainingUsesAt(state));
   }
 
-  #claimsAt(state: ClientState): readonly RemainingUse[] {
+  #remainingUsesAt(state: ClientState): readonly RemainingUse[] {
     if (this.isOver(state)) return this.#theorem.application.objects.map(() => "gone");
     return this.#usesAt(state).map(({ mayInvoke, mayPush }) =>
       mayInvoke ? "invoke" : mayPush ? "push" : "none",
@@ -167,10 +167,10 @@ export class Client {
     const shown = variables.flatMap(({ name }, i) =>
       name.startsWith("#") || own[i] === undefined ? [] : [`${name} = ${printValue(own[i])}`],
     );
-    return [this.#where(state), ...shown].join(", ");
+    return [this.#positionText(state), ...shown].join(", ");
   }
 
-  #where(state: ClientState): string {
+  #positionText(state: ClientState): string {
     if (state.kind === "crashed") return "crashed";
     if (state.kind === "idle") return this.isOver(state) ? "done" : "idle";
     const { slots } = this.#code(state.procedure);
@@ -184,7 +184,7 @@ export class Client {
     return `in ${state.procedure}(${locals.join(", ")})${next}`;
   }
 
-  /** `lk.insert(97, "x")` */
+  /** An operation as a trace shows it, such as `lk.insert(97, "x")`. */
   operationText(request: Request): string {
     const { name } = this.#theorem.application.objects[request.object]!;
     if (request.kind !== "invoke") return `${name}.${request.kind}()`;
@@ -239,7 +239,7 @@ export class Client {
   }
 
   #broken(fault: Fault): { readonly kind: "broken"; readonly message: string } {
-    return { kind: "broken", message: faultText(this.#theorem, fault) };
+    return { kind: "broken", message: runtimeErrorText(this.#theorem, fault) };
   }
 
   #idle(call: number, variables: readonly Value[]): ClientState {
@@ -280,6 +280,6 @@ export function callText(name: string, given: readonly Value[]): string {
 }
 
 /** Formats a run-time error of the program, with its place in the source. */
-export function faultText({ application }: CompiledTheorem, { span, message, hint }: Fault): string {
+export function runtimeErrorText({ application }: CompiledTheorem, { span, message, hint }: Fault): string {
   return formatError(errorAt(application.source, span, message, hint));
 }

@@ -8,12 +8,13 @@ import { Random } from "../../base/random.ts";
 import { isSameData } from "../../schema/plain/same.ts";
 import { type Code, successorsOf } from "../compile/code.ts";
 import type { ClientState, Intent } from "./client.ts";
-import { pulledBy, type Rehearsal, type Scene, sceneKey } from "./rehearsal.ts";
+import { pulledObject, type Rehearsal, type Scene, sceneKey } from "./rehearsal.ts";
 
-/** How many scenes are visited with the clients at the same places, and how many in all. */
+/** The most scenes that are visited with the clients at the same places in the code. */
 const VISITS = 3;
+/** The most scenes that are visited in all. */
 const MAX_SCENES = 1000;
-/** The steps of a client that pulls no more, before another client has its turn. */
+/** The most steps of one attempt, so that a client that never pulls again still ends its turn. */
 const ATTEMPT_STEPS = 10;
 /** Loops that repeat no scene in so many rounds count as endless. */
 const ROUNDS = 60;
@@ -110,7 +111,7 @@ function attempt(
     scene = isLost ? (rehearsal.step(scene, i, intent, true)?.after ?? scene) : answered;
     if (scene.clients[i]!.kind !== "calling") break;
     intent = rehearsal.intentsOf(scene, i)[0]!;
-    if (pulledBy(intent) !== undefined) break;
+    if (pulledObject(intent) !== undefined) break;
   }
   return scene;
 }

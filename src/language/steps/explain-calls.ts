@@ -47,14 +47,14 @@ function eventsOn(
   { first, steps }: Approach,
 ): CallEvent[] | undefined {
   const events: CallEvent[] = [];
-  const forget = (): void => observer.hear(undefined);
+  const forget = (): void => observer.recordEvent(undefined);
   let before = first;
   for (const { label, after } of steps) {
     const transition = instance.transitions.find(({ name }) => name === label?.action);
     if (transition === undefined) return undefined;
     for (const step of stepsOf(instance, transition, before, forget)) {
       if (step.label.text !== label!.text || !isSameState(step.after, after)) continue;
-      if (observer.heard !== undefined) events.push(observer.heard);
+      if (observer.lastEvent !== undefined) events.push(observer.lastEvent);
       break;
     }
     if (typeof (after as Observed).seen === "string") return events;

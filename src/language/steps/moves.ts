@@ -42,21 +42,21 @@ interface Plan {
 interface Offer {
   readonly i: number;
   readonly make: (kind: Kind) => readonly Option[];
-  /** Indexed by the number that {@link PLACES} gives the kind. */
+  /** Indexed by the number that {@link KIND_INDEX} gives the kind. */
   readonly options: (readonly Option[] | undefined)[];
 }
 
 /** The part of a move that depends only on the client and its object. */
 export interface Option {
   readonly move: ProgramStep;
-  /** The client's claims to other objects that the move changes. */
-  readonly released: readonly (readonly [index: number, claim: RemainingUse])[];
+  /** The other objects for which the move changes the client's remaining use, each with the new use. */
+  readonly released: readonly (readonly [index: number, use: RemainingUse])[];
   /** The event for the observer: the beginning or end of a call, or the number of a client that crashes. */
   readonly event: CallEvent | number | undefined;
 }
 
 /** An array index for each kind, because V8 is slow to read properties whose names vary. */
-const PLACES: { readonly [K in Kind]: number } = {
+const KIND_INDEX: { readonly [K in Kind]: number } = {
   call: 0,
   pull: 1,
   pullFails: 2,
@@ -81,7 +81,7 @@ export class Moves {
   /** The number of cached offers. */
   #kept = 0;
   /** The offers of the latest state, since each action asks for the steps of that state in turn. */
-  #offers: { readonly cells: StateParts; readonly all: readonly Offer[] } | undefined;
+  #offers: { readonly parts: StateParts; readonly all: readonly Offer[] } | undefined;
 
   /** @param areCounted whether failures with a budget can happen; a pull that skips times is one of them */
   constructor(theorem: CompiledTheorem, clients: readonly Client[], areCounted = true) {
@@ -95,14 +95,14 @@ export class Moves {
   }
 
   /** The steps of the given kinds, ordered by kind and then by client. */
-  of(kinds: readonly Kind[], cells: StateParts): readonly ProgramStep[] {
+  of(kinds: readonly Kind[], parts: StateParts): readonly ProgramStep[] {
     const moves: ProgramStep[] = [];
-    const offers = this.#offersIn(cells);
+    const offers = this.#offersIn(parts);
     for (const kind of kinds) {
-      const place = PLACES[kind];
+      const kindIndex = KIND_INDEX[kind];
       for (const offer of offers) {
-        offer.options[place] ??= offer.make(kind);
-        for (const option of offer.options[place]) moves.push(this.#move(offer.i, option, cells));
+        offer.options[kindIndex] ??= offer.make(kind);
+        for (const option of offer.options[kindIndex]) moves.push(this.#move(offer.i, option, parts));
       }
     }
     return moves;
@@ -120,17 +120,17 @@ export class Moves {
   }
 
   /** One step for each client that can crash. */
-  crashes(cells: StateParts): readonly ProgramStep[] {
+  crashes(parts: StateParts): readonly ProgramStep[] {
     const moves: ProgramStep[] = [];
-    for (const [i, state] of cells.clients.entries())
-      if (this.clients[i]!.canCrash(state)) moves.push(this.#move(i, this.crashOf(i, state), cells));
+    for (const [i, state] of parts.clients.entries())
+      if (this.clients[i]!.canCrash(state)) moves.push(this.#move(i, this.crashOf(i, state), parts));
     return moves;
   }
 
   /** The crash of client `i`. */
   crashOf(i: number, state: ClientState): Option {
     const client = this.clients[i]!;
-    return this.#crashed.of(client, state, "", () => ({
+    return this.#crashed.getOrMake(client, state, "", () => ({
       move: {
         text: () => `c${client.me} crashes`,
         broken: undefined,
@@ -140,7 +140,7 @@ export class Moves {
         event: undefined,
         told: [],
       },
-      released: client.claims(state).map((_, index) => [index, "gone"]),
+      released: client.remainingUses(state).map((_, index) => [index, "gone"]),
       event: this.observer && client.me,
     }));
   }
@@ -152,16 +152,16 @@ export class Moves {
       : this.observer!.after(seen, event);
   }
 
-  #offersIn(cells: StateParts) {
-    if (this.#offers !== undefined && areSame(cells, this.#offers.cells)) return this.#offers.all;
+  #offersIn(parts: StateParts) {
+    if (this.#offers !== undefined && areSame(parts, this.#offers.parts)) return this.#offers.all;
     const all: Offer[] = [];
-    for (const [i, state] of cells.clients.entries()) {
+    for (const [i, state] of parts.clients.entries()) {
       for (const plan of this.#plansOf(i, state)) {
-        const object = plan.object < 0 ? undefined : cells.objects[plan.object];
+        const object = plan.object < 0 ? undefined : parts.objects[plan.object];
         all.push(this.#offerOf(i, state, plan, object));
       }
     }
-    this.#offers = { cells, all };
+    this.#offers = { parts, all };
     return all;
   }
 
@@ -182,7 +182,7 @@ export class Moves {
     if (known !== undefined) return known;
     if (++this.#kept > MAX_KEPT) this.forget();
     const make = this.optionsOf(i, state, plan.intent, object);
-    const offer: Offer = { i, make, options: Object.values(PLACES).map(() => undefined) };
+    const offer: Offer = { i, make, options: Object.values(KIND_INDEX).map(() => undefined) };
     plan.offers.set(object, offer);
     return offer;
   }
@@ -211,7 +211,7 @@ export class Moves {
       return { released: [], event: undefined, move };
     }
     const client = this.clients[i]!;
-    const [before, after] = [client.claims(state), client.claims(attempt.client)];
+    const [before, after] = [client.remainingUses(state), client.remainingUses(attempt.client)];
     const released: [number, RemainingUse][] = [];
     for (let index = 0; index < after.length; index++)
       if (after[index] !== before[index] && index !== attempt.object?.index)
@@ -226,7 +226,7 @@ export class Moves {
       event: undefined,
       told,
     };
-    return { move, released, event: event && this.observer?.known(event) };
+    return { move, released, event: event && this.observer?.intern(event) };
   }
 
   /** Completes an option with its effects on the other objects and on the observer. */
@@ -234,8 +234,8 @@ export class Moves {
     if (released.length === 0 && event === undefined) return move;
     const client = this.clients[i]!;
     const after = [...move.objects];
-    for (const [index, claim] of released) {
-      const object = this.#condense(objects[index]!, client, claim);
+    for (const [index, use] of released) {
+      const object = this.#condense(objects[index]!, client, use);
       if (object !== objects[index]) after.push([index, object]);
     }
     return {
@@ -249,9 +249,9 @@ export class Moves {
     };
   }
 
-  /** Condenses an object for a client's new claim. Returns `object` itself if that changes nothing. */
-  #condense(object: Condensed, client: Client, claim: RemainingUse): Condensed {
-    const after = this.objects.condense(object, client.me, claim);
+  /** Condenses an object after the client's remaining use of it has changed. Returns `object` itself if that changes nothing. */
+  #condense(object: Condensed, client: Client, use: RemainingUse): Condensed {
+    const after = this.objects.condense(object, client.me, use);
     return after === this.objects.same(object) ? object : after;
   }
 }

@@ -22,7 +22,7 @@ import {
   eventOf,
   type Kind,
 } from "./attempts.ts";
-import { type Client, type ClientState, faultText, type Intent } from "./client.ts";
+import { type Client, type ClientState, type Intent, runtimeErrorText } from "./client.ts";
 import { type Ledger, replay, tenureOf, withCall, without, withTenure } from "./ledger.ts";
 import { Memo } from "./memo.ts";
 import type { Observed, Observer } from "./observer.ts";
@@ -159,7 +159,7 @@ export class NetworkMoves {
     const lead = cluster.leadership(s.objects[name], i);
     if (lead === undefined) throw new Error(`${name}: the winner of an election does not lead`);
     const before = s.ledgers[name]!;
-    const { ledger, made } = this.#won.of(intent, before, standing(lead), () => {
+    const { ledger, made } = this.#won.getOrMake(intent, before, standing(lead), () => {
       const { me } = this.#clients[i]!;
       const after = withTenure(before, me, { round: lead.round, invoked: 0, told: 0 });
       const { state } = this.#replay({ type }, after, lead.log);
@@ -178,7 +178,7 @@ export class NetworkMoves {
     const client = this.#clients[i]!;
     const state = s.clients[this.#names[i]!]!;
     if (!client.canCrash(state)) return false;
-    s.clients[this.#names[i]!] = this.#crashed.of(client, state, "", () => client.crashed(state));
+    s.clients[this.#names[i]!] = this.#crashed.getOrMake(client, state, "", () => client.crashed(state));
     if (this.#observer) s.seen = this.#observer.crashed(s.seen!, client.me);
     this.#leave(s, i);
     return true;
@@ -188,7 +188,7 @@ export class NetworkMoves {
     const client = this.#clients[i]!;
     s.clients[this.#names[i]!] = after;
     if (this.#observer && event !== undefined && this.#observer.sees(event)) {
-      this.#observer.hear(event);
+      this.#observer.recordEvent(event);
       s.seen = this.#observer.after(s.seen!, event);
     }
     if (client.isOver(after)) this.#leave(s, i);
@@ -224,7 +224,7 @@ export class NetworkMoves {
 
   #outcomesOf(situation: Situation): Outcomes {
     const { intent, ledger, lead, rounds, lacks } = situation;
-    return this.#outcomes.of(intent, ledger, `${rounds} ${lacks} ${standing(lead)}`, () => {
+    return this.#outcomes.getOrMake(intent, ledger, `${rounds} ${lacks} ${standing(lead)}`, () => {
       const { request } = intent;
       switch (request.kind) {
         case "pull":
@@ -239,7 +239,7 @@ export class NetworkMoves {
 
   #release(i: number, ledger: Ledger, lead: Leadership | undefined): Ledger {
     const client = this.#clients[i]!;
-    return this.#released.of(client, ledger, standing(lead), () => released(ledger, client.me, lead));
+    return this.#released.getOrMake(client, ledger, standing(lead), () => released(ledger, client.me, lead));
   }
 
   #call(i: number, intent: Intent & { kind: "call" | "broken" }): NetworkMove {
@@ -283,7 +283,11 @@ export class NetworkMoves {
     const done = runRequest(site.type, state, me, request);
     if (done.kind === "fault") {
       const text = () => `${askedText(this.#clients[i]!, situation.intent)} = ?`;
-      return { text, client: i, attempt: { kind: "invoke", text, broken: faultText(this.#theorem, done) } };
+      return {
+        text,
+        client: i,
+        attempt: { kind: "invoke", text, broken: runtimeErrorText(this.#theorem, done) },
+      };
     }
     const invoked = tenure.invoked + 1;
     const noted = withCall(ledger, lead.nameOf(invoked), { me, request });
@@ -364,7 +368,7 @@ export class NetworkMoves {
 
   #replay({ type }: Pick<Site, "type">, ledger: Ledger, log: readonly string[]) {
     const done = replay(type, ledger, log);
-    if (done.kind === "fault") throw new ProgramError(faultText(this.#theorem, done));
+    if (done.kind === "fault") throw new ProgramError(runtimeErrorText(this.#theorem, done));
     return done;
   }
 }

@@ -38,7 +38,7 @@ export class Observer {
   /** The interned events, by their JSON and by the identity of equal events. */
   readonly #events = new Map<string | CallEvent, CallEvent>();
   readonly #after = new Map<ObserverState, Map<CallEvent | number, ObserverState>>();
-  #heard: CallEvent | undefined;
+  #lastEvent: CallEvent | undefined;
 
   constructor(ado: CompiledAdo) {
     this.#ado = ado;
@@ -51,19 +51,19 @@ export class Observer {
   }
 
   /** The interned event that equals `event`; `undefined` if the observer ignores it. */
-  known(event: CallEvent): CallEvent | undefined {
+  intern(event: CallEvent): CallEvent | undefined {
     return this.#ado.methods.has(event.procedure)
       ? entry(this.#events, event, () => entry(this.#events, JSON.stringify(event), () => event))
       : undefined;
   }
 
-  /** Notes the event of the step that is being taken, for an explanation that takes the steps of a trace again. */
-  hear(event: CallEvent | undefined): void {
-    this.#heard = event;
+  /** Records the event of the current step. States hold no history, so `explain-calls.ts` replays a trace and collects these events. */
+  recordEvent(event: CallEvent | undefined): void {
+    this.#lastEvent = event;
   }
 
-  get heard(): CallEvent | undefined {
-    return this.#heard;
+  get lastEvent(): CallEvent | undefined {
+    return this.#lastEvent;
   }
 
   /** Empties the caches. */

@@ -199,7 +199,7 @@ export class PackedMoves implements PackedSteps {
     const { broken, client, objects, told } = move;
     const i = client[0];
     const object = objects[0];
-    const changes = released.map(([index, claim]) => this.#release(i, index, claim));
+    const changes = released.map(([index, use]) => this.#release(i, index, use));
     if (event !== undefined) changes.push(this.#observe(event));
     return {
       transition,
@@ -212,10 +212,10 @@ export class PackedMoves implements PackedSteps {
     };
   }
 
-  #release(i: number, index: number, claim: RemainingUse): Table<number> {
+  #release(i: number, index: number, use: RemainingUse): Table<number> {
     const { objects, clients } = this.#moves;
-    return this.#change(`${i} ${index} ${claim}`, this.#objects[index]!, (object) =>
-      objects.condense(object, clients[i]!.me, claim),
+    return this.#change(`${i} ${index} ${use}`, this.#objects[index]!, (object) =>
+      objects.condense(object, clients[i]!.me, use),
     );
   }
 

@@ -21,7 +21,7 @@ export interface RehearsedStep {
 }
 
 /** The object that an intent pulls, if it pulls. */
-export const pulledBy = (intent: Intent): number | undefined =>
+export const pulledObject = (intent: Intent): number | undefined =>
   intent.kind === "operation" && intent.request.kind === "pull" ? intent.request.object : undefined;
 
 /** A text that is equal for scenes with equal clients and committed states. */
@@ -63,7 +63,7 @@ export class Rehearsal {
   step(scene: Scene, i: number, intent: Intent, losesAnswer = false): RehearsedStep | undefined {
     const request = intent.kind === "operation" ? intent.request : undefined;
     const object = request && scene.objects[request.object];
-    const move = this.#chosen.of(intent, object ?? intent, String(losesAnswer), () => {
+    const move = this.#chosen.getOrMake(intent, object ?? intent, String(losesAnswer), () => {
       const options = this.#moves.optionsOf(i, scene.clients[i]!, intent, object);
       if (request?.kind !== "push") return options(request?.kind ?? "call")[0]!.move;
       return [...options("push"), ...(losesAnswer ? options("lost") : [])].at(-1)!.move;

@@ -72,14 +72,14 @@ export class ReturnSearch {
   /** For each client and state key, whether the client's call can return. */
   readonly #answers: readonly Map<string, boolean>[];
   /** The same search with unlimited times. It decides the calls that cannot return in the times that are left. */
-  readonly #withoutClock: ReturnSearch | undefined;
+  readonly #renewTimes: ReturnSearch | undefined;
   /** Whether to follow failed pulls that spend times. Without a clock, they would leave ever more times open for late pulls. */
   readonly #spendsTimes: boolean;
 
   constructor(moves: Moves, showsLatePulls: boolean, hasClock = true) {
     this.#spendsTimes = hasClock || showsLatePulls;
     this.#moves = moves;
-    this.#withoutClock = hasClock ? new ReturnSearch(moves, showsLatePulls, false) : undefined;
+    this.#renewTimes = hasClock ? new ReturnSearch(moves, showsLatePulls, false) : undefined;
     this.#answers = moves.clients.map(() => new Map());
   }
 
@@ -91,7 +91,7 @@ export class ReturnSearch {
     if (cells.objects.some(({ left }) => left === 0)) return true;
     for (const [i, state] of cells.clients.entries()) {
       if (state.kind !== "calling" || this.#canReturn(i, cells, budget)) continue;
-      const canLater = this.#withoutClock!.#canReturn(i, cells, budget);
+      const canLater = this.#renewTimes!.#canReturn(i, cells, budget);
       if (canLater === false) return `c${i + 1}'s ${state.procedure} can never return from here`;
       if (canLater === undefined)
         return `c${i + 1}'s ${state.procedure} cannot return from here in the times left`;
@@ -103,7 +103,7 @@ export class ReturnSearch {
   #canReturn(client: number, cells: StateParts, budget: Budget): boolean | undefined {
     const start = this.#visit(cells, budget);
     const answers = this.#answers[client]!;
-    for (const strategy of this.#withoutClock === undefined ? WITHOUT_CLOCK : WITH_CLOCK) {
+    for (const strategy of this.#renewTimes === undefined ? WITHOUT_CLOCK : WITH_CLOCK) {
       if (answers.has(start.key)) break;
       if (!strategy.isAlone || this.#moves.clients.length > 1) this.#search(client, start, strategy);
     }
@@ -127,9 +127,9 @@ export class ReturnSearch {
         seen.add(next.key);
         waiting.push(next);
       }
-      if (this.#withoutClock === undefined && visit.size > start.size + MAX_GROWTH) return;
+      if (this.#renewTimes === undefined && visit.size > start.size + MAX_GROWTH) return;
       if (seen.size <= most) continue;
-      if (this.#withoutClock === undefined) return;
+      if (this.#renewTimes === undefined) return;
       throw new RangeError(
         `whether calls can return is not decided within ${most} states; give lower bounds`,
       );
@@ -174,7 +174,7 @@ export class ReturnSearch {
   }
 
   #visit(cells: StateParts, budget: Budget, before?: Visit): Visit {
-    const hasClock = this.#withoutClock !== undefined;
+    const hasClock = this.#renewTimes !== undefined;
     const objects = cells.objects.map((object) => this.#entry(hasClock ? object : { ...object, left: 1 }));
     const clients = cells.clients.map((client) => this.#entry(client));
     const parts = [...objects, ...clients];

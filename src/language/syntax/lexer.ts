@@ -7,27 +7,27 @@ import { signs, type Token, words } from "./tokens.ts";
 
 /** The result of tokenizing a text. */
 export interface Lexed {
-  /** The last one is a `stop`. */
+  /** The last token has the kind `stop`, which marks the end of the text. */
   readonly tokens: readonly Token[];
-  /** Lines with something that means nothing here: what else is wrong with them mostly follows from that. */
+  /** The lines with unreadable text. The parser reports nothing on them, since its errors would mostly follow from that text. */
   readonly damaged: ReadonlySet<number>;
 }
 
-/** Splits a program into tokens, in linear time. Foreign syntax is reported, and read as its likely meaning if it has one. */
+/** Splits a program into tokens, in linear time. Syntax of other languages is reported, and read as what it likely means. */
 export function tokenize(source: string, report: Report): Lexed {
   return new Lexer(source, report).run();
 }
 
-const escaped = (text: string): string => text.replace(/[^\w\s]/g, "\\$&");
+const escapeRegExp = (text: string): string => text.replace(/[^\w\s]/g, "\\$&");
 const everySign = [...signs, "…", ...foreignSigns.keys(), ...changingSigns].sort(
   (a, b) => b.length - a.length,
 );
 
 const blanks = /\s+/y;
-const sign = new RegExp(everySign.map(escaped).join("|"), "y");
+const sign = new RegExp(everySign.map(escapeRegExp).join("|"), "y");
 const number = /[0-9]+/y;
 const name = /[A-Za-z_][A-Za-z0-9_]*/y;
-/** A name that may have other letters than names have. */
+/** Matches a name even if it has letters beyond ASCII, so that it can be reported as a whole. */
 const anyName = /[\p{L}\p{M}\p{N}_]+/uy;
 
 class Lexer {
@@ -36,13 +36,13 @@ class Lexer {
   readonly #tokens: Token[] = [];
   readonly #damaged = new Set<number>();
   readonly #foreignNames = new Set<string>();
-  /** Quotes of other languages that nothing closes, and the line that was searched for it last. */
+  /** For each foreign quotation mark, the latest line on which it was not closed. That line is not searched again. */
   readonly #unclosed = new Map<string, number>();
   #at = 0;
   #line = 1;
   #lineStart = 0;
-  /** Characters that mean nothing, up to here. */
-  #strange: Span | undefined;
+  /** The run of unreadable characters that ends at the current position. It is reported as one error. */
+  #unreadable: Span | undefined;
 
   constructor(source: string, report: Report) {
     this.#source = source;
@@ -51,8 +51,8 @@ class Lexer {
 
   run(): Lexed {
     while (this.#at < this.#source.length) {
-      const strange = this.#strange;
-      this.#strange = undefined;
+      const unreadable = this.#unreadable;
+      this.#unreadable = undefined;
       const isKnown =
         this.#readBlank() ||
         this.#readComment() ||
@@ -61,16 +61,16 @@ class Lexer {
         this.#readWord(number) ||
         this.#readSign();
       if (!isKnown) {
-        this.#strange = { ...(strange ?? this.#here(1)), end: this.#at + 1 };
+        this.#unreadable = { ...(unreadable ?? this.#spanHere(1)), end: this.#at + 1 };
         this.#at++;
-      } else if (strange !== undefined) this.#reportStrange(strange);
+      } else if (unreadable !== undefined) this.#reportUnreadable(unreadable);
     }
-    if (this.#strange !== undefined) this.#reportStrange(this.#strange);
-    this.#tokens.push({ kind: "stop", text: "", span: this.#here(0) });
+    if (this.#unreadable !== undefined) this.#reportUnreadable(this.#unreadable);
+    this.#tokens.push({ kind: "stop", text: "", span: this.#spanHere(0) });
     return { tokens: this.#tokens, damaged: this.#damaged };
   }
 
-  #reportStrange(at: Span): void {
+  #reportUnreadable(at: Span): void {
     this.#damaged.add(at.line);
     this.#report(
       at,
@@ -79,7 +79,7 @@ class Lexer {
     );
   }
 
-  #here(length: number): Span {
+  #spanHere(length: number): Span {
     const start = this.#at;
     return { start, end: start + length, line: this.#line, column: start - this.#lineStart + 1 };
   }
@@ -90,8 +90,8 @@ class Lexer {
     return pattern.exec(this.#source)?.[0];
   }
 
-  /** Goes on to `end`, counting lines. */
-  #pass(end: number): true {
+  /** Advances to the offset `end`, and counts the lines on the way. */
+  #advanceTo(end: number): true {
     const source = this.#source;
     for (let at = this.#at; at < end; at++) {
       const code = source.charCodeAt(at);
@@ -105,24 +105,24 @@ class Lexer {
   }
 
   #push(kind: string, length: number, text = this.#source.slice(this.#at, this.#at + length)): true {
-    this.#tokens.push({ kind, text, span: this.#here(length) });
+    this.#tokens.push({ kind, text, span: this.#spanHere(length) });
     this.#at += length;
     return true;
   }
 
   #readBlank(): boolean {
     const found = this.#match(blanks);
-    return found !== undefined && this.#pass(this.#at + found.length);
+    return found !== undefined && this.#advanceTo(this.#at + found.length);
   }
 
   #readComment(): boolean {
     const source = this.#source;
-    if (source.startsWith("//", this.#at)) return this.#pass(this.#endOfLine());
+    if (source.startsWith("//", this.#at)) return this.#advanceTo(this.#endOfLine());
     if (source[this.#at] === "#") return this.#readForeignComment();
     if (!source.startsWith("/*", this.#at)) return false;
     const end = source.indexOf("*/", this.#at + 2);
-    if (end < 0) this.#report(this.#here(2), "this comment never ends", "close it with `*/`");
-    return this.#pass(end < 0 ? source.length : end + 2);
+    if (end < 0) this.#report(this.#spanHere(2), "this comment never ends", "close it with `*/`");
+    return this.#advanceTo(end < 0 ? source.length : end + 2);
   }
 
   #readForeignComment(): true {
@@ -130,8 +130,8 @@ class Lexer {
     if (before?.span.line === this.#line && ![";", "{", "}"].includes(before.kind))
       this.#damaged.add(this.#line);
     const hint = "a comment begins with `//`, and not equal is `!=`";
-    this.#report(this.#here(1), "`#` means nothing here", hint);
-    return this.#pass(this.#endOfLine());
+    this.#report(this.#spanHere(1), "`#` means nothing here", hint);
+    return this.#advanceTo(this.#endOfLine());
   }
 
   #endOfLine(): number {
@@ -157,10 +157,10 @@ class Lexer {
       if (!isClosed) this.#unclosed.set(quote, this.#line);
       if (!isClosed) return false;
       const hint = `write \`"${shortened(inner)}"\``;
-      this.#report(this.#here(length), 'a string stands between straight double quotes, `"`', hint);
+      this.#report(this.#spanHere(length), 'a string stands between straight double quotes, `"`', hint);
     } else if (!isClosed) {
       this.#damaged.add(this.#line);
-      this.#report(this.#here(length), "this string does not end on its line", 'close it with `"`');
+      this.#report(this.#spanHere(length), "this string does not end on its line", 'close it with `"`');
     }
     return this.#push("string", length, `"${inner}"`);
   }
@@ -175,11 +175,11 @@ class Lexer {
     return this.#push(pattern === number ? "number" : words.has(text) ? text : "name", text.length, text);
   }
 
-  /** A name with other letters than names have is told once, and is a name. */
+  /** Reports a name with letters beyond ASCII the first time that it occurs, and then treats it as an ordinary name. */
   #readForeignName(text: string): boolean {
     if (!this.#foreignNames.has(text)) {
       const hint = "names are ASCII letters, digits and `_`";
-      this.#report(this.#here(text.length), "this name has other letters than names may", hint);
+      this.#report(this.#spanHere(text.length), "this name has other letters than names may", hint);
     }
     this.#foreignNames.add(text);
     return this.#push("name", text.length, text);
@@ -190,7 +190,7 @@ class Lexer {
     if (text === undefined) return false;
     const meant = foreignSigns.get(text);
     if (meant !== undefined) {
-      this.#report(this.#here(text.length), `\`${text}\` is no operator`, `write \`${meant}\``);
+      this.#report(this.#spanHere(text.length), `\`${text}\` is no operator`, `write \`${meant}\``);
     }
     return this.#push(text === "…" ? "..." : (meant ?? text), text.length);
   }
@@ -202,7 +202,7 @@ const LAST_ASCII = 127;
 
 const isLineBreak = (code: number): boolean => code === LINE_FEED || code === CARRIAGE_RETURN;
 
-/** So much of a text as a hint can show. */
+/** Cuts a text to the length that a hint can show. */
 export function shortened(text: string): string {
   return text.length <= 40 ? text : `${text.slice(0, 39)}…`;
 }

@@ -1,4 +1,4 @@
-/** That calls return in every fair run: what runs owe to clients and to the network, and what is asked of them. */
+/** Liveness claims, which say that calls return in every fair run: their properties, and the fairness of each kind of step. */
 
 import { pushable } from "../../ado/ado-21.ts";
 import { type Condensed, ownerOf, renewed } from "../../ado/condensed.ts";
@@ -14,11 +14,11 @@ import { RETURNING, type Returning } from "../syntax/ast.ts";
 
 type Claim = CompiledTheorem["claim"];
 
-export function isOfRuns(claim: Claim): claim is Claim & { readonly kind: Returning } {
+export function isLivenessClaim(claim: Claim): claim is Claim & { readonly kind: Returning } {
   return (RETURNING as readonly string[]).includes(claim.kind);
 }
 
-/** Each client for itself, or all together where some call is enough. */
+/** The properties of a liveness claim: one for each client, or a single one if the claim is that some call returns. */
 export function callsReturn<D extends Observed>(
   { workloads }: CompiledTheorem,
   kind: Returning,
@@ -49,39 +49,40 @@ export function callsReturn<D extends Observed>(
   return Object.fromEntries(properties);
 }
 
-/** The fairness that each kind of step has for a client. Steps that may bring the client forward are told apart from others. */
+/** An action of a client with its fairness. `isMeant` selects its steps, so that those which make progress get their own action. */
 interface FairStep {
   readonly name: string;
   readonly kind: Kind;
   readonly fair: Fairness | undefined;
-  readonly isMeant: (move: ProgramStep, cells: StateParts) => boolean;
+  readonly isMeant: (move: ProgramStep, parts: StateParts) => boolean;
 }
 
 const always = (): boolean => true;
 
-/** Whether the client of a pull owns the object then, at its latest time. */
-const wins = ({ client, objects: [pulled] }: ProgramStep): boolean => ownerOf(pulled![1]) === client[0] + 1;
+/** Whether this pull makes its client the owner of the latest time. */
+const becomesOwner = ({ client, objects: [pulled] }: ProgramStep): boolean =>
+  ownerOf(pulled![1]) === client[0] + 1;
 
 /** Whether the client of a push has something that it may commit. */
-const commits = ({ client, objects: [pushed] }: ProgramStep, { objects }: StateParts): boolean =>
+const canCommit = ({ client, objects: [pushed] }: ProgramStep, { objects }: StateParts): boolean =>
   pushable(objects[pushed![0]]!.ado, client[0] + 1).length > 0;
 
 /**
- * Clients go on, and the network lets through what is tried again and again: pulls and pushes that can succeed again and again do. That
- * a client begins a call, and that anything fails, is owed to nobody.
+ * The fairness assumptions. A client in a call keeps taking steps (weak fairness), and a pull or push that can succeed again and
+ * again does succeed (strong fairness). No client has to begin a call, and nothing has to fail.
  */
 const STEPS: readonly FairStep[] = [
   { name: "call", kind: "call", fair: undefined, isMeant: always },
-  { name: "pull", kind: "pull", fair: "strong", isMeant: wins },
-  { name: "pullInVain", kind: "pull", fair: "weak", isMeant: (move) => !wins(move) },
+  { name: "pull", kind: "pull", fair: "strong", isMeant: becomesOwner },
+  { name: "pullInVain", kind: "pull", fair: "weak", isMeant: (move) => !becomesOwner(move) },
   { name: "pullFails", kind: "pullFails", fair: undefined, isMeant: always },
   { name: "invoke", kind: "invoke", fair: "weak", isMeant: always },
-  { name: "push", kind: "push", fair: "strong", isMeant: commits },
-  { name: "pushInVain", kind: "push", fair: "weak", isMeant: (move, cells) => !commits(move, cells) },
+  { name: "push", kind: "push", fair: "strong", isMeant: canCommit },
+  { name: "pushInVain", kind: "push", fair: "weak", isMeant: (move, parts) => !canCommit(move, parts) },
   { name: "pushFails", kind: "pushFails", fair: undefined, isMeant: always },
 ];
 
-/** The actions by which clients go on, each of them by itself. */
+/** The actions for a liveness claim. Their fairness applies to each client separately. */
 export function fairActions<D>(
   { action, chosen }: Vocabulary<D>,
   ids: NodeType,
@@ -92,12 +93,12 @@ export function fairActions<D>(
 ): { readonly [name: string]: Action<D> } {
   const actions = STEPS.map(({ name, kind, fair, isMeant }) => {
     const choose = (s: D): readonly ProgramStep[] => {
-      const cells = read(s);
-      return moves.of([kind], cells).filter((move) => move.broken !== undefined || isMeant(move, cells));
+      const parts = read(s);
+      return moves.of([kind], parts).filter((move) => move.broken !== undefined || isMeant(move, parts));
     };
     // Progress at one object must not satisfy the fairness of another.
     const isByObject = fair === "strong" && objects > 1;
-    // Moves are looked for once, and not for each client.
+    // `move` comes before `client`, so that the moves are computed once and not for each client.
     const parameters = {
       move: chosen(choose, ({ text }) => text()),
       client: ids,
@@ -118,8 +119,8 @@ export function fairActions<D>(
   return Object.fromEntries(actions);
 }
 
-/** A move after which no object has less time than before. */
-export function withoutClock(move: ProgramStep, times: number): ProgramStep {
+/** The move with the times of its objects renewed, so that they never run out. */
+export function renewTimes(move: ProgramStep, times: number): ProgramStep {
   const objects = move.objects.map(([index, after]): [number, Condensed] => [index, renewed(after, times)]);
   return { ...move, objects };
 }

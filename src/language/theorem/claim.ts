@@ -7,58 +7,58 @@ import { explainers } from "../../model/violation.ts";
 import { type CompiledTheorem, evaluatePredicate, type Predicate } from "../compile/compile-theorem.ts";
 import type { PredicateView } from "../compile/evaluate.ts";
 import type { Value } from "../compile/values.ts";
-import { faultText } from "../steps/client.ts";
+import { runtimeErrorText } from "../steps/client.ts";
 import { explainCalls } from "../steps/explain-calls.ts";
 import type { Observed, Observer } from "../steps/observer.ts";
 import { ProgramError } from "../syntax/errors.ts";
-import { callsReturn, isOfRuns } from "./calls-return.ts";
+import { callsReturn, isLivenessClaim } from "./calls-return.ts";
 
-/** What else there is to know of a state with draft `D`. */
-export interface Outlook<D> {
+/** What a claim can ask about a state with draft `D`, beyond the fields of {@link Observed}. */
+export interface StateQueries<D> {
   /** The committed state of the object with this number. */
   committed(s: D, object: number): readonly Value[];
   /** Whether every call can still return. */
   returns(s: D): Answer;
-  /** What compares the calls with a specification, if the claim has one. */
+  /** The observer that compares the calls with a specification, if the claim is `implements`. */
   readonly observer: Observer | undefined;
 }
 
-/** The property that decides the theorem, under its name. */
+/** The properties that decide the theorem, by name. Only a liveness claim can have more than one. */
 export function propertiesOf<D extends Observed>(
   theorem: CompiledTheorem,
-  outlook: Outlook<D>,
+  queries: StateQueries<D>,
   words: Vocabulary<D>,
 ): { readonly [name: string]: Property<D> } {
-  if (isOfRuns(theorem.claim)) return callsReturn(theorem, theorem.claim.kind, words);
+  if (isLivenessClaim(theorem.claim)) return callsReturn(theorem, theorem.claim.kind, words);
   const name = theorem.claim.kind === "implements" ? "linearizable" : theorem.claim.kind;
-  return { [name]: propertyOf(theorem, outlook, words) };
+  return { [name]: propertyOf(theorem, queries, words) };
 }
 
 function propertyOf<D extends Observed>(
   theorem: CompiledTheorem,
-  outlook: Outlook<D>,
+  queries: StateQueries<D>,
   { always, sometimes }: Vocabulary<D>,
 ): Property<D> {
   const { claim } = theorem;
-  if (isOfRuns(claim)) throw new TypeError("calls return in runs, not in states");
+  if (isLivenessClaim(claim)) throw new TypeError("calls return in runs, not in states");
   switch (claim.kind) {
     case "implements": {
       const property = always(({ seen }) => (typeof seen === "string" ? seen : true));
       explainers.set(property, (instance, approach) =>
-        explainCalls(claim.specification, outlook.observer!, instance, approach),
+        explainCalls(claim.specification, queries.observer!, instance, approach),
       );
       return property;
     }
     case "returns":
-      return always((s) => outlook.returns(s));
+      return always((s) => queries.returns(s));
     default: {
-      // A search shows all its states through one draft.
+      // A search presents all its states through one draft, so the view of that draft is built only once.
       const worlds = new WeakMap<D, PredicateView>();
       const holds = (s: D) =>
-        truth(
+        predicateHolds(
           theorem,
           claim.predicate,
-          entry(worlds, s, () => worldOf(theorem, outlook, s)),
+          entry(worlds, s, () => worldOf(theorem, queries, s)),
         );
       if (claim.kind === "sometimes") return sometimes(holds);
       return always(
@@ -70,16 +70,16 @@ function propertyOf<D extends Observed>(
   }
 }
 
-function truth(theorem: CompiledTheorem, predicate: Predicate, world: PredicateView): boolean {
+function predicateHolds(theorem: CompiledTheorem, predicate: Predicate, world: PredicateView): boolean {
   const holds = evaluatePredicate(predicate, world);
   if (typeof holds === "boolean") return holds;
-  throw new ProgramError(faultText(theorem, holds));
+  throw new ProgramError(runtimeErrorText(theorem, holds));
 }
 
 /** What a predicate sees of a state; parts are read only when it looks at them. */
 function worldOf<D extends Observed>(
   { application, workloads }: CompiledTheorem,
-  { committed }: Outlook<D>,
+  { committed }: StateQueries<D>,
   s: D,
 ): PredicateView {
   const objects: (readonly Value[])[] = [];

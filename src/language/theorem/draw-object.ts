@@ -1,4 +1,4 @@
-/** An object of a program as a drawing has it: its committed state, what is not committed on it, and who owns the latest time. */
+/** Describes an object of a program for a drawing: its committed state, its uncommitted methods, and the owner of the latest time. */
 
 import { parentOf, timeOf } from "../../ado/ado-21.ts";
 import { type Condensed, ownerOf } from "../../ado/condensed.ts";
@@ -6,13 +6,13 @@ import type { DrawnCache, DrawnObject } from "../../model/property.ts";
 import { printState } from "../compile/print-state.ts";
 import type { Value } from "../compile/values.ts";
 
-/** The client and time at the end of a cache's name, `2:3`. */
-const turnOf = (id: string): string => id.slice(id.lastIndexOf("/") + 1);
+/** The pull that a cache belongs to, as client and time: the `2:3` at the end of the cache's name. */
+const pullOf = (id: string): string => id.slice(id.lastIndexOf("/") + 1);
 
 /** The client that pulled there; 0 for nobody. */
-const clientOf = (id: string): number => Number.parseInt(turnOf(id), 10);
+const clientOf = (id: string): number => Number.parseInt(pullOf(id), 10);
 
-/** Each pull is an election, on which the methods of its client stand; each method is told by the state after it. */
+/** Draws each pull as an election, with its client's methods as descendants. A method is labelled with the state after it. */
 export function drawObject(name: string, fields: readonly string[], object: Condensed): DrawnObject {
   const { committed, ado } = object;
   const owner = ownerOf(object);
@@ -31,7 +31,7 @@ export function drawObject(name: string, fields: readonly string[], object: Cond
   for (const id of new Set([...methods.keys(), ...ado.next.map(([, next]) => next)])) {
     const parent = parentOf(id);
     // A cache that nobody can push any more no longer records who pulled.
-    const isFirst = turnOf(parent) !== turnOf(id) && clientOf(id) > 0;
+    const isFirst = pullOf(parent) !== pullOf(id) && clientOf(id) > 0;
     if (isFirst) cache(id, parent, { kind: "election", label: "pulled" });
     if (!methods.has(id)) continue;
     const [state] = methods.get(id) as unknown as readonly [readonly Value[]];

@@ -14,19 +14,22 @@ import {
 import { hasEndlessRetries, invokesInLoop } from "../steps/endless-retries.ts";
 import { Rehearsal, type Scene } from "../steps/rehearsal.ts";
 import { MAX_TIMES } from "../syntax/ast.ts";
-import { isOfRuns } from "./calls-return.ts";
+import { isLivenessClaim } from "./calls-return.ts";
 import { product } from "./workload.ts";
 
-/** Claims about fair runs count only the times that are open at once. Two let clients pre-empt each other. */
+/**
+ * The bound `times` for a liveness claim. Times are renewed there, so it limits only how many are open at once. Two are enough for
+ * clients to pre-empt each other.
+ */
 const OPEN_TIMES = 2;
 
 /**
- * {@link ANY_TIMES} if the search stays finite without a bound. Otherwise the times that the calls take one after another, one
- * for a retry, and one for each answer that may be lost.
+ * The bound `times` for a theorem that states none. It is {@link ANY_TIMES} if the search stays finite without a bound. Otherwise
+ * it is the times that the calls take one after another, plus one for a retry and one for each answer that may be lost.
  */
 export function enoughTimes(theorem: CompiledTheorem, budgets: Assignments = {}): number {
   const { claim, bounds, showsLatePulls } = theorem;
-  if (isOfRuns(claim)) return OPEN_TIMES;
+  if (isLivenessClaim(claim)) return OPEN_TIMES;
   const { fails = bounds.fails, lost = bounds.lost } = budgets;
   const rehearsal = new Rehearsal(theorem);
   const firsts = firstScenes(theorem, rehearsal);
@@ -45,7 +48,7 @@ export function enoughTimes(theorem: CompiledTheorem, budgets: Assignments = {})
   return Math.min(MAX_TIMES, needed + 1 + lost);
 }
 
-/** Calls overlap only if they cannot all end otherwise, as at a barrier. */
+/** The ways to run the calls one after another. Calls may overlap only if they cannot all end otherwise, as at a barrier. */
 function sequencesOf(theorem: CompiledTheorem, rehearsal: Rehearsal, nextTime: NextTime): CallSequences {
   const firsts = firstScenes(theorem, rehearsal);
   const inTurn = callSequences(rehearsal, firsts, nextTime);
@@ -83,7 +86,8 @@ export function shortfalls(theorem: CompiledTheorem, supply: Supply): string[] {
     return [
       `the last call is not judged, ${tooFew}: \`returns\` needs one to spare. ${remedy(theorem, supply, value + 1)}`,
     ];
-  // With rounds that are dealt out, some order of the clients wastes rounds. Among alike clients, another order stands in for it.
+  // If each round has a fixed owner, some orders of the clients waste rounds. If clients are alike, another order covers the same
+  // calls.
   if (ownerOf !== undefined && areClientsAlike(theorem)) return [];
   const [missed] = sequences
     .filter((one) => one.succeeded === one.calls.length && timesOf(one) > value)

@@ -1,4 +1,4 @@
-/** One theorem of a program as a model. Worker threads build it from what was parsed, so that none loads the parser. */
+/** Loads one theorem as a model. Worker threads build the model from the syntax tree, so that none has to load the parser. */
 
 import type { AdoImplementation } from "../../model/implementation.ts";
 import type { ModelReference } from "../../model/load.ts";
@@ -15,11 +15,11 @@ export interface TheoremSource {
   readonly program: Program;
   /** The name of the theorem. */
   readonly name: string;
-  /** Where the implementation is found that the theorem runs over. */
+  /** A reference to the protocol that the theorem runs over, if any. */
   readonly over?: ModelReference;
 }
 
-/** Where the model of a theorem is found. */
+/** The reference by which another thread loads the model of a theorem. */
 export function theoremReference(argument: TheoremSource): ModelReference {
   return { module: import.meta.url, export: "loadTheorem", argument };
 }

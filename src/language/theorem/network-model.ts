@@ -29,11 +29,11 @@ import {
 } from "../steps/network-moves.ts";
 import { Observer } from "../steps/observer.ts";
 import { type ObjectIn, programSummarizer } from "../steps/step-summary.ts";
-import { isOfRuns } from "./calls-return.ts";
+import { isLivenessClaim } from "./calls-return.ts";
 import { propertiesOf } from "./claim.ts";
 import { drawSite } from "./draw-site.ts";
 import { shortfalls } from "./enough-times.ts";
-import { actionsOf, isUsed, kindsIn, product } from "./workload.ts";
+import { actionsOf, isUsed, product, stepKindsOf } from "./workload.ts";
 
 type Protocol = NonNullable<CompiledTheorem["protocol"]>;
 type Actions = { [name: string]: Action<NetworkDraft> };
@@ -118,7 +118,7 @@ export function networkSystem(
       ...fault(move("pullFails", "pushFails"), (s, choice) => moves.take(s, choice.move), { budget }),
       tells,
     });
-    const kinds = kindsIn(theorem).flatMap((kind): NetworkKind[] =>
+    const kinds = stepKindsOf(theorem).flatMap((kind): NetworkKind[] =>
       kind === "push" ? ["push", "answer"] : [kind],
     );
     const start = {
@@ -210,7 +210,7 @@ function refuse(
   }
   if (bounds.times !== undefined)
     throw new BoundsError(`${where}: \`times\` bounds the ADO, and the protocol bounds itself; ${its}`);
-  if (claim.kind === "returns" || isOfRuns(claim)) {
+  if (claim.kind === "returns" || isLivenessClaim(claim)) {
     throw new BoundsError(
       `${where}: whether calls can return is a question about the ADO; over a protocol any call may wait for ever`,
     );

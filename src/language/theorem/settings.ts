@@ -9,9 +9,9 @@ import { MAX_TIMES } from "../syntax/ast.ts";
 export interface Settings {
   /** The numbers that replace or join those of `given`. */
   readonly numbers: Assignments;
-  /** Set if the theorem states no `times`: whether the run names them, or leaves the choice to Muchado. */
+  /** Set only if the theorem states no `times`: `named` if the run gives that bound, and `chosen` if Muchado chooses it. */
   readonly times?: "named" | "chosen";
-  /** The fault budgets that the choice depends on. */
+  /** The fault budgets that the choice of `times` depends on. */
   readonly budgets?: Assignments;
 }
 
@@ -25,7 +25,10 @@ interface Asked {
 /** The largest number that a run may put into `given`. The compiler unrolls clients, calls and families. */
 const MAX_NUMBER = 1000;
 
-/** @throws BoundsError for an unknown bound, or one that cannot have its value */
+/**
+ * The settings for the bounds and budgets that a run asks for.
+ * @throws BoundsError for an unknown bound, or one that cannot have its value
+ */
 export function settingsOf(theorem: CompiledTheorem, { bounds, budgets, protocol }: Asked): Settings {
   const stated = fixedBounds(theorem, { numbers: {} });
   const others = theorem.protocol === undefined ? ["times"] : Object.keys(protocol ?? {});
@@ -38,7 +41,7 @@ export function settingsOf(theorem: CompiledTheorem, { bounds, budgets, protocol
       throw new BoundsError(`${theorem.name}: ${name}=${value} is not an integer in 0..${MAX_NUMBER}`);
     return true;
   });
-  // Other steps are faults once failures are counted. After that, their budget is the run's own business.
+  // A budget for `fails` makes failed pulls and pushes faults, so the theorem is compiled again. Its size does not matter here.
   const startsCounting = theorem.bounds.fails === undefined && "fails" in budgets;
   const numbers = { ...Object.fromEntries(changed), ...(startsCounting && { fails: 0 }) };
   if (theorem.protocol !== undefined || theorem.bounds.times !== undefined) return { numbers };

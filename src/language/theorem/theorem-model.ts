@@ -14,12 +14,12 @@ import { byNode, byObject, node } from "../../schema/schema.ts";
 import { type IdsWithin, InternedType } from "../../schema/types/interned.ts";
 import type { NodeType } from "../../schema/types/values.ts";
 import type { Restate } from "../compile/client-names.ts";
-import { type CompiledTheorem, withAllSteps, withoutOpenTimes } from "../compile/compile-theorem.ts";
+import { type CompiledTheorem, restoreOmittedSteps, withoutOpenTimes } from "../compile/compile-theorem.ts";
 import type { CompiledAdo } from "../compile/flow.ts";
 import { toleratesLateAnswers } from "../compile/late-answers.ts";
 import { printObject } from "../compile/print-state.ts";
 import type { Value } from "../compile/values.ts";
-import { accessTo } from "../steps/access.ts";
+import { generateAccess } from "../steps/access.ts";
 import { accountOf } from "../steps/account.ts";
 import type { Kind } from "../steps/attempts.ts";
 import { type Client, clientsOf } from "../steps/client.ts";
@@ -30,15 +30,15 @@ import { type Budget, ReturnSearch } from "../steps/returning.ts";
 import { type ObjectIn, programSummarizer } from "../steps/step-summary.ts";
 import { MAX_TIMES } from "../syntax/ast.ts";
 import { ProgramError } from "../syntax/errors.ts";
-import { fairActions, isOfRuns, withoutClock } from "./calls-return.ts";
-import { type Outlook, propertiesOf } from "./claim.ts";
+import { fairActions, isLivenessClaim, renewTimes } from "./calls-return.ts";
+import { propertiesOf, type StateQueries } from "./claim.ts";
 import { drawObject } from "./draw-object.ts";
 import { enoughTimes, shortfalls } from "./enough-times.ts";
 import { networkSystem, protocolBounds } from "./network-model.ts";
 import { fixedBounds, type Settings, settingsOf, timesBound } from "./settings.ts";
-import { actionsOf, kindsIn, kindsOfAction, product } from "./workload.ts";
+import { actionsOf, kindsOfAction, product, stepKindsOf } from "./workload.ts";
 
-/** Values of a part of the state, at the most. */
+/** The most distinct values that one part of the state (an object, a client or the observer) can take in a search. */
 const MAX_VALUES = 2 ** 20;
 
 /** The state as bodies and properties get it. Each part is read and replaced whole. */
@@ -49,8 +49,8 @@ interface Draft extends Observed {
 }
 
 /**
- * The system that a theorem speaks of, at the bounds that it gives. `over` is the protocol that it runs over, if it runs over
- * one and there is such a one; what is wrong with it is said when the system is built.
+ * The model of a theorem, at the bounds that it gives. `over` is the protocol that the theorem names, if there is one. A missing or
+ * unsuitable protocol is reported only when the system is built.
  */
 export function theoremModel(stated: CompiledTheorem, over?: Over): Model {
   const models = new Map<string, Model>();
@@ -84,7 +84,8 @@ function modelWith(stated: CompiledTheorem, settings: Settings, over: Over | und
       ...common,
       bounds: { ...fixed, ...(implementation && protocolBounds(protocol, implementation)) },
       system(all, budgets = {}) {
-        if (implementation === undefined) throw new BoundsError(`${name}: ${refusal(protocol.name, over)}`);
+        if (implementation === undefined)
+          throw new BoundsError(`${name}: ${protocolRefusal(protocol.name, over)}`);
         const given = Object.entries(all).filter(([bound]) => !(bound in fixed));
         return networkSystem(theorem, implementation, Object.fromEntries(given), budgets);
       },
@@ -94,12 +95,12 @@ function modelWith(stated: CompiledTheorem, settings: Settings, over: Over | und
     theorem.bounds.times ??
     (settings.times === "chosen" ? enoughTimes(theorem, settings.budgets) : settings.times && 1);
   const isBounded = times !== undefined && times !== ANY_TIMES;
-  const whole = withAllSteps(theorem);
+  const whole = restoreOmittedSteps(theorem);
   return model<string>({
     ...common,
-    // Only files of releases have the omitted steps, and those releases needed a bound.
-    ...(whole !== theorem && isBounded && { whole: () => theoremModel(withAllSteps(stated)) }),
-    ...(composes(theorem) && { composes: "program" }),
+    // Only files that earlier releases stored have the omitted steps, and those releases always bounded the times.
+    ...(whole !== theorem && isBounded && { whole: () => theoremModel(restoreOmittedSteps(stated)) }),
+    ...(holdsOverProtocols(theorem) && { composes: "program" }),
     ...(times === ANY_TIMES && { unbounded: ["times"] }),
     get asymmetry() {
       const names = theorem.clientNames();
@@ -111,9 +112,11 @@ function modelWith(stated: CompiledTheorem, settings: Settings, over: Over | und
   });
 }
 
-/** Whether the theorem holds over every protocol that refines the ADO: a promise that nothing bad happens, come answers late
- *  or not, by a program that does not depend on what a leader says who was deposed. */
-function composes({ claim, expected, trustsPushesOnly, application }: CompiledTheorem): boolean {
+/**
+ * Whether the theorem, if it holds on the ADO, holds over every protocol that refines the ADO. It must be a safety claim that stays
+ * true if answers arrive late, and its program must not act on the answers of a deposed leader.
+ */
+function holdsOverProtocols({ claim, expected, trustsPushesOnly, application }: CompiledTheorem): boolean {
   if (expected !== "holds" || !trustsPushesOnly) return false;
   switch (claim.kind) {
     case "implements":
@@ -130,8 +133,8 @@ function composes({ claim, expected, trustsPushesOnly, application }: CompiledTh
   }
 }
 
-/** Why nothing can run over a protocol. */
-function refusal(protocol: string, over: Over | undefined): string {
+/** The error message for a protocol that does not exist, or that programs cannot run over. */
+function protocolRefusal(protocol: string, over: Over | undefined): string {
   return over?.kind === "refused"
     ? `nothing runs over ${protocol}: ${over.why}`
     : `there is no protocol called ${protocol} that programs can run over`;
@@ -179,7 +182,7 @@ function systemOf(
         ...(ids && {
           ids: {
             of: ids,
-            rename: (seen, image) => observer.renamed(seen, nameIn(image)),
+            rename: (seen, image) => observer.renamed(seen, clientRenaming(image)),
             signOf: (seen, id) => observer.signOf(seen, id + 1),
           },
         }),
@@ -187,29 +190,29 @@ function systemOf(
     }),
   };
   const objectNames = application.objects.map(({ name }) => name);
-  const { read, write } = accessTo<Draft>(objectNames, clientNames, observer !== undefined);
+  const { read, write } = generateAccess<Draft>(objectNames, clientNames, observer !== undefined);
   const returning = new ReturnSearch(moves, theorem.showsLatePulls);
   // A fault with a budget of 0 has no counter.
   const left = (s: Draft, fault: keyof Budget) =>
     budget[fault] === 0 ? 0 : budget[fault] - s.spent![fault]!;
-  const outlook: Outlook<Draft> = {
+  const queries: StateQueries<Draft> = {
     observer,
     committed: (s, object) => s.objects[objectNames[object]!]!.committed as readonly Value[],
     returns: (s) => returning.judge(read(s), { fails: left(s, "fails"), lost: left(s, "lost") }),
   };
-  // Where runs go on for ever, times must not run out.
-  const hasNoClock = isOfRuns(theorem.claim);
+  // A liveness claim is about infinite runs, so times must not run out.
+  const isLiveness = isLivenessClaim(theorem.claim);
   const take = (s: Draft, move: ProgramStep): void => {
     if (move.broken !== undefined) throw new ProgramError(move.broken);
-    observer?.hear(move.event);
-    write(s, hasNoClock ? withoutClock(move, times) : move);
+    observer?.recordEvent(move.event);
+    write(s, isLiveness ? renewTimes(move, times) : move);
   };
 
   const supply = { bound: "times", value: times, max: MAX_TIMES };
-  const possible = kindsIn(theorem);
+  const possible = stepKindsOf(theorem);
   const made = system(fields, (words) => {
     const { action, fault, chosen } = words as unknown as Vocabulary<Draft>;
-    const move = (find: (cells: StateParts) => readonly ProgramStep[]) => ({
+    const move = (find: (parts: StateParts) => readonly ProgramStep[]) => ({
       move: chosen(
         (s) => find(read(s)),
         ({ text }) => text(),
@@ -218,14 +221,14 @@ function systemOf(
     const tells = ({ move: { told } }: { readonly move: ProgramStep }) => told;
     const step = (...kinds: Kind[]) => ({
       ...action(
-        move((cells) => moves.of(kinds, cells)),
+        move((parts) => moves.of(kinds, parts)),
         (s, choice) => take(s, choice.move),
       ),
       tells,
     });
     const failure = (kind: Kind, budget: number) => ({
       ...fault(
-        move((cells) => moves.of([kind], cells)),
+        move((parts) => moves.of([kind], parts)),
         (s, choice) => take(s, choice.move),
         { budget },
       ),
@@ -242,7 +245,7 @@ function systemOf(
       init: action(start, (s, choice) => {
         for (const [i, name] of objectNames.entries()) s.objects[name] = choice.start[i]!;
       }),
-      actions: hasNoClock
+      actions: isLiveness
         ? fairActions(
             words as unknown as Vocabulary<Draft>,
             node(clients.length, "c"),
@@ -254,7 +257,7 @@ function systemOf(
         : actionsOf(theorem, possible, step),
       faults: {
         crash: fault(
-          move((cells) => moves.crashes(cells)),
+          move((parts) => moves.crashes(parts)),
           (s, choice) => take(s, choice.move),
           {
             budget: bounds.crashes,
@@ -263,17 +266,17 @@ function systemOf(
         lost: failure("lost", bounds.lost),
         ...(bounds.fails !== undefined && { fails: failure("fails", bounds.fails) }),
       },
-      properties: propertiesOf(theorem, outlook, words as unknown as Vocabulary<Draft>),
+      properties: propertiesOf(theorem, queries, words as unknown as Vocabulary<Draft>),
       objects: (s: Draft) =>
         application.objects.map(({ name, type }) => drawObject(name, type.fields, s.objects[name]!)),
       isPure: true,
       warnings: theorem.warnings,
-      // How runs without end go on is not for those to say that have an end.
-      ...(!hasNoClock && {
+      // These warnings are about times that run out, which never happens under a liveness claim.
+      ...(!isLiveness && {
         account: (told) => accountOf(theorem, [supply], told),
         shortfalls: () => (times === ANY_TIMES ? [] : shortfalls(theorem, supply)),
       }),
-      // Ways that spend more times than they need look as if it depended on that.
+      // Prefer traces that use few times. One that wastes times would suggest that the violation depends on it.
       cost: (state) => -Object.values((state as Draft).objects).reduce((sum, { left }) => sum + left, 0),
     };
   }) as System<unknown>;
@@ -287,12 +290,12 @@ function systemOf(
     return { committed: committed as readonly Value[], uncommitted: ado.tree.length };
   };
   summarizers.set(made, programSummarizer(theorem, clients, objectIn));
-  if (!hasNoClock)
+  if (!isLiveness)
     packedSteps.set(made, (instance) => new PackedMoves(instance, moves, objectNames, kindsOf));
   return made;
 }
 
-/** A part of the state whose values are made here: they are plain, and nobody changes them, so that this is not looked at. */
+/** An interned part of the state. Its values come from this module and are plain and never changed, so they are not checked or frozen. */
 class Part<V> extends InternedType<V> {
   constructor(first: V, { print, ids }: { print: (value: V) => string; ids?: IdsWithin<V> }) {
     super(first, MAX_VALUES, print, ids);
@@ -303,7 +306,10 @@ class Part<V> extends InternedType<V> {
   }
 }
 
-/** Objects of one type share their dictionary. `restate` renames the clients `ids` in its states, if they are interchangeable. */
+/**
+ * The type of the state's field for an object. Objects of one ADO share it, and so share their interned values. If the clients
+ * `ids` are interchangeable, `restate` renames them in the object's states.
+ */
 function objectType(
   { fields }: CompiledAdo,
   first: Condensed,
@@ -313,7 +319,7 @@ function objectType(
 ) {
   const renamings = new Map<string, Renaming>();
   const renamingOf = (image: readonly number[]): Renaming => {
-    const nameOf = nameIn(image);
+    const nameOf = clientRenaming(image);
     return { nameOf, restate: (state) => restate!(state as readonly Value[], nameOf) as Method };
   };
   const rename = (object: Condensed, image: readonly number[]): Condensed =>
@@ -322,7 +328,7 @@ function objectType(
       entry(renamings, image.join(), () => renamingOf(image)),
     );
   const signs = Array.from({ length: ids?.size ?? 0 }, (_, id) => {
-    const nameOf = nameIn(Array.from({ length: ids!.size }, (_, other) => (other === id ? 0 : 1)));
+    const nameOf = clientRenaming(Array.from({ length: ids!.size }, (_, other) => (other === id ? 0 : 1)));
     const known = new Map<Method, number>();
     return (state: Method): number =>
       entry(known, state, () => unorderedHash(restate!(state as readonly Value[], nameOf)));
@@ -336,6 +342,6 @@ function objectType(
 }
 
 /** Maps each client to its number after a renaming of ids. Ids count from 0, but client 0 is nobody. */
-function nameIn(image: readonly number[]): (client: number) => number {
+function clientRenaming(image: readonly number[]): (client: number) => number {
   return (client) => (client > 0 ? image[client - 1]! + 1 : client);
 }

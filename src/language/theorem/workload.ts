@@ -1,14 +1,14 @@
-/** What the calls of a theorem's clients can lead to. */
+/** Finds the kinds of steps that a theorem's workloads can take, and makes an action for each kind. */
 
 import { isOperation, type Operation } from "../compile/code.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { mayEndAtOnce } from "../compile/ownership.ts";
 
-/** A sort of step that a workload can lead to; a `call` is one that takes a step of its own, before its first operation. */
+/** The kind of a step that is no fault. In a `call` step, a client begins a call without doing an operation. */
 export type StepKind = "call" | "pull" | "pullFails" | "invoke" | "push" | "pushFails";
 
-/** The sorts of steps that the workload leads to. */
-export function kindsIn(theorem: CompiledTheorem): StepKind[] {
+/** The kinds of steps that the workloads can take. */
+export function stepKindsOf(theorem: CompiledTheorem): StepKind[] {
   const { application, workloads, claim, bounds } = theorem;
   const operations = new Set(operationsIn(theorem).map(({ kind }) => kind));
   const endsAtOnce = workloads.some((steps, i) =>
@@ -16,7 +16,7 @@ export function kindsIn(theorem: CompiledTheorem): StepKind[] {
       .flat()
       .some((call) => mayEndAtOnce(application.procedures.get(call.procedure)!, call.arguments, i + 1)),
   );
-  // Counted failures are faults.
+  // If failures are counted, they belong to the fault `fails` and get no action.
   const withFailure = (kind: "pull" | "push"): StepKind[] =>
     bounds.fails === undefined ? [kind, `${kind}Fails`] : [kind];
   return [
@@ -28,11 +28,12 @@ export function kindsIn(theorem: CompiledTheorem): StepKind[] {
 }
 
 /**
- * An action for each sort of step. A program that goes wrong does so as a step of the sort `call`. Where no call takes a step
- * of its own there is no such action, and one that nothing but a mistake takes would make every other run vacuous: so
- * the first of the actions has these steps, too. Where a history is compared, calls take steps of their own only where they
- * end before their first operation. Whether they ever do is not always to be seen from the code, and a run in which none did
- * is none the worse for it.
+ * An action for each kind of step.
+ *
+ * A run-time error of the program is a step of the kind `call`. If the workloads have no other such steps, the first action takes
+ * these too: an action that only errors enable would make every correct run vacuous. Under an `implements` claim, a call takes a
+ * step of its own only if it ends before its first operation. The code does not always show whether that can happen, so the action
+ * `call` may then stay unused without making the run vacuous.
  */
 export function actionsOf<Kind extends string, Action extends object>(
   { claim }: CompiledTheorem,
@@ -66,7 +67,7 @@ function operationsIn({ application, workloads }: CompiledTheorem): Operation[] 
   );
 }
 
-/** One of each list, in every way. */
+/** The Cartesian product: every way to take one element from each list. */
 export function product<T>(lists: readonly (readonly T[])[]): T[][] {
   return lists.reduce<T[][]>((all, list) => all.flatMap((some) => list.map((one) => [...some, one])), [[]]);
 }

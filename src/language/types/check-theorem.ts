@@ -22,7 +22,7 @@ const bounds = ["clients", "times", "calls", "methods", "fails", "crashes", "los
 
 export const isBound = (name: string): boolean => (bounds as readonly string[]).includes(name);
 
-/** Checks one theorem; answers the use of the specification that an `implements` compares with. */
+/** Type-checks one theorem. For an `implements` claim, it returns the specification with the types that the calls give to it. */
 export function checkTheorem(
   checking: Checking,
   theorem: Theorem,
@@ -42,7 +42,7 @@ export function checkTheorem(
   return specification;
 }
 
-/** The number that a constant has in a theorem, if it is written as one. */
+/** The value of a constant in a theorem, if it is an integer literal. */
 function givenNumber(checking: Checking, theorem: Theorem, constant: string): number | undefined {
   const settings = theorem.given.filter((given) => given.kind === "setting");
   const setting = settings.find(({ name }) => name.text === constant);
@@ -129,7 +129,7 @@ function checkSettingValue(checking: Checking, given: CheckItem): void {
   if (given.kind === "setting") infer(checking, constantScope, given.value);
 }
 
-/** Bounds and constants: known, given once, numbers where numbers belong, none missing. */
+/** Checks that each bound and constant is known, is given once and has the right type, and that no required one is missing. */
 function checkSettings(checking: Checking, theorem: Theorem, subject: Subject): void {
   const settings = new Map<string, Setting>();
   for (const given of theorem.given) {
@@ -171,7 +171,7 @@ function checkSetting(checking: Checking, setting: Setting, subject: Subject): v
   }
 }
 
-/** A setting of a bound that has the name of a constant. It may be computed; the compiler then checks its range. */
+/** Checks a setting whose name is both a bound and a declared constant. Its value may be computed; the compiler then checks its range. */
 function checkBoundAndConstant(checking: Checking, setting: Setting, declared: Expression): void {
   const { name, value } = setting;
   if (value.kind === "integer") checkCount(checking, setting);
@@ -188,12 +188,12 @@ function checkBoundAndConstant(checking: Checking, setting: Setting, declared: E
 function checkCount(checking: Checking, setting: Setting): void {
   infer(checking, constantScope, setting.value);
   const { name, value } = setting;
-  const message = wrongCount(name.text, value.kind === "integer" ? value.value : Number.NaN);
+  const message = countError(name.text, value.kind === "integer" ? value.value : Number.NaN);
   if (message !== undefined) checking.error(value.span, message, `write \`${name.text} = 2\``);
 }
 
-/** Why a bound or a size cannot have this value; nothing if it can. */
-export function wrongCount(name: string, value: number): string | undefined {
+/** The error message if a bound or a size cannot have this value, and otherwise `undefined`. */
+export function countError(name: string, value: number): string | undefined {
   const least = ["clients", "times", "calls"].includes(name) ? 1 : 0;
   const most = name === "times" ? MAX_TIMES : Number.POSITIVE_INFINITY;
   if (value >= least && value <= most) return undefined;
@@ -233,8 +233,7 @@ function checkWorkloads(checking: Checking, theorem: Theorem, clients: Expressio
   }
 }
 
-/** The signatures of the procedures that the clients call, by name, as each call sees them; none where there is no such
- *  procedure. */
+/** Checks the calls of the workloads. Returns for each call the signature at its types, or `undefined` if no client can make that call. */
 function checkCalls(
   checking: Checking,
   calls: readonly WorkloadCall[],
@@ -268,8 +267,10 @@ function checkCalls(
   });
 }
 
-/** Each procedure called is a method of the specification with the same arguments and answer; procedures that answer
- *  nothing and have no counterpart are not part of the history. */
+/**
+ * Checks that the specification has, for each procedure that is called, a method with the same parameters and result. A procedure
+ * without a result needs no such counterpart, and is then left out of the history.
+ */
 function checkImplements(
   checking: Checking,
   name: Name,

@@ -35,7 +35,7 @@ export interface Checked {
   readonly errors: readonly LanguageError[];
 }
 
-/** Resolves the names of `program`, infers its types, and judges its theorems. `client` is the type of the numbers of clients. */
+/** Resolves the names of `program`, infers its types, and checks its theorems. `client` is the type to give to client numbers. */
 export function checkProgram(program: Program, client?: Type): Checked {
   const { names: declared, errors } = collectNames(program);
   const { ordered, circular } = inOrderOfUse(declared.constants);
@@ -45,7 +45,7 @@ export function checkProgram(program: Program, client?: Type): Checked {
     checking.error(name.span, `\`${name.text}\` depends on itself`, "give it a value that does not use it");
   for (const record of names.records.values())
     checking.records.set(record.name.text, checkRecord(checking, record));
-  for (const { name } of names.records.values()) reportEndless(checking, name);
+  for (const { name } of names.records.values()) reportRecursiveRecord(checking, name);
   for (const constant of names.constants.values()) infer(checking, constantScope, constant.value);
   for (const ado of names.ados.values()) checking.ados.set(ado.name.text, checkAdo(checking, ado));
   const dapps = new Map([...names.dapps].map(([name, dapp]) => [name, checkDapp(checking, dapp)] as const));
@@ -76,7 +76,7 @@ export function checkProgram(program: Program, client?: Type): Checked {
   const doubtful = mismatches.filter((one) => !harmful.has(one)).map(({ warning }) => warning);
   // A hidden type may be the cause of the errors, so it is listed with them.
   const isRefused = wrong.length > 0 && client === undefined;
-  (isRefused ? wrong : doubtful).push(...hiddenTypes(program, names));
+  (isRefused ? wrong : doubtful).push(...hiddenTypeErrors(program, names));
   return {
     typed: { ...typed, warnings: inOrder([...checking.warnings, ...doubtful]) },
     errors: inOrder(wrong),
@@ -84,7 +84,7 @@ export function checkProgram(program: Program, client?: Type): Checked {
 }
 
 /** Records and enumerations that no annotation can name, because a built-in type has their name. */
-function hiddenTypes(program: Program, { records, enumerations }: Names): LanguageError[] {
+function hiddenTypeErrors(program: Program, { records, enumerations }: Names): LanguageError[] {
   return [...records.values(), ...enumerations.values()]
     .filter(({ name }) => basicTypes.has(name.text))
     .map(({ name: { text, span } }) => {
@@ -94,7 +94,7 @@ function hiddenTypes(program: Program, { records, enumerations }: Names): Langua
 }
 
 function checkRecord(checking: Checking, record: RecordType): (readonly [string, Type])[] {
-  reportTwins(
+  reportDuplicates(
     checking,
     record.fields.map((field) => field.name),
     "fields",
@@ -103,7 +103,7 @@ function checkRecord(checking: Checking, record: RecordType): (readonly [string,
 }
 
 /** A record that contains itself outside of an option or a map has no value, and so no default. */
-function reportEndless(checking: Checking, { text, span }: Name): void {
+function reportRecursiveRecord(checking: Checking, { text, span }: Name): void {
   const recordsIn = (type: Type): string[] =>
     type.kind === "tuple" ? type.elements.flatMap(recordsIn) : type.kind === "record" ? [type.name] : [];
   const partsOf = (record: string) => checking.records.get(record)!.flatMap(([, type]) => recordsIn(type));
@@ -115,13 +115,13 @@ function reportEndless(checking: Checking, { text, span }: Name): void {
 
 function checkAdo(checking: Checking, ado: Ado): TypedAdo {
   const parameters = ado.parameters.map((parameter) => parameter.text);
-  reportTwins(checking, ado.parameters, "type parameters");
-  reportTwins(
+  reportDuplicates(checking, ado.parameters, "type parameters");
+  reportDuplicates(
     checking,
     ado.fields.map((field) => field.name),
     "fields",
   );
-  reportTwins(
+  reportDuplicates(
     checking,
     ado.methods.map((method) => method.name),
     "methods",
@@ -152,7 +152,7 @@ function checkAdo(checking: Checking, ado: Ado): TypedAdo {
   return { declaration: ado, fields, methods, open: [...parameters, ...[...left].map((id) => `#${id}`)] };
 }
 
-/** The type of a field or of a client's variable, from what is written and from its first value. */
+/** The type of a field or of a client's variable, inferred from its annotation and its initial value. */
 function checkVariable(checking: Checking, variable: Variable, parameters: readonly string[]): Type {
   const type =
     variable.type === undefined ? checking.unifier.fresh() : checking.typeOf(variable.type, parameters);
@@ -173,13 +173,13 @@ function checkFirstValue(checking: Checking, value: Expression, type: Type): voi
   }
 }
 
-/** The first values that an application gives to the fields of one object. */
+/** Checks the initial values that an application gives to the fields of one object. */
 function checkInitial(
   checking: Checking,
   initial: readonly InitialValue[],
   { ado, substitution }: ObjectInstance,
 ): void {
-  reportTwins(
+  reportDuplicates(
     checking,
     initial.map(({ name }) => name),
     "fields",
@@ -227,8 +227,8 @@ function checkDapp(checking: Checking, dapp: Dapp): TypedDapp {
     ...dapp.objects.map((o) => (o.kind === "object" ? o.name : o.stem)),
     ...dapp.variables.map((v) => v.name),
   ];
-  reportTwins(checking, own, "objects or variables");
-  reportTwins(
+  reportDuplicates(checking, own, "objects or variables");
+  reportDuplicates(
     checking,
     dapp.procedures.map((procedure) => procedure.name),
     "procedures",
@@ -299,7 +299,7 @@ function reportBuiltIn(checking: Checking, name: Name): void {
   checking.error(name.span, `\`${name.text}\` is built in`, "choose another name for the procedure");
 }
 
-function reportTwins(checking: Checking, names: readonly Name[], what: string): void {
+function reportDuplicates(checking: Checking, names: readonly Name[], what: string): void {
   const seen = new Map<string, Name>();
   for (const name of names) {
     const first = seen.get(name.text);

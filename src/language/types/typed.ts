@@ -15,9 +15,9 @@ export interface TypedProgram {
   readonly records: ReadonlyMap<string, readonly (readonly [string, Type])[]>;
   readonly ados: ReadonlyMap<string, TypedAdo>;
   readonly dapps: ReadonlyMap<string, TypedDapp>;
-  /** The ADO that a theorem calls directly, its types filled in by the theorem. */
+  /** For each theorem whose clients call an ADO directly, that ADO with the types that the theorem's calls give to it. */
   readonly subjects: ReadonlyMap<Theorem, ObjectInstance>;
-  /** The specification that each `implements` compares with, its types filled in by the application. */
+  /** For each `implements` theorem, its specification with the types that the application gives to it. */
   readonly specifications: ReadonlyMap<Theorem, ObjectInstance>;
   readonly uses: readonly VariableUse[];
   readonly pushes: readonly PushAnswer[];
@@ -32,7 +32,7 @@ export interface Warning extends LanguageError {
   readonly theorem?: string;
 }
 
-/** A part whose type became known after a body had used it as another. */
+/** A field, element or entry whose type became known only after a body had used it as another type. */
 export interface LateMismatch {
   readonly found: Type;
   readonly wanted: Type;
@@ -40,21 +40,24 @@ export interface LateMismatch {
   readonly warning: Warning;
 }
 
-/** The type that a program takes the answer of a push for, and the type of one invocation that the push may commit. */
+/**
+ * A push answers with the result of a method that it commits. This pairs the type at which the program uses that answer (`taken`)
+ * with the result type of one invocation that the push may commit (`invoked`).
+ */
 export interface PushAnswer {
   readonly taken: Type;
   readonly invoked: Type;
 }
 
-/** The type that one call or one object gives to a variable that a signature or a field leaves open. */
+/** One instantiation of the type variable `id`, which a signature or a field leaves open, by a call or an object. */
 export interface VariableUse {
   readonly id: number;
   readonly type: Type;
   readonly caller: Dapp | Theorem | undefined;
 }
 
-/** The program without the uses that other theorems and their applications make. */
-export function withUsesOf(typed: TypedProgram, theorem: Theorem): TypedProgram {
+/** The program with only those {@link VariableUse}s that `theorem` and its application make. */
+export function restrictUsesTo(typed: TypedProgram, theorem: Theorem): TypedProgram {
   const dapp = typed.names.dapps.get(theorem.claim.subject.text);
   return { ...typed, uses: typed.uses.filter(({ caller }) => caller === theorem || caller === dapp) };
 }
@@ -63,7 +66,7 @@ export interface TypedAdo {
   readonly declaration: Ado;
   readonly fields: ReadonlyMap<string, Type>;
   readonly methods: ReadonlyMap<string, Signature>;
-  /** What a use of the object fills in: its type parameters, and the variables that its fields leave open, as `#id`. */
+  /** The types that each use of the ADO must supply: its type parameters, and the open type variables of its fields, as `#id`. */
   readonly open: readonly string[];
 }
 
@@ -75,13 +78,13 @@ export interface TypedDapp {
   readonly constants: ReadonlySet<string>;
   readonly variables: ReadonlyMap<string, Type>;
   readonly procedures: ReadonlyMap<string, Signature>;
-  /** What may be FAIL: `procedure.local`, `this.variable`, and `procedure` for its answer. */
+  /** The places that may hold FAIL, spelt `procedure.local`, `this.variable`, or `procedure` for its result. */
   readonly failing: ReadonlySet<string>;
   /** The single members of families that its procedures name. */
   readonly members: readonly FamilyMember[];
 }
 
-/** One member of a family by its number, such as `rm_2`: which theorem has it depends on the count. */
+/** A member of a family that is named by its number, such as `rm_2`. It exists only in theorems that make the family that large. */
 export interface FamilyMember {
   readonly name: string;
   readonly stem: string;
@@ -91,7 +94,7 @@ export interface FamilyMember {
   readonly span: Span;
 }
 
-/** An object parameter by its name, or a family by its stem; then `count` is a number or the name of a constant. */
+/** An object or a family of objects that an application takes. Only a family has a `count`: a number, or the name of a constant. */
 export interface TypedObject {
   readonly instance: ObjectInstance;
   /** Initial values of some fields, which override the ADO's. */
@@ -104,11 +107,14 @@ export interface Signature {
   readonly result: Type;
 }
 
-/** Whether a procedure works on objects that it is handed, so that only others can call it. */
+/** Whether a procedure has an object as a parameter. Only other procedures can call it then, and no workload. */
 export const takesObjects = ({ parameters }: Signature): boolean =>
   parameters.some(({ kind }) => kind === "object");
 
-/** The object or family that `name` means: `lk`, `rm_1`, `rm_n`. Numbers above the count are found when it is known. */
+/**
+ * The object or family that `name` refers to, as in `lk`, `rm_1` or `rm_n`. A number above the count is reported later, once the
+ * count is known.
+ */
 export function objectNamed(
   objects: ReadonlyMap<string, TypedObject>,
   name: string,

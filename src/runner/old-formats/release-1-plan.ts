@@ -1,6 +1,6 @@
 /** Rebuilds runs with the steps that the first release took, so that its checkpoints, certificates and counts stay valid. */
 
-import { withAllSteps } from "../../language/compile/compile-theorem.ts";
+import { restoreOmittedSteps } from "../../language/compile/compile-theorem.ts";
 import { compileNamed, type TheoremSource } from "../../language/theorem/load-theorem.ts";
 import { theoremModel } from "../../language/theorem/theorem-model.ts";
 import { checkProgram } from "../../language/types/check.ts";
@@ -32,7 +32,7 @@ export const keptDeadLocals = ({ program, name }: TheoremSource): boolean =>
 export function releasedModel({ program, name }: TheoremSource): Model {
   const theorem = compileNamed(checkProgram(program).typed, name);
   return theoremModel({
-    ...withAllSteps(withDeadLocals(theorem) ?? theorem),
+    ...restoreOmittedSteps(withDeadLocals(theorem) ?? theorem),
     skipsTimes: theorem.skipsTimes,
   });
 }
