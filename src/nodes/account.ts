@@ -1,4 +1,4 @@
-/** Words what a verdict on black-box nodes rests on: the runs that it leaves out, and its assumptions. */
+/** Words the *account* of a verdict on black-box nodes: the runs that the search leaves out, its assumptions, and why it may be vacuous. */
 
 import { assume, assumeOf } from "../explain/assumptions.ts";
 import { remarkOn } from "../explain/remarks.ts";
@@ -29,7 +29,7 @@ const OF_NETWORK = {
 
 /** What is known of a run before its search. */
 export interface RunFacts {
-  /** The assumptions of the host. */
+  /** The assumptions that the host declares. */
   readonly ofHost: readonly string[];
   readonly canSendsFail: boolean;
   readonly recovery: Plan | undefined;
@@ -51,7 +51,7 @@ const when = (applies: boolean | undefined, ...assumptions: string[]): string[] 
   applies ? assumptions : [];
 
 /** What the search assumes whatever its host, and whatever the nodes do. */
-function assumptionsOf({ host, count, settings }: Nodes, world: ClusterRules, given: RunFacts): string[] {
+function assumptionsOf({ host, count, settings }: Nodes, rules: ClusterRules, given: RunFacts): string[] {
   const { canSendsFail, recovery, read, own, hasUntoldBounds } = given;
   const seesSteps = Object.values(own).some(({ kind }) => kind === "step" || kind === "refines");
   const seesProgress = Object.values(own).some(isOfProgress);
@@ -59,38 +59,38 @@ function assumptionsOf({ host, count, settings }: Nodes, world: ClusterRules, gi
   return [
     ...when(!host.isDeterministic, assume("same-inputs")),
     assume("observing"),
-    ...OF_NETWORK[world.network],
-    ...when(world.canCrash, assume("atomic-stores")),
-    ...when(world.script.length > 0 && world.network === "messages", assume("script-repeats")),
+    ...OF_NETWORK[rules.network],
+    ...when(rules.canCrash, assume("atomic-stores")),
+    ...when(rules.script.length > 0 && rules.network === "messages", assume("script-repeats")),
     ...when(seesSteps, assume("own-steps")),
-    ...when(world.queues.length > 0, assume("jobs-in-order")),
+    ...when(rules.queues.length > 0, assume("jobs-in-order")),
     ...when(canSendsFail, assume("latest-send-fails")),
-    ...when(canSendsFail && world.network === "channels", assume("failed-send-arrives")),
+    ...when(canSendsFail && rules.network === "channels", assume("failed-send-arrives")),
     ...(recovery ? [assume("recovery-test", { keepsMessages: recovery.keepsMessages })] : []),
-    ...when(world.requests.length > 0, assume("requests-in-order")),
+    ...when(rules.requests.length > 0, assume("requests-in-order")),
     ...when(seesProgress, assume("fair-progress")),
-    ...when(seesProgress && world.canCrash, assume("progress-and-crashes")),
-    ...when(seesProgress && world.network === "messages", assume("progress-by-repeats")),
+    ...when(seesProgress && rules.canCrash, assume("progress-and-crashes")),
+    ...when(seesProgress && rules.network === "messages", assume("progress-by-repeats")),
     ...settingsAssumptions(Object.keys(Object(settings)), hasUntoldBounds),
-    ...misprintedIn([settings, world.requests]).map((digits) => assume("rounded-settings", { digits })),
-    ...lostInPrinting([settings, world.requests]).map((lost) => assume("lost-settings", { lost })),
-    ...quorumAssumptions(world, count),
-    ...when(world.reaccepts, assume("reaccepts")),
+    ...misprintedIn([settings, rules.requests]).map((digits) => assume("rounded-settings", { digits })),
+    ...lostInPrinting([settings, rules.requests]).map((lost) => assume("lost-settings", { lost })),
+    ...quorumAssumptions(rules, count),
+    ...when(rules.reaccepts, assume("reaccepts")),
     ...when(read.has(ANY_FIELD) || read.has("nodes"), assume("own-observations")),
     ...when(read.size > 0, assume("own-starts"), assume("own-spelling")),
-    ...when(seesRequests && world.requests.length > 0, assume("own-results")),
-    ...when(read.has(ANY_FIELD) && !world.isEveryMessageDue, assume("own-network")),
-    ...when(read.has(ANY_FIELD) && !world.isEveryStepCounted, assume("own-counts")),
+    ...when(seesRequests && rules.requests.length > 0, assume("own-results")),
+    ...when(read.has(ANY_FIELD) && !rules.isEveryMessageDue, assume("own-network")),
+    ...when(read.has(ANY_FIELD) && !rules.isEveryStepCounted, assume("own-counts")),
   ];
 }
 
-/** A feature that a bound should switch on stays off if its setting is missing or misspelt. */
+/** The assumptions about settings. They matter because a feature stays off unnoticed if its setting is missing or misspelt. */
 function settingsAssumptions(names: readonly string[], hasUntoldBounds: boolean): string[] {
   if (names.length > 0) return assumeOf("settings", names);
   return when(hasUntoldBounds, assume("no-settings"));
 }
 
-/** @throws TypeError unless the quorum is a number */
+/** The size of a quorum among so many nodes.  @throws TypeError unless the model's `quorum` gives a finite number */
 export function requireQuorum({ quorum }: ClusterRules, nodes: number): number {
   const size = quorum(nodes);
   if (!Number.isFinite(size))
@@ -98,8 +98,8 @@ export function requireQuorum({ quorum }: ClusterRules, nodes: number): number {
   return size;
 }
 
-function quorumAssumptions(world: ClusterRules, nodes: number): string[] {
-  const size = requireQuorum(world, nodes);
+function quorumAssumptions(rules: ClusterRules, nodes: number): string[] {
+  const size = requireQuorum(rules, nodes);
   return when(size < majorityOf(nodes), assume("small-quorum", { size, nodes }));
 }
 
@@ -109,55 +109,55 @@ function otherSizesOf(reached: readonly Local[], count: number): number[] {
   return [...new Set(sizes)].filter((size) => size > 0 && size !== count).sort((a, b) => a - b);
 }
 
-/** Clients ask in the order of their ids. */
+/** Warns of a request without choices. Requests are made in the order of their ids, so it blocks all later ones. */
 function requestsRemarks({ requests }: ClusterRules): string[] {
   const id = requests.findIndex((choices) => choices.length === 0) + 1;
   const blocksOthers = id > 0 && requests.slice(id).some((choices) => choices.length > 0);
   return blocksOthers ? [remarkOn("empty-requests", { id })] : [];
 }
 
-export function accountOf(nodes: RunningNodes, world: ClusterRules, given: RunFacts): Account {
+export function accountOf(nodes: RunningNodes, rules: ClusterRules, given: RunFacts): Account {
   const { ofHost, replaced, kept, off, read, hasClients } = given;
   const { calls } = nodes;
   const { asymmetry } = calls;
   const { unread, host, count } = calls.nodes;
   const reached = calls.localsAfter(calls.all());
-  const unseen = unread && world.requests.length > 0 ? whyRequestsAreUnseen(calls, reached) : undefined;
+  const unseen = unread && rules.requests.length > 0 ? whyRequestsAreUnseen(calls, reached) : undefined;
   const ofSymmetry = kept.includes("recovers")
     ? [assume("symmetric-nodes"), assume("symmetric-recovery")]
     : [assume("symmetric-nodes")];
   const otherSizes = otherSizesOf(reached, count);
-  const hasSmallQuorum = (voters: number): boolean => world.quorum(voters) < majorityOf(voters);
+  const hasSmallQuorum = (voters: number): boolean => rules.quorum(voters) < majorityOf(voters);
   const assumed = [
     ...ofHost.filter((one) => calls.hasDump || one !== assume("whole-dump")),
-    ...assumptionsOf(calls.nodes, world, given),
+    ...assumptionsOf(calls.nodes, rules, given),
     ...assumeOf("lost-in-json", [...calls.lost].sort()),
     ...assumeOf("unobserved-fields", unobservedFields(calls, reached, kept)),
     ...(unread && !hasClients && showsOnlyNoOps(reached) ? [assume("only-no-ops")] : []),
-    ...otherSizes.flatMap((voters) => quorumAssumptions(world, voters)),
+    ...otherSizes.flatMap((voters) => quorumAssumptions(rules, voters)),
     ...(otherSizes.length > 0 && [count, ...otherSizes].some(hasSmallQuorum)
       ? [assume("small-quorum-changes")]
       : []),
     ...(kept.includes("linearizable") ? [assume("pure-object")] : []),
-    ...blindSpots(calls, reached, world, {
+    ...blindSpots(calls, reached, rules, {
       hasOwnProperties: read.size > 0,
       isNetworkRead: read.has("network") || read.has(ANY_FIELD),
       hasObject: kept.includes("linearizable"),
     }),
     ...assumeOf("entry-fields", [...(unread?.names ?? [])].sort()),
-    ...(world.isSymmetric && asymmetry === undefined ? ofSymmetry : []),
+    ...(rules.isSymmetric && asymmetry === undefined ? ofSymmetry : []),
   ];
   return {
     vacuous: [
-      ...(world.script.length > 0 && !calls.isPrepared ? [NEVER_PREPARED] : []),
+      ...(rules.script.length > 0 && !calls.isPrepared ? [NEVER_PREPARED] : []),
       ...(unseen === undefined ? [] : [unseen]),
       ...calls.timerNames.unmatched(),
     ],
     remarks: [
-      ...(world.deviations === 0 ? [] : [deviationsRemark(world, world.isSymmetric && !asymmetry)]),
-      ...(world.inputs === 0 ? [] : [remarkOn("inputs", { most: world.inputs })]),
-      ...requestsRemarks(world),
-      ...(world.script.length === 0 ? [] : [scriptRemark(world.script)]),
+      ...(rules.deviations === 0 ? [] : [deviationsRemark(rules, rules.isSymmetric && !asymmetry)]),
+      ...(rules.inputs === 0 ? [] : [remarkOn("inputs", { most: rules.inputs })]),
+      ...requestsRemarks(rules),
+      ...(rules.script.length === 0 ? [] : [scriptRemark(rules.script)]),
       ...nodes.failureRemarks(),
       ...misspeltFields(given.own, reached),
       ...replaced.map(

@@ -4,8 +4,9 @@ import type { Assignments } from "../model/assignments.ts";
 import type { ByBounds } from "./node-options.ts";
 
 /**
- * A function gets a copy of the bounds, which it may change. A name that they lack may be optional, and reads as `undefined`.
- * @throws TypeError if it reads `prevote`, and the bound is `preVote`
+ * The value of an option at these bounds. A function gets a copy of the bounds, which it may change. An unknown name reads as
+ * `undefined`, since it may be that of an optional bound.
+ * @throws TypeError if the function misspells a bound, as in `prevote` for `preVote`
  */
 export function atBounds<T>(option: ByBounds<T>, bounds: Assignments): T {
   if (typeof option !== "function") return option;
@@ -19,7 +20,7 @@ export function atBounds<T>(option: ByBounds<T>, bounds: Assignments): T {
   try {
     return (option as (bounds: Assignments) => T)(copy);
   } finally {
-    // It may be part of the result, which must be plain data.
+    // The copy may be part of the result, which must be plain data, so it loses the proxy.
     Reflect.setPrototypeOf(copy, Object.prototype);
   }
 }

@@ -1,4 +1,8 @@
-/** Builds a model whose nodes are black boxes: foreign code that a host runs. */
+/**
+ * Builds a model whose nodes are black boxes: foreign code that a host runs. `nodeModel` checks the options once. For each choice of
+ * bounds, `nodeSystem` then collects the properties, derives the rules of the cluster from them, and takes its fields and actions from
+ * a `RunningNodes`.
+ */
 
 import { entry } from "../base/entry.ts";
 import type { SequentialObject } from "../history/operations/sequential-object.ts";
@@ -66,9 +70,9 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
   const hosts = new Map<string, Host>();
   const hostAt = (bounds: Bounds): Host =>
     typeof host === "function" ? entry(hosts, JSON.stringify(bounds), () => atBounds(host, bounds)) : host;
-  const ownOf = (all: Bounds): Bounds =>
+  const withoutRestrictions = (all: Bounds): Bounds =>
     Object.fromEntries(Object.entries(all).filter(([name]) => !(name in restrictions)));
-  /** By their bounds, the builds that `prepare` has seen fail. `system` has too little time to repeat one. */
+  /** The errors of the builds that failed in `prepare`, by bounds. `system` rethrows them, as it has too little time to build again. */
   const failures = new Map<string, unknown>();
   return {
     name,
@@ -79,17 +83,17 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
     prepare(all) {
       if (typeof host !== "function") return void host.prepare?.();
       if (all === undefined) return;
-      const bounds = ownOf(all);
+      const bounds = withoutRestrictions(all);
       failures.clear();
       try {
         hostAt(bounds).prepare?.();
       } catch (error) {
-        // A wrapper may give `system` other bounds.
+        // The error waits for `system`, because a model that wraps this one may never ask for these bounds.
         failures.set(JSON.stringify(bounds), error);
       }
     },
     system(all, budgets = {}) {
-      const bounds = ownOf(all);
+      const bounds = withoutRestrictions(all);
       if (failures.has(JSON.stringify(bounds))) throw failures.get(JSON.stringify(bounds));
       const restriction = (name: string): number => (name in restrictions ? (all[name] ?? 0) : 0);
       const script = restriction("prepared") === 1 ? scriptOf(options) : [];
@@ -121,7 +125,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
   const prepared = host.prepare?.();
   const [locals, inputs] = [new LocalType(), deliveryType()];
   const settings = asJson(atBounds((at) => namedBy(options, "settings", at), bounds) ?? {}, "settings");
-  // A harness that cannot even start a node is the user's mistake, and no step is to blame.
+  // Starting a node here reports a broken harness as the user's mistake. In the search, a step would get the blame.
   const started = checkedRun(
     host,
     [{ kind: "start", node: 0, nodes: bounds.nodes!, stored: {}, settings }],
@@ -139,24 +143,24 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
   const replaced = Object.keys(own ?? {}).filter((name) => name in builtIn);
   const kept = Object.keys(builtIn).filter((name) => !replaced.includes(name));
   const read = fieldsReadBy(own ?? {});
-  const world = worldOf(options, { ...run, properties, read }, inputs);
-  if (deviations > 0) requireFreeNames(options.name, world);
-  // A step that is left out would look as if it were not enabled.
-  if (isRestricted(world) && isAboutProgress(properties))
+  const rules = clusterRulesOf(options, { ...run, properties, read }, inputs);
+  if (deviations > 0) requireFreeNames(options.name, rules);
+  // A restricted run leaves out steps, and a property of progress would mistake them for steps that are not enabled.
+  if (isRestricted(rules) && isAboutProgress(properties))
     throw new BoundsError(
       `${options.name}: properties of progress and of the end need all runs: leave out deviations, inputs and prepared`,
     );
-  const canSendsFail = world.hasFailingSends && bounds.sendFailed! > 0;
+  const canSendsFail = rules.hasFailingSends && bounds.sendFailed! > 0;
   if (canSendsFail && Object.values(properties).some((one) => one?.kind === "atEnd"))
     throw new BoundsError(
       `${options.name}: atEnd would miss the runs that end although a send can still fail: use \`stable\`, or sendFailed=0`,
     );
   const comparesEntries = COMPARING_ENTRIES.some((name) => name in properties);
-  const unread = comparesEntries ? new UnreadFields(world.requests.flat()) : undefined;
-  const setup = { host, count: bounds.nodes!, settings, queues: world.queues, locals, inputs, unread };
+  const unread = comparesEntries ? new UnreadFields(rules.requests.flat()) : undefined;
+  const setup = { host, count: bounds.nodes!, settings, queues: rules.queues, locals, inputs, unread };
   const nodes: RunningNodes = new RunningNodes(
     setup,
-    world,
+    rules,
     own && ((before, after) => satisfiedBy(own, before, after)),
   );
   const { fields, actions } = nodes;
@@ -180,37 +184,45 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Dr
     kept,
     off,
   };
-  requireQuorum(world, setup.count);
-  const made = system(fields, () => ({
+  requireQuorum(rules, setup.count);
+  const clusterSystem = system(fields, () => ({
     init: actions.init,
     actions: actions.actions,
     faults: Object.fromEntries(faults),
     properties,
     objects: drawObserved,
-    // Bodies depend on the state alone if the harness does. `verify` tests that.
+    // The actions are pure if the harness is deterministic, which `RunningNodes.verify` tests after the search.
     isPure: true,
     warnings: lacksDump ? [NO_DUMP] : [],
-    account: () => accountOf(nodes, world, given),
+    account: () => accountOf(nodes, rules, given),
   })) as System<Draft>;
   if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
   for (const file of prepared?.files ?? []) foreignFiles.add(file);
-  register(made, nodes, world, given);
-  return made;
+  registerNodes(clusterSystem, nodes, rules, given);
+  return clusterSystem;
 }
 
-/** Tells runs of the nodes in a system. What is attached to their field survives a wrapper. */
-function register(made: System<Draft>, nodes: RunningNodes, world: ClusterRules, given: RunFacts): void {
-  const [original, field] = [new OriginalSystem(made), nodes.fields.nodes];
+/**
+ * Records the nodes in the tables where the search and the verdict look for them. A *wrapper* is a model that builds its system from
+ * this one. It keeps the field `nodes`, so what must outlast wrapping is recorded under that field.
+ */
+function registerNodes(
+  clusterSystem: System<Draft>,
+  nodes: RunningNodes,
+  rules: ClusterRules,
+  given: RunFacts,
+): void {
+  const [original, field] = [new OriginalSystem(clusterSystem), nodes.fields.nodes];
   // A wrapper's steps may read any part of the state.
   const accountWith = (added: Properties) =>
-    accountOf(nodes, world, { ...given, own: { ...given.own, ...added }, read: new Set([ANY_FIELD]) });
-  noteForeignAssumptions(field, (run) => assumptionsOfRun(world, run));
+    accountOf(nodes, rules, { ...given, own: { ...given.own, ...added }, read: new Set([ANY_FIELD]) });
+  noteForeignAssumptions(field, (run) => assumptionsOfRun(rules, run));
   noteForeignAccount(field, (wrapper) => original.accountWithin(wrapper, accountWith));
   blackBoxesOfFields.set(field, nodes);
-  blackBoxes.set(made, nodes);
-  summarizers.set(made, (before, step) => ({ summary: nodes.summaryOf(before, step) }));
-  faultNames.set(made, Object.keys(nodes.actions.faults));
-  packedSteps.set(made, (instance) => {
+  blackBoxes.set(clusterSystem, nodes);
+  summarizers.set(clusterSystem, (before, step) => ({ summary: nodes.summaryOf(before, step) }));
+  faultNames.set(clusterSystem, Object.keys(nodes.actions.faults));
+  packedSteps.set(clusterSystem, (instance) => {
     original.requireSameSteps();
     return nodes.packedSteps(instance);
   });
@@ -223,7 +235,7 @@ const COMPARING_ENTRIES = ["agreement", "log-match", "committed-on-quorum", "ref
 const isAboutProgress = (properties: Properties): boolean =>
   Object.values(properties).some((one) => one && isOfProgress(one));
 
-function worldOf(
+function clusterRulesOf(
   options: NodeOptions,
   run: RunBounds & {
     readonly properties: Properties;
@@ -268,7 +280,7 @@ function worldOf(
     isEveryStepCounted,
     quorum: options.quorum ?? majorityOf,
     reaccepts: options.reaccepts === true,
-    // A script sets the nodes apart. To a property of progress, a timer that is left out would look as if it could not fire.
+    // A script names nodes, so they are not symmetric. A property of progress would take a timer left out by symmetry for disabled.
     isSymmetric:
       script.length === 0 && !isAboutProgress(properties) && atBounds(options.symmetric, bounds) === true,
     types: {

@@ -1,4 +1,7 @@
-/** The nodes of one instance on one thread: their remembered calls, their steps, and what a run asks of them. */
+/**
+ * The nodes of one instance on one thread. It owns their remembered calls and their cluster, and answers what the search, the traces
+ * and the verdict ask of a `BlackBox`. That interface documents most of the methods.
+ */
 
 import { entry } from "../base/entry.ts";
 import { assume } from "../explain/assumptions.ts";
@@ -35,31 +38,33 @@ export class RunningNodes implements BlackBox {
   readonly fields: ReturnType<typeof fieldsOf>;
   readonly actions: Actions;
   readonly #nodes: Nodes;
-  readonly #world: ClusterRules;
+  readonly #rules: ClusterRules;
   readonly #satisfiedBy: SymmetryRules["satisfiedBy"];
   #generation = -1;
   #calls!: Calls;
-  #probes = new Map<string, boolean>();
-  /** The cluster that drops what the journal allows, and the one that drops nothing. They are made on first use. */
+  /** Whether a local state ignores a message, as far as `verifyDrops` has asked. */
+  #ignoring = new Map<string, boolean>();
+  /** `searched` drops ignored messages if the journal says so, and `whole` never does. Each is made on first use. */
   #clusters: { searched?: Cluster; whole?: Cluster } = {};
   readonly #lists = new WeakMap<Cluster, SiteSteps>();
-  #isWhole = false;
+  #keepsAllMessages = false;
 
-  constructor(nodes: Nodes, world: ClusterRules, satisfiedBy: SymmetryRules["satisfiedBy"]) {
+  constructor(nodes: Nodes, rules: ClusterRules, satisfiedBy: SymmetryRules["satisfiedBy"]) {
     this.#satisfiedBy = satisfiedBy;
     this.#nodes = nodes;
-    this.#world = world;
-    this.fields = fieldsOf(nodes, world);
-    this.actions = new Actions(() => this.cluster, world, this.fields);
+    this.#rules = rules;
+    this.fields = fieldsOf(nodes, rules);
+    this.actions = new Actions(() => this.cluster, rules, this.fields);
   }
 
+  /** The remembered calls. Restoring a checkpoint renumbers all values, so they are then read anew from the journal. */
   get calls(): Calls {
     const { generation } = this.#nodes.locals.journal;
     if (generation !== this.#generation) {
       this.#generation = generation;
       this.#calls = new Calls(this.#nodes);
       this.#calls.catchUp();
-      this.#probes.clear();
+      this.#ignoring.clear();
       this.#clusters = {};
     }
     return this.#calls;
@@ -67,8 +72,8 @@ export class RunningNodes implements BlackBox {
 
   get cluster(): Cluster {
     const { calls } = this;
-    const which = this.#isWhole ? "whole" : "searched";
-    this.#clusters[which] ??= new Cluster(calls, this.#world, calls.drops && !this.#isWhole);
+    const which = this.#keepsAllMessages ? "whole" : "searched";
+    this.#clusters[which] ??= new Cluster(calls, this.#rules, calls.drops && !this.#keepsAllMessages);
     return this.#clusters[which];
   }
 
@@ -88,11 +93,11 @@ export class RunningNodes implements BlackBox {
   }
 
   skim(instance: Instance, first: Int32Array): Iterable<SkimmedStep> | undefined {
-    return this.#world.deviations > 0 ? undefined : new Skim(instance, this.cluster).stepsFrom(first);
+    return this.#rules.deviations > 0 ? undefined : new Skim(instance, this.cluster).stepsFrom(first);
   }
 
   get isRestricted(): boolean {
-    return isRestricted(this.#world);
+    return isRestricted(this.#rules);
   }
 
   get hasOwnProperties(): boolean {
@@ -100,7 +105,7 @@ export class RunningNodes implements BlackBox {
   }
 
   get unnamedFaults(): BlackBox["unnamedFaults"] {
-    return this.#world.network === "bags" ? { duplicate: 0 } : {};
+    return this.#rules.network === "bags" ? { duplicate: 0 } : {};
   }
 
   get setup(): string {
@@ -112,34 +117,34 @@ export class RunningNodes implements BlackBox {
   }
 
   dropIgnored(): void {
-    if (!this.#world.isEveryMessageDue) this.calls.startDropping();
+    if (!this.#rules.isEveryMessageDue) this.calls.startDropping();
     this.#clusters = {};
   }
 
   *verify(): Generator<void, boolean> {
     const { calls } = this;
     calls.catchUp();
-    if (calls.drops && !(yield* verifyDrops(calls, (local) => this.#successorsOf(local), this.#probes))) {
+    if (calls.drops && !(yield* verifyDrops(calls, (local) => this.#successorsOf(local), this.#ignoring))) {
       this.#clusters = {};
       return false;
     }
     const all = [...calls.all()];
-    const { isSymmetric, canCrash, budgets, isEveryMessageDue, deviations, requests } = this.#world;
+    const { isSymmetric, canCrash, budgets, isEveryMessageDue, deviations, requests } = this.#rules;
     if (isSymmetric && calls.asymmetry === undefined) {
-      // With deviations, the verdict speaks only of runs whose first timer fires at n1.
+      // The order of sends does not matter with deviations, whose verdict covers only runs in which the first timer fires at n1.
       const ordersSends = canCrash && isEveryMessageDue && deviations === 0;
-      const rules = { canCrash, ordersSends, requests: requests.flat(), satisfiedBy: this.#satisfiedBy };
-      const asymmetry = yield* findAsymmetry(calls, all, rules);
+      const symmetry = { canCrash, ordersSends, requests: requests.flat(), satisfiedBy: this.#satisfiedBy };
+      const asymmetry = yield* findAsymmetry(calls, all, symmetry);
       if (asymmetry !== undefined) return !this.forgoSymmetry(asymmetry);
     }
-    const { copies, network } = this.#world;
+    const { copies, network } = this.#rules;
     const maxTimes = Math.max(1 + copies, ...budgets.map(([, most]) => most));
     yield* verifyCalls(calls, all, { maxTimes, keepsMessages: network === "messages" });
     return true;
   }
 
   forgoSymmetry(why = "a trace does not begin at n1"): boolean {
-    if (!this.#world.isSymmetric || this.calls.asymmetry !== undefined) return false;
+    if (!this.#rules.isSymmetric || this.calls.asymmetry !== undefined) return false;
     this.calls.noteAsymmetry(why);
     this.#clusters = {};
     return true;
@@ -150,7 +155,7 @@ export class RunningNodes implements BlackBox {
     try {
       return variedFields(this.calls);
     } catch (error) {
-      // Advice must not cost a run its verdict.
+      // These fields are only advice, so a host that fails here must not cost the run its verdict.
       if (error instanceof HostError) return undefined;
       throw error;
     }
@@ -177,7 +182,7 @@ export class RunningNodes implements BlackBox {
     return { ...state, nodes };
   }
 
-  /** A node that fails takes no further steps, which a run that does not check `no-trap` must still say. */
+  /** The remarks on nodes that have failed. They take no further steps, which a run must say even if it does not check `no-trap`. */
   failureRemarks(): string[] {
     const failures = Array.from(
       this.calls.all(),
@@ -197,14 +202,14 @@ export class RunningNodes implements BlackBox {
     const cuts = known.flatMap((call) =>
       this.cluster.moves.cutsOf(call).map((effects) => ({ call, effects })),
     );
-    const downs = this.#world.canCrash
+    const downs = this.#rules.canCrash
       ? [undefined, ...cuts].map((part) => downAfter(calls, local, part))
       : [];
     return [...new Set([...known.map(({ next }) => next), ...downs])];
   }
 
   withAllMessages(instance: Instance, path: Path): Path {
-    this.#isWhole = true;
+    this.#keepsAllMessages = true;
     try {
       const first = initialStates(instance)[0]!;
       const steps: PlainStep[] = [];
@@ -218,7 +223,7 @@ export class RunningNodes implements BlackBox {
       }
       return { first, steps };
     } finally {
-      this.#isWhole = false;
+      this.#keepsAllMessages = false;
     }
   }
 
@@ -258,7 +263,7 @@ export class RunningNodes implements BlackBox {
   }
 
   notesOn(before: object, step: Pick<StepLabel, "action" | "choice">): string[] {
-    if (!this.#world.canCrash) return [];
+    if (!this.#rules.canCrash) return [];
     const { nodes } = before as { readonly nodes: readonly Local[] };
     return this.#movesOf(before, step).flatMap(({ at, move }) => notesOn(this.#nodes, nodes[at]!, move));
   }
@@ -268,7 +273,7 @@ export class RunningNodes implements BlackBox {
     if (moved === undefined) return summaryOfNetwork(label);
     const nodeIn = (state: object): Local => (state as { readonly nodes: readonly Local[] }).nodes[moved.at]!;
     const node = { ...moved, before: nodeIn(before), after: nodeIn(after) };
-    return summaryOfMove(this.#nodes, node, this.#world.canCrash);
+    return summaryOfMove(this.#nodes, node, this.#rules.canCrash);
   }
 
   /** The moves of the nodes in a step, or at their first start. */
@@ -284,6 +289,6 @@ function withoutFailureTexts(state: object): object {
   const { nodes } = state as { readonly nodes: readonly Local[] };
   const hasFailed = ({ _host }: Local): boolean => _host.failure !== undefined;
   if (!nodes.some(hasFailed)) return state;
-  // The observer keeps the text too.
+  // The observer's state is left out, because it also holds the text of the failure.
   return { ...state, ado: null, nodes: nodes.map((local) => (hasFailed(local) ? "failed" : local)) };
 }

@@ -6,9 +6,9 @@ import { type Account, type System, vocabulary } from "../model/model.ts";
 import type { ClusterRules } from "./steps/cluster.ts";
 import type { Properties } from "./verify/own-properties.ts";
 
-export const assumptionsOfRun = (world: ClusterRules, { properties, budgets }: RunChoice): string[] => [
-  ...(world.requests.length > 0 && !properties.includes("no-trap") ? [assume("unasked-answers")] : []),
-  ...(budgets.crash && !world.canCrash ? [assume("wrapper-crashes")] : []),
+export const assumptionsOfRun = (rules: ClusterRules, { properties, budgets }: RunChoice): string[] => [
+  ...(rules.requests.length > 0 && !properties.includes("no-trap") ? [assume("unasked-answers")] : []),
+  ...(budgets.crash && !rules.canCrash ? [assume("wrapper-crashes")] : []),
 ];
 
 /** The system of `nodeModel`, as it was before a wrapper could change it. */

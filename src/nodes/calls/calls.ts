@@ -1,9 +1,10 @@
 /**
- * Remembers every call of a node. A node has few states compared with the system, so a few thousand real calls serve
- * millions of steps.
+ * Remembers every call of a node. A node has few states compared with the system, so a few thousand real calls serve millions of steps.
  *
- * Local states and inputs are numbers. Each real call is appended to a journal that all threads read, so no thread repeats
- * another's call, and each can reach any local state by replaying the calls that first led to it.
+ * Local states and inputs are numbers (`values.ts`). For a new pair of them, `checked-run.ts` has the host replay the inputs that first
+ * led to the local state and then the new input, and `outcome.ts` derives the next local state. The call is appended to a *journal*
+ * that all threads read, so a thread seldom repeats another's call, and can reach any local state by replay. If a call turns out to
+ * have two outcomes, `mismatch.ts` explains the difference.
  */
 
 import { entry } from "../../base/entry.ts";
@@ -11,8 +12,8 @@ import { unwatched } from "../../model/audit/built-ins/patch.ts";
 import { DictionaryFull, type InternedType } from "../../schema/types/interned.ts";
 import { type Effect, type Host, HostError, type Json, type Stored, type TimerUses } from "../hosts/host.ts";
 import { checkedRun } from "./checked-run.ts";
-import { blameEarlierNode, explain } from "./mismatch.ts";
-import { areAlike, type NumberedOutcome, type Shown, shownBy } from "./outcome.ts";
+import { blameEarlierNode, mismatchError } from "./mismatch.ts";
+import { areAlike, type CallReport, type NumberedOutcome, reportOf } from "./outcome.ts";
 import type { Recall } from "./shared-calls.ts";
 import { TimerNames } from "./timer-names.ts";
 import type { UnreadFields } from "./unread-fields.ts";
@@ -27,8 +28,8 @@ export interface RememberedCall {
 }
 
 /**
- * An entry of the journal: a call, the switch that turns dropping on, local states that must not drop a message, an asymmetry,
- * new names of timers, something that JSON has lost, or that a run has got through its script.
+ * An entry of the journal. Besides calls, threads share that dropping has begun, which local states must keep a message, why
+ * `symmetric` is false, what JSON has lost, new names of timers, and that a run has got through the script of its prepared start.
  */
 type Note =
   | RememberedCall
@@ -46,7 +47,7 @@ export interface Nodes {
   readonly queues: readonly string[];
   readonly locals: LocalType;
   readonly inputs: InternedType<Delivery>;
-  /** Absent if no property compares log entries. */
+  /** The check of the fields of log entries besides `term` and `value`; absent if no property compares log entries. */
   readonly unread: UnreadFields | undefined;
 }
 
@@ -67,10 +68,10 @@ export class Calls {
   readonly #kept = new Map<number, Set<number>>();
   #drops = false;
   #asymmetry: string | undefined;
-  /** A search begins anew after a message is kept, and may then never get quiet. */
+  /** The number of `keep` notes. The search is repeated after them and may no longer finish its script, so `isPrepared` is reset. */
   #keeps = 0;
   #preparedAfterKeeps = -1;
-  /** The first entry of a dictionary is its initial value. */
+  /** The index of the next entry to read from the journal. Entry 0 is the dictionary's initial value, and no note. */
   #read = 1;
 
   constructor(nodes: Nodes) {
@@ -109,16 +110,16 @@ export class Calls {
     return history.reverse();
   }
 
-  /** Whether a node that has got `history` does with an input what a call says. Nothing is remembered. */
+  /** Whether a real node that gets the inputs of `history` and then that of `call` has the outcome of `call`. Nothing is remembered. */
   agrees(history: readonly number[], call: RememberedCall): boolean {
     return areAlike(this.#run(call.local, history, call.input).outcome, this.#outcomeOf(call));
   }
 
-  /** Requires what {@link agrees} asks. The history must be a way along known calls.  @throws HostError */
+  /** Requires that {@link agrees} is true. The history must consist of known calls.  @throws HostError if the outcome differs */
   confirm(history: readonly number[], call: RememberedCall): void {
     const found = this.#run(call.local, history, call.input).outcome;
     if (areAlike(found, this.#outcomeOf(call))) return;
-    // The node may have left that way earlier.
+    // An earlier call of the history may already have had another outcome. The error should name the first such call.
     let local = history.length === 0 ? call.local : this.#downBefore(history[0]!);
     for (const [i, input] of history.entries()) {
       const earlier = this.known.get(local)!.get(input)!;
@@ -130,7 +131,10 @@ export class Calls {
     throw this.#mismatch(call, history, found);
   }
 
-  /** The same, but a failure must come again in a new process: an earlier node may have caused it, as by a set-up that works once. */
+  /**
+   * Like {@link confirm}, but a node that fails must also fail in a new process. Otherwise an earlier node of the process has caused
+   * the failure, for example by a set-up that works only once.
+   */
   confirmAlone(history: readonly number[], call: RememberedCall): void {
     const { host, locals, inputs } = this.nodes;
     const { node, failure } = locals.decode(call.next)._host;
@@ -150,7 +154,7 @@ export class Calls {
   #mismatch(call: RememberedCall, history: readonly number[], found: NumberedOutcome): HostError {
     const { locals, inputs } = this.nodes;
     const decoded = (numbers: readonly number[]): Delivery[] => numbers.map((one) => inputs.decode(one));
-    return explain(this.nodes, {
+    return mismatchError(this.nodes, {
       local: locals.decode(call.local),
       histories: [decoded(this.historyOf(call.local)), decoded(history)],
       input: inputs.decode(call.input),
@@ -195,10 +199,10 @@ export class Calls {
     if (!this.isPrepared) this.#note({ preparedAfterKeeps: this.#keeps });
   }
 
-  /** @returns the same */
-  noteLost(shown: Shown): Shown {
-    for (const lost of shown.lost ?? []) if (!this.lost.has(lost)) this.#note({ lost });
-    return shown;
+  /** Notes in the journal what JSON has lost in a real call.  @returns its argument */
+  noteLost(report: CallReport): CallReport {
+    for (const lost of report.lost ?? []) if (!this.lost.has(lost)) this.#note({ lost });
+    return report;
   }
 
   /** Forbids some local states to drop a message. */
@@ -245,7 +249,7 @@ export class Calls {
 
   #make(local: number, input: number): RememberedCall {
     const { locals, inputs, queues } = this.nodes;
-    const run = (): Shown => this.#run(local, this.historyOf(local), input);
+    const run = (): CallReport => this.#run(local, this.historyOf(local), input);
     const { outcome, timers } = this.recall(locals.decode(local), inputs.decode(input), run);
     if (timers && !this.timerNames.has(timers)) this.#note({ timers });
     const { next, effects } = outcome;
@@ -258,13 +262,13 @@ export class Calls {
     return { local, input, next: numberIn(locals, next), effects: numbered };
   }
 
-  #run(local: number, history: readonly number[], input: number): Shown {
+  #run(local: number, history: readonly number[], input: number): CallReport {
     const { host, locals, inputs, count, unread } = this.nodes;
     const all = [...history, input].map((number) => asInput(inputs.decode(number)));
     const [before, result] = [locals.decode(local), checkedRun(host, all, count)];
     unread?.check(before, all.at(-1)!, result);
     this.hasDump ||= "digest" in result && result.digest !== undefined;
-    return this.noteLost(shownBy(before, all.at(-1)!, result));
+    return this.noteLost(reportOf(before, all.at(-1)!, result));
   }
 }
 

@@ -1,4 +1,4 @@
-/** Runs a host and validates its answer, because a harness is written in any language. */
+/** Runs a host and validates its answer, since a harness may be written in any language and no type checker has seen it. */
 
 import { hash } from "node:crypto";
 import { unwatched } from "../../model/audit/built-ins/patch.ts";
@@ -13,7 +13,7 @@ export type Result =
       readonly effects: readonly Effect[];
       readonly observed: Observation;
       readonly digest: string | undefined;
-      /** For each entry of the log, what the observation has lost; absent if that is nothing. */
+      /** For each entry of the log, the fields that the observation leaves out; absent if no entry has any. */
       readonly unread?: readonly Unread[];
       readonly lost?: readonly string[];
       readonly timers?: TimerUses;
@@ -23,7 +23,7 @@ export type Result =
 /** The fields of a log entry besides `term` and `value`. */
 export type Unread = { readonly [name: string]: Json };
 
-/** @throws HostError if the outcome is malformed */
+/** Has the host replay the inputs, and returns what the last one did.  @throws HostError if the outcome is malformed */
 export function checkedRun(host: Host, inputs: readonly Input[], nodes: number): Result {
   const outcome = unwatched(() => host.run(inputs));
   foreignCalls.onReturn();
@@ -57,7 +57,7 @@ function unreadIn({ log }: { readonly log?: readonly Unread[] | null }): { unrea
   return unread.some((fields) => Object.keys(fields).length > 0) ? { unread } : {};
 }
 
-/** UTF-8 would write all lone surrogates alike. */
+/** The digest of a text. One with lone surrogates is hashed as UTF-16, since UTF-8 would encode them all alike. */
 export const sha256Of = (text: string): string =>
   hash("sha256", /\p{Surrogate}/u.test(text) ? Buffer.from(text, "utf16le") : text, "base64url");
 
@@ -102,13 +102,16 @@ function asEffect(effect: Effect, nodes: number): Effect {
 
 const KEYS_OF_EFFECTS = ["to", "message", "text", "canFail", "queue", "job", "values", "id", "result"];
 
-/** A typed language may give every effect the keys of all kinds, and leave those of other kinds without content. */
+/**
+ * Describes the keys of an effect that validation has dropped. An empty key of another kind of effect does not count, since a typed
+ * language may give every effect the keys of all kinds.
+ */
 const droppedKeys = (given: Effect, read: Effect): string[] =>
   Object.keys(given)
     .filter((key) => !(key in read) && (given[key as keyof Effect] || !KEYS_OF_EFFECTS.includes(key)))
     .map((key) => `the unknown key ${JSON.stringify(key)} of an effect`);
 
-/** Hash maps of other languages list their keys in any order. */
+/** A copy with sorted keys at every depth, since the hash maps of other languages list their keys in any order. */
 function sortedKeys<V extends Json>(value: V): V {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(sortedKeys) as Json as V;

@@ -6,7 +6,7 @@ import { type Host, HostError } from "../hosts/host.ts";
 import { checkedRun } from "./checked-run.ts";
 import { differentFields, fieldsAfter } from "./description.ts";
 import { differenceOf } from "./difference.ts";
-import { type NumberedOutcome, type Shown, shownBy } from "./outcome.ts";
+import { type CallReport, type NumberedOutcome, reportOf } from "./outcome.ts";
 import { asInput, type Delivery, type Local, printDelivery } from "./values.ts";
 
 /** The inputs of a node, from its start. */
@@ -29,7 +29,7 @@ interface Runner {
 /** How often each history is repeated before the dump is blamed. A call that fails may take seconds, and is repeated once. */
 const REPEATS = 64;
 
-export function explain(nodes: Runner, mismatch: Mismatch): HostError {
+export function mismatchError(nodes: Runner, mismatch: Mismatch): HostError {
   const { local, histories, input, outcomes } = mismatch;
   const who = showOwner(local._host.node);
   const varying = isSame(...histories) ? { history: histories[0], outcomes } : findVariation(nodes, mismatch);
@@ -50,12 +50,12 @@ export const blameEarlierNode = (node: number, failure: string): HostError =>
   );
 
 /** What the real node does with an input after a history that leads to `local`. */
-export function shownAfter(
+export function reportAfter(
   { host, count }: Runner,
   { local, input }: Pick<Mismatch, "local" | "input">,
   history: History,
-): Shown {
-  return shownBy(local, asInput(input), checkedRun(host, [...history, input].map(asInput), count));
+): CallReport {
+  return reportOf(local, asInput(input), checkedRun(host, [...history, input].map(asInput), count));
 }
 
 function findVariation(
@@ -65,7 +65,7 @@ function findVariation(
   for (const [i, history] of mismatch.histories.entries()) {
     const first = mismatch.outcomes[i]!;
     for (let left = first.next._host.failure === undefined ? REPEATS : 1; left > 0; left--) {
-      const again = shownAfter(nodes, mismatch, history).outcome;
+      const again = reportAfter(nodes, mismatch, history).outcome;
       if (!isSame(first, again)) return { history, outcomes: [first, again] };
     }
   }
@@ -98,7 +98,7 @@ function shrunk(nodes: Runner, mismatch: Mismatch): Mismatch {
   for (const histories of shorter(mismatch.histories)) {
     const [one, other] = [resultOf(histories[0]), resultOf(histories[1])];
     if (!("digest" in one) || one.digest === undefined || !isSame(one, other)) continue;
-    const [first, second] = histories.map((history) => shownAfter(nodes, mismatch, history).outcome);
+    const [first, second] = histories.map((history) => reportAfter(nodes, mismatch, history).outcome);
     if (!isSame(first, second)) return shrunk(nodes, { ...mismatch, histories, outcomes: [first!, second!] });
   }
   return mismatch;
@@ -111,8 +111,8 @@ function* shorter([one, other]: Pair<History>): Generator<Pair<History>> {
   for (let i = other.length - 1; i > 0; i--) yield [one, other.toSpliced(i, 1)];
   for (let i = one.length - 1; i > 0; i--) {
     yield [one.toSpliced(i, 1), other];
-    const twin = other.indexOf(one[i]!);
-    if (twin > 0) yield [one.toSpliced(i, 1), other.toSpliced(twin, 1)];
+    const inOther = other.indexOf(one[i]!);
+    if (inOther > 0) yield [one.toSpliced(i, 1), other.toSpliced(inOther, 1)];
   }
 }
 

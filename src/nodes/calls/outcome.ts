@@ -6,25 +6,25 @@ import { type Result, sha256Of } from "./checked-run.ts";
 import { openAfter } from "./open-inputs.ts";
 import type { Delivery, Local } from "./values.ts";
 
-/** A send is the input of its receiver. */
+/** The next local state and the effects of a call. A send has the form of the input that its receiver will get. */
 export interface NumberedOutcome {
   readonly next: Local;
   readonly effects: readonly (Extract<Delivery, { kind: "message" }> | Exclude<Effect, { kind: "send" }>)[];
 }
 
-/** What a real call has shown. Its timers may differ between nodes with equal dumps. */
-export interface Shown {
+/** All that a real call reports. The timers are no part of the outcome, since they may differ between nodes with equal dumps. */
+export interface CallReport {
   readonly outcome: NumberedOutcome;
   readonly timers: TimerUses | undefined;
   /** What JSON has left out. */
   readonly lost: readonly string[] | undefined;
 }
 
-/** Any two failures are alike, since their texts may have times or addresses, and the node does nothing more. */
+/** Whether two outcomes count as equal. Any two failures do: their texts may hold times or addresses, and the node does nothing more. */
 export const areAlike = (one: NumberedOutcome, other: NumberedOutcome): boolean =>
   [one, other].every(({ next }) => next._host.failure !== undefined) || isSame(one, other);
 
-export const shownBy = (before: Local, input: Input, result: Result): Shown => ({
+export const reportOf = (before: Local, input: Input, result: Result): CallReport => ({
   outcome: outcomeOf(before, input, result),
   timers: "failure" in result ? undefined : result.timers,
   lost: "failure" in result ? undefined : result.lost,

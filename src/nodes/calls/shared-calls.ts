@@ -2,7 +2,7 @@
 
 import { entry } from "../../base/entry.ts";
 import type { Host, Json } from "../hosts/host.ts";
-import type { Shown } from "./outcome.ts";
+import type { CallReport } from "./outcome.ts";
 import { asInput, type Delivery, type Local } from "./values.ts";
 
 /** When a thread has so many outcomes, it drops them all. */
@@ -16,7 +16,7 @@ const outcomes = new Map<Host, Map<string, Map<string, string>>>();
 let size = 0;
 
 /** Returns a known outcome of a call, or else runs it. */
-export type Recall = (local: Local, input: Delivery, run: () => Shown) => Shown;
+export type Recall = (local: Local, input: Delivery, run: () => CallReport) => CallReport;
 
 export function sharedCalls(nodes: {
   readonly host: Host;
@@ -34,9 +34,9 @@ export function sharedCalls(nodes: {
     const key = JSON.stringify([local._host, asInput(input)]);
     const text = known.get(key);
     if (text !== undefined) return JSON.parse(text);
-    const shown = run();
-    known.set(key, JSON.stringify(shown));
+    const report = run();
+    known.set(key, JSON.stringify(report));
     size++;
-    return shown;
+    return report;
   };
 }

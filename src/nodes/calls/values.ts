@@ -11,20 +11,20 @@ import type { Input, Json, Stored } from "../hosts/host.ts";
 import type { OpenInput } from "./open-inputs.ts";
 import { printJson } from "./print-json.ts";
 
-/** The most different values of each kind in a run. */
+/** How many different values of one kind, such as local states or inputs, a run can number. */
 export const MAX_VALUES = 2 ** 24;
 
 /** The state of one node: its observation, and what identifies it. */
 export type Local = Observation & { readonly _host: Machine };
 
-/** A node is up if it has an identity. Otherwise it has failed for good, or is down and waits for its start. */
+/** What the host knows of a node. It is up if it has an identity; otherwise it has failed for good, or is down and awaits its start. */
 export interface Machine {
   readonly node: number;
   readonly stored: Stored;
   /** SHA-256 of its dump, or of its inputs so far. */
   readonly identity?: string;
   readonly failure?: string;
-  /** Absent if nothing is open. */
+  /** The jobs and the possible failures of sends that the node has yet to get; absent if there are none. */
   readonly open?: readonly OpenInput[];
 }
 
@@ -32,7 +32,7 @@ export interface Machine {
 export type Delivery = Input & { readonly to?: number; readonly text?: string };
 
 export class LocalType extends InternedType<Local> {
-  /** The log of calls belongs to no state. As a part of this type, it is shared by the threads and saved in checkpoints. */
+  /** The journal of calls is no part of any state. It is kept here because threads share a type's values, and checkpoints save them. */
   readonly journal = new Journal();
 
   constructor() {
@@ -80,7 +80,7 @@ export function asInput(delivery: Delivery): Input {
   });
 }
 
-/** `term 2; leads; log [2:no-op]; committed 1`. A trace shows which of these parts a step changes. */
+/** Prints a local state, as in `term 2; leads; log [2:no-op]; committed 1`. A trace shows which of these parts a step changes. */
 export function printLocal({ _host, leads, log, ...fields }: Local): string {
   if (_host.failure !== undefined) return "failed";
   if (_host.identity === undefined) return "down";
@@ -101,7 +101,7 @@ export function printLocal({ _host, leads, log, ...fields }: Local): string {
   );
 }
 
-/** `n1→n2 vote{term: 1}` */
+/** Prints an input, as in `n1→n2 vote{term: 1}`. */
 export function printDelivery(delivery: Delivery): string {
   const receiver = delivery.to === undefined ? "" : `→${showOwner(delivery.to)}`;
   switch (delivery.kind) {

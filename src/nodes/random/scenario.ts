@@ -1,7 +1,10 @@
 /**
- * A *scenario* is a random run in *turns*. In each, one node gets a timer or a request, and what follows from that arrives as far as
- * a partition lets it. The other messages are held back, and some of them come late. Steps that are drawn one by one would rarely
- * get through three elections with work between them.
+ * A *scenario* is a random run in *episodes*. In each, one node gets a timer or a request, and what follows from that arrives as far as a
+ * partition lets it. The other messages are held back, and some of them come late. Steps that are drawn one by one would rarely get
+ * through three elections with work between them.
+ *
+ * `style.ts` draws the style of a run, `turns.ts` draws its episodes in that style, and this file plays them as steps.
+ * `cluster-stepper.ts` takes these steps on packed states.
  */
 
 import type { Random } from "../../base/random.ts";
@@ -12,7 +15,7 @@ import { choiceOf, crashPointOf } from "../steps/actions.ts";
 import { type Cluster, kindsOf, type NetworkFault, RECEIVE, RESTART } from "../steps/cluster.ts";
 import type { NodeMove } from "../steps/moves.ts";
 import { drawStyle, type Style } from "./style.ts";
-import { ELECTION, type Offer, type Partition, type Turn, Turns } from "./turns.ts";
+import { ELECTION, type Episode, Episodes, type Offer, type Partition } from "./turns.ts";
 
 type Step = Pick<StepLabel, "action" | "choice">;
 type Steps = Generator<Step, void>;
@@ -20,7 +23,7 @@ type Steps = Generator<Step, void>;
 interface Sent {
   readonly to: number;
   readonly message: number;
-  /** Its place in the chain of messages from the turn's input, from 1. A late one has 0, and no partition stops it. */
+  /** Its place in the chain of messages from the episode's input, from 1. A late one has 0, and no partition stops it. */
   readonly hop: number;
   /** The one under which it was sent. */
   readonly partition: Partition;
@@ -28,7 +31,7 @@ interface Sent {
 
 /** Nodes may answer each other for ever. */
 const MAX_ARRIVALS_OF_NODE = 16;
-/** How many old messages arrive in one turn. */
+/** How many old messages arrive in one episode. */
 const MAX_LATE = 4;
 
 export class Scenario {
@@ -42,7 +45,7 @@ export class Scenario {
   readonly #due: Sent[] = [];
   readonly #held = new Set<Sent>();
   #partition: Partition;
-  #turn: Turn | undefined;
+  #episode: Episode | undefined;
 
   /** @param cluster is in the first state. The caller takes each step in it before it asks for the next. */
   constructor(cluster: Cluster, random: Random, isLeft: (fault: string) => boolean) {
@@ -51,7 +54,7 @@ export class Scenario {
     this.#isLeft = isLeft;
     this.#nodes = [...cluster.locals.keys()];
     this.#style = drawStyle(random);
-    this.#actions = new Map(kindsOf(cluster.world).map(([name, kind]) => [kind, name]));
+    this.#actions = new Map(kindsOf(cluster.rules).map(([name, kind]) => [kind, name]));
     this.#partition = { group: this.#nodes, waits: () => false };
   }
 
@@ -59,7 +62,7 @@ export class Scenario {
     const [cluster, random, style] = [this.#cluster, this.#random, this.#style];
     const healed = this.#partition;
     for (const to of this.#nodes) {
-      const inbox = cluster.world.types.inbox.listOf(cluster.state[cluster.inboxes + to]!);
+      const inbox = cluster.rules.types.inbox.listOf(cluster.state[cluster.inboxes + to]!);
       this.#send(
         inbox.map((message) => ({ to, message })),
         1,
@@ -67,18 +70,18 @@ export class Scenario {
     }
     yield* this.#settle();
     const someNode = (actor: number): number => (random.oneIn(3) ? random.pick(this.#nodes) : actor);
-    for (const turn of new Turns(cluster, random, style).all()) {
-      this.#turn = turn;
-      this.#partition = turn.partition;
-      yield* this.#give(turn.offer, 0);
-      if (random.chance(style.lateness)) yield* this.#release(someNode(turn.offer.at));
-      yield* this.#settle(turn.hops);
-      if (turn.endsInCrash) yield* this.#crash(turn.offer.at);
-      if (random.chance(style.faultiness)) yield* this.#crash(someNode(turn.offer.at));
-      if (random.chance(style.faultiness)) yield* this.#resend(someNode(turn.offer.at));
+    for (const episode of new Episodes(cluster, random, style).all()) {
+      this.#episode = episode;
+      this.#partition = episode.partition;
+      yield* this.#give(episode.offer, 0);
+      if (random.chance(style.lateness)) yield* this.#release(someNode(episode.offer.at));
+      yield* this.#settle(episode.hops);
+      if (episode.endsInCrash) yield* this.#crash(episode.offer.at);
+      if (random.chance(style.faultiness)) yield* this.#crash(someNode(episode.offer.at));
+      if (random.chance(style.faultiness)) yield* this.#resend(someNode(episode.offer.at));
       yield* this.#settle();
     }
-    [this.#turn, this.#partition] = [undefined, healed];
+    [this.#episode, this.#partition] = [undefined, healed];
     if (style.isWild && random.oneIn(2)) this.#send([...this.#held], 0);
     yield* this.#settle();
   }
@@ -112,7 +115,7 @@ export class Scenario {
     return undefined;
   }
 
-  /** Some messages to a node from earlier partitions arrive. Those that it would ignore stay for a later turn. */
+  /** Some messages to a node from earlier partitions arrive. Those that it would ignore stay for a later episode. */
   *#release(at: number): Steps {
     const held = [...this.#held].filter(({ to, partition }) => to === at && partition !== this.#partition);
     const { moves, locals } = this.#cluster;
@@ -144,11 +147,11 @@ export class Scenario {
   /** Perhaps keeps a copy of a message that is about to arrive. The network `messages` needs no fault for that. */
   *#copy(sent: Sent): Steps {
     const [cluster, random] = [this.#cluster, this.#random];
-    const isToLeader = this.#turn?.offer.kind !== ELECTION && cluster.leads(sent.to);
+    const isToLeader = this.#episode?.offer.kind !== ELECTION && cluster.leads(sent.to);
     const isEcho = isToLeader && random.chance(this.#style.echo);
     if (!isEcho && !random.chance(this.#style.copying)) return;
     if (this.#isLeft("duplicate")) yield this.#fault("duplicate", sent.message);
-    else if (cluster.world.network !== "messages") return;
+    else if (cluster.rules.network !== "messages") return;
     if (isEcho || random.oneIn(2)) this.#held.add(sent);
     else this.#due.push(sent);
   }
@@ -163,8 +166,8 @@ export class Scenario {
       this.#send(moves.crashWithin(options, cut).sends, hop + 1);
       yield { action: "crash", choice: { point: crashPointOf(at, { action, input, options, cut }) } };
     } else {
-      if (at === this.#turn?.offer.at && this.#isSuccess(options.call))
-        this.#partition = this.#turn.afterSuccess;
+      if (at === this.#episode?.offer.at && this.#isSuccess(options.call))
+        this.#partition = this.#episode.afterSuccess;
       this.#send(options.whole.sends, hop + 1);
       yield { action, choice: choiceOf(at, kind, input) };
     }

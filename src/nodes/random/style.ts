@@ -8,17 +8,17 @@ import type { Random } from "../../base/random.ts";
 /** Whom a node reaches. A `handover` is a minority with the former leader, or those two. Other groups leave that leader out. */
 export type Reach = "all" | "majority" | "minority" | "handover";
 
-/** An election, and the turns until the next one. */
+/** An election, and the episodes until the next one. */
 export interface Reign {
   /** Without one, the leader of the last reign goes on. */
   readonly electorate?: Reach;
   /** How long a chain of messages may get in a campaign. With 2, a pre-vote is won and no vote is asked for. */
   readonly campaignHops?: number;
   readonly reach: Reach;
-  readonly turns: number;
-  /** How many turns the former leader gets afterwards, if it still leads. */
-  readonly staleTurns?: number;
-  /** The turn whose success the leader keeps to itself: it neither sends nor stores anything after it. */
+  readonly episodes: number;
+  /** How many episodes the former leader gets afterwards, if it still leads. */
+  readonly staleEpisodes?: number;
+  /** The episode whose success the leader keeps to itself: it neither sends nor stores anything after it. */
   readonly silentAfter?: "election" | "last turn";
   readonly endsInCrash?: boolean;
 }
@@ -27,24 +27,24 @@ export interface Style {
   readonly reigns: readonly Reign[];
   /** A wild run repeats its reigns until the budgets are used up, and prefers no nodes. */
   readonly isWild: boolean;
-  /** The chance that a turn within a reign is a timer and no request, and the chance that it is the same timer as last time. */
+  /** The chance that an episode within a reign is a timer and no request, and the chance that it is the same timer as last time. */
   readonly ticking: number;
   readonly repeating: number;
   /** Which of the due messages arrives next. With `latest`, a node hears one answer before the next peer is asked. */
   readonly order: "oldest" | "latest" | "any";
-  /** The chance that a turn goes to a node that does not lead. */
+  /** The chance that an episode goes to a node that does not lead. */
   readonly straying: number;
-  /** The chance that a turn has another partition than the last one. */
+  /** The chance that an episode has another partition than the last one. */
   readonly unrest: number;
-  /** The chance that a turn is cut short. */
+  /** The chance that an episode is cut short. */
   readonly haste: number;
   /** The chance that some jobs or restarts wait during the whole run. */
   readonly slowness: number;
-  /** The chance that old messages arrive in a turn. */
+  /** The chance that old messages arrive in an episode. */
   readonly lateness: number;
   /** The chance that a message is held back within a partition. */
   readonly loss: number;
-  /** The chance of a crash or a resent request after a turn. */
+  /** The chance of a crash or a resent request after an episode. */
   readonly faultiness: number;
   /** The chances that a call is interrupted, and that a message is copied. */
   readonly tearing: number;
@@ -58,7 +58,7 @@ type Plot = (random: Random) => Partial<Style> & Pick<Style, "reigns">;
 
 export const REACHES: readonly Reach[] = ["all", "majority", "minority", "handover"];
 
-const reign = (reach: Reach, turns: number): Reign => ({ electorate: "all", reach, turns });
+const reign = (reach: Reach, episodes: number): Reign => ({ electorate: "all", reach, episodes });
 
 const some = <T>(count: number, draw: () => T): T[] => Array.from({ length: count }, draw);
 
@@ -76,7 +76,7 @@ const rivalry: Plot = (random) => ({
 const split: Plot = (random) => ({
   reigns: [
     reign("all", random.pick([0, 1, 1, 2])),
-    { electorate: "majority", reach: "majority", turns: 1, staleTurns: random.pick([1, 2]) },
+    { electorate: "majority", reach: "majority", episodes: 1, staleEpisodes: random.pick([1, 2]) },
   ],
   straying: random.pick([0, 0.5]),
   slowness: 0.5,
@@ -91,7 +91,7 @@ const failover: Plot = (random) => ({
   lateness: random.pick([0, 0, 0.5]),
 });
 
-/** Turns end halfway, nodes crash, and messages come twice. */
+/** Episodes end halfway, nodes crash, and messages come twice. */
 const interruption: Plot = (random) => ({
   reigns: some(random.pick([2, 2, 3]), () => reign(random.pick(["all", "majority"]), random.pick([1, 1, 2]))),
   haste: 0.5,
@@ -105,7 +105,7 @@ const interruption: Plot = (random) => ({
 const catchingUp: Plot = (random) => ({
   reigns: [
     reign(random.pick(["all", "majority", "majority"]), random.pick([1, 2, 3])),
-    { reach: "all", turns: random.pick([1, 2, 3]) },
+    { reach: "all", episodes: random.pick([1, 2, 3]) },
   ],
   ticking: 0.8,
   repeating: 0,
@@ -115,7 +115,7 @@ const catchingUp: Plot = (random) => ({
 const disruption: Plot = (random) => ({
   reigns: [
     reign("all", random.pick([0, 1])),
-    { ...reign("minority", 0), campaignHops: random.pick([0, 2]), staleTurns: 1 },
+    { ...reign("minority", 0), campaignHops: random.pick([0, 2]), staleEpisodes: 1 },
     ...some(Number(random.oneIn(3)), () => reign("all", 1)),
   ],
   lateness: 0,
@@ -126,7 +126,7 @@ const disruption: Plot = (random) => ({
 const overhaul: Plot = (random) => ({
   reigns: [
     reign("all", 2),
-    { electorate: "majority", reach: "majority", turns: random.below(2), staleTurns: 1 },
+    { electorate: "majority", reach: "majority", episodes: random.below(2), staleEpisodes: 1 },
   ],
   ticking: 0.9,
   repeating: 0.9,
@@ -136,8 +136,8 @@ const overhaul: Plot = (random) => ({
 /** A minority hears a candidate or a leader, and its answers come twice. The majority then elects another. */
 const repetition: Plot = (random) => ({
   reigns: [
-    { electorate: random.pick(["minority", "all"]), reach: "minority", turns: 1 },
-    { electorate: "majority", reach: "majority", turns: 1 },
+    { electorate: random.pick(["minority", "all"]), reach: "minority", episodes: 1 },
+    { electorate: "majority", reach: "majority", episodes: 1 },
   ],
   copying: 0.5,
 });
@@ -146,8 +146,8 @@ const repetition: Plot = (random) => ({
 const desertion: Plot = () => ({
   reigns: [
     reign("minority", 2),
-    { electorate: "majority", reach: "all", turns: 1 },
-    { reach: "minority", turns: 2 },
+    { electorate: "majority", reach: "all", episodes: 1 },
+    { reach: "minority", episodes: 2 },
   ],
   ticking: 0.5,
 });
@@ -158,8 +158,8 @@ const wild: Plot = (random) => {
     reigns: some(4, () => ({
       electorate: random.pick(["all", "majority"]),
       reach: random.pick(["all", ...REACHES]),
-      turns: random.below(5),
-      staleTurns: random.below(2),
+      episodes: random.below(5),
+      staleEpisodes: random.below(2),
     })),
     isWild: true,
     order: random.pick(["oldest", "latest", "any"]),

@@ -1,4 +1,7 @@
-/** Draws the turns of a scenario. It takes the first timer for the one that starts an election; if that is wrong, only the odds suffer. */
+/**
+ * Draws the episodes of a scenario. It assumes that the model's first timer starts an election; if that is wrong, the runs are still
+ * valid, and only less likely to find a defect.
+ */
 
 import type { Random } from "../../base/random.ts";
 import { majorityOf } from "../../refine/members.ts";
@@ -12,7 +15,7 @@ export interface Offer {
   readonly input: number;
 }
 
-/** What gets through in a turn. */
+/** What gets through in an episode. */
 export interface Partition {
   /** The nodes that hear each other. */
   readonly group: readonly number[];
@@ -20,7 +23,7 @@ export interface Partition {
   readonly waits: (at: number, kind: number) => boolean;
 }
 
-export interface Turn {
+export interface Episode {
   readonly offer: Offer;
   readonly partition: Partition;
   /** The partition from the moment at which the node is elected or commits. */
@@ -40,7 +43,7 @@ const IGNORED_ONCE_IN = 32;
 const OTHER_NODE_ONCE_IN = 8;
 const ANY_CHOICE_ONCE_IN = 4;
 
-export class Turns {
+export class Episodes {
   readonly #cluster: Cluster;
   readonly #random: Random;
   readonly #style: Style;
@@ -61,7 +64,7 @@ export class Turns {
     this.#random = random;
     this.#style = style;
     this.#nodes = [...cluster.locals.keys()];
-    const { budgets } = cluster.world;
+    const { budgets } = cluster.rules;
     this.#requests = budgets.flatMap(([name], kind) => (name === "request" ? kind : []));
     this.#timers = random.order(
       [...budgets.keys()].slice(1).filter((kind) => !this.#requests.includes(kind)),
@@ -69,8 +72,8 @@ export class Turns {
     this.#waits = this.#drawWaits();
   }
 
-  /** The caller plays each turn before it asks for the next. */
-  *all(): Generator<Turn> {
+  /** The caller plays each episode before it asks for the next. */
+  *all(): Generator<Episode> {
     const { reigns, isWild } = this.#style;
     let before: number;
     do {
@@ -80,45 +83,45 @@ export class Turns {
     } while (isWild && this.#taken > before);
   }
 
-  *#reign(reign: Reign): Generator<Turn> {
-    const { turns, staleTurns = 0, silentAfter, endsInCrash = false } = reign;
+  *#reign(reign: Reign): Generator<Episode> {
+    const { episodes, staleEpisodes = 0, silentAfter, endsInCrash = false } = reign;
     const former = this.#leader;
     this.#former = former;
     if (this.#style.isWild) this.#waits = this.#drawWaits();
     const partition = yield* this.#elect(reign);
     const last = { endsInCrash, ...(silentAfter === "last turn" && { afterSuccess: SILENCE }) };
-    yield* this.#work(this.#leader ?? 0, partition, turns, last);
+    yield* this.#work(this.#leader ?? 0, partition, episodes, last);
     if (former === undefined || !this.#cluster.leads(former)) return;
     const group = this.#nodes.filter((at) => at === former || !partition.group.includes(at));
-    yield* this.#work(former, { group, waits: this.#waits }, staleTurns);
+    yield* this.#work(former, { group, waits: this.#waits }, staleEpisodes);
   }
 
   /** @returns the partition of the reign */
-  *#elect({ electorate, campaignHops, reach, silentAfter }: Reign): Generator<Turn, Partition> {
+  *#elect({ electorate, campaignHops, reach, silentAfter }: Reign): Generator<Episode, Partition> {
     for (let campaign = 0; electorate !== undefined && campaign < MAX_CAMPAIGNS; campaign++) {
       const offer = this.#offer([ELECTION], this.#candidates(campaignHops === undefined ? campaign : 0));
       if (offer === undefined) break;
       this.#leader = offer.at;
       const partition = this.#partition(offer.at, reach);
       const afterSuccess = silentAfter === "election" ? SILENCE : partition;
-      const turn = this.#turn(offer, this.#partition(offer.at, electorate), afterSuccess);
-      yield { ...turn, hops: campaignHops ?? turn.hops };
+      const episode = this.#episode(offer, this.#partition(offer.at, electorate), afterSuccess);
+      yield { ...episode, hops: campaignHops ?? episode.hops };
       if (this.#cluster.leads(offer.at)) return partition;
     }
     return this.#partition(this.#leader ?? 0, reach);
   }
 
-  /** @param last what is special about the last turn */
-  *#work(leader: number, first: Partition, turns: number, last?: Partial<Turn>): Generator<Turn> {
+  /** @param last what is special about the last episode */
+  *#work(leader: number, first: Partition, episodes: number, last?: Partial<Episode>): Generator<Episode> {
     const [random, { straying, unrest }] = [this.#random, this.#style];
     let partition = first;
-    for (let turn = 1; turn <= turns; turn++) {
+    for (let episode = 1; episode <= episodes; episode++) {
       if (random.chance(unrest)) partition = this.#partition(leader, random.pick(REACHES));
       const others = partition.group.filter((at) => at !== leader);
       const nodes = random.chance(straying) ? [...others, leader] : [leader, ...others];
       const offer = this.#offer(this.#kindsOfWork(), nodes);
       if (offer !== undefined)
-        yield { ...this.#turn(offer, partition, partition), ...(turn === turns && last) };
+        yield { ...this.#episode(offer, partition, partition), ...(episode === episodes && last) };
     }
   }
 
@@ -129,7 +132,7 @@ export class Turns {
     return [...this.#timers, ...this.#requests];
   }
 
-  #turn(offer: Offer, partition: Partition, afterSuccess: Partition): Turn {
+  #episode(offer: Offer, partition: Partition, afterSuccess: Partition): Episode {
     const whole = { offer, partition, afterSuccess, hops: Infinity };
     this.#taken++;
     if (!this.#random.chance(this.#style.haste)) return whole;
@@ -150,7 +153,7 @@ export class Turns {
   /** The first input that a node does not ignore. */
   #offer(kinds: readonly number[], nodes: readonly number[]): Offer | undefined {
     const [cluster, random] = [this.#cluster, this.#random];
-    for (const kind of kinds.filter((kind) => kind < cluster.world.budgets.length))
+    for (const kind of kinds.filter((kind) => kind < cluster.rules.budgets.length))
       for (const at of nodes) {
         const inputs = cluster.offers(at, kind);
         for (const choice of this.#orderOfChoices(kind, inputs)) {
@@ -188,7 +191,7 @@ export class Turns {
 
   /** Slows one queue, or else restarts: at the first node, at all others, or at some. */
   #drawWaits(): Partition["waits"] {
-    const [random, nodes, { queues }] = [this.#random, this.#nodes, this.#cluster.world];
+    const [random, nodes, { queues }] = [this.#random, this.#nodes, this.#cluster.rules];
     if (!random.chance(this.#style.slowness)) return () => false;
     const slowKind = queues.length === 0 ? RESTART : RESTART - 1 - random.below(queues.length);
     const slow = random.pick([[0], nodes.slice(1), nodes.filter(() => random.oneIn(2))]);

@@ -64,12 +64,12 @@ export class RecoveryAttempt {
     const inTurn = [...cluster.up.filter((at) => at >= first), ...cluster.up.filter((at) => at < first)];
     if (this.#lacksQuorum()) return true;
     this.opening.push(...cluster.settle());
-    for (let turn = 0; turn < timeouts.length && !this.isFinal; ) {
+    for (let timeout = 0; timeout < timeouts.length && !this.isFinal; ) {
       this.rounds.push([]);
       cluster.led.clear();
       for (let beat = 0; beat < BEATS; beat++) if (inTurn.some((at) => this.#serves(at))) return true;
       this.#steady = cluster.up.some((at) => this.#isHeardByAll(at)) ? this.#steady + 1 : 0;
-      if (this.#steady === 0) this.#timeOut(timeouts[turn++]!);
+      if (this.#steady === 0) this.#timeOut(timeouts[timeout++]!);
       // A change that was under way may have made a node that is down indispensable.
       if (this.#lacksQuorum()) return true;
     }

@@ -1,6 +1,9 @@
 /**
- * The property `recovers`: once faults stop, and with any nodes down that the voters can spare, a new request is committed and
- * reaches all members that are up. The answer depends only on the nodes that are up, so most states find it remembered.
+ * The property `recovers`: once faults stop, and with any nodes down that the voters can spare, a new request is committed and reaches
+ * all members that are up. The answer depends only on the nodes that are up, so most states find it remembered.
+ *
+ * `attempt.ts` tries one order of timeouts on the fault-free cluster of `calm-cluster.ts`, whose calls `trial-nodes.ts` remembers. If
+ * no attempt succeeds, `stuck-text.ts` tells what the nodes keep doing.
  */
 
 import { entry } from "../../base/entry.ts";

@@ -6,8 +6,8 @@
 import { showOwner } from "../../ado/ado-r.ts";
 import { entry } from "../../base/entry.ts";
 import type { Calls } from "../calls/calls.ts";
-import { explain, shownAfter } from "../calls/mismatch.ts";
-import { areAlike, type Shown } from "../calls/outcome.ts";
+import { mismatchError, reportAfter } from "../calls/mismatch.ts";
+import { areAlike, type CallReport } from "../calls/outcome.ts";
 import { type Delivery, type Local, printDelivery } from "../calls/values.ts";
 import { HostError } from "../hosts/host.ts";
 
@@ -110,19 +110,19 @@ export class TrialNodes {
     ] as const;
     if (areAlike(...outcomes)) return;
     if (history.length <= MAX_COMPARED)
-      throw explain(this.#calls.nodes, { local: node.local, histories, input, outcomes });
+      throw mismatchError(this.#calls.nodes, { local: node.local, histories, input, outcomes });
     // To shorten such a history would take minutes.
     throw new HostError(
       `the dump leaves out state that matters, or a node does not do the same twice: ${showOwner(node.local._host.node)} has the same dump after ${histories[0].length} and ${history.length} inputs, but then does different things with ${printDelivery(input)}`,
     );
   }
 
-  #run({ local }: TrialNode, history: readonly Delivery[], input: Delivery): Shown {
-    return this.#calls.noteLost(shownAfter(this.#calls.nodes, { local, input }, history));
+  #run({ local }: TrialNode, history: readonly Delivery[], input: Delivery): CallReport {
+    return this.#calls.noteLost(reportAfter(this.#calls.nodes, { local, input }, history));
   }
 
   #make(node: TrialNode, input: Delivery): TrialCall {
-    const run = (): Shown => this.#run(node, listOf(node.history), input);
+    const run = (): CallReport => this.#run(node, listOf(node.history), input);
     const { next, effects } = this.#calls.recall(node.local, input, run).outcome;
     const call = {
       next: this.#intern(next, { input, before: node.history }),

@@ -1,7 +1,9 @@
 /**
- * A *skim* is a search that goes on only from novel states, so it can find a violation but never exclude one. It goes by the number
- * of inputs and faults, and not of steps: a change of members is one input, and a dozen messages. With equal numbers, the
- * more novel state goes first.
+ * A *skim* is a search that goes on only from novel states, so it can find a violation but never exclude one. It goes by the number of
+ * inputs and faults, and not of steps: a change of members is one input, and a dozen messages. With equal numbers, the more novel state
+ * goes first.
+ *
+ * Sweeps use it for bounds that are too large for a search. `novelty.ts` decides which states are novel.
  */
 
 import type { SkimmedStep } from "../../model/black-box.ts";
@@ -40,7 +42,7 @@ export class Skim {
     this.#cluster = cluster;
     this.#packed = new PackedCluster(instance, cluster);
     this.#novelty = new Novelty(cluster);
-    this.#names = new Map(kindsOf(cluster.world).map(([name, kind]) => [kind, name]));
+    this.#names = new Map(kindsOf(cluster.rules).map(([name, kind]) => [kind, name]));
     this.#actions = new Map(instance.transitions.map(({ name }, i) => [name, i]));
   }
 

@@ -20,10 +20,10 @@ import {
   RESTART,
 } from "./cluster.ts";
 import { Deviations } from "./deviations.ts";
-import type { Options } from "./moves.ts";
+import type { MoveOptions } from "./moves.ts";
 import { offered } from "./offered.ts";
 import { BUSY, FREE } from "./preparation.ts";
-import { type Draft, type fieldsOf, load, store } from "./state.ts";
+import { type Draft, type fieldsOf, loadDraft, storeDraft } from "./state.ts";
 
 /** Where a node crashes: between two calls, or within one. */
 interface CrashPoint {
@@ -46,23 +46,23 @@ type Choice = { at: number; peer: number; message: Delivery; request: Json; poin
 
 export class Actions {
   readonly #cluster: () => Cluster;
-  readonly #world: ClusterRules;
+  readonly #rules: ClusterRules;
   readonly #fields: ReturnType<typeof fieldsOf>;
   /** The kind of input of each action. */
   readonly #kinds: ReadonlyMap<string, number>;
   readonly #deviations = new WeakMap<Cluster, Deviations>();
 
-  constructor(cluster: () => Cluster, world: ClusterRules, fields: ReturnType<typeof fieldsOf>) {
+  constructor(cluster: () => Cluster, rules: ClusterRules, fields: ReturnType<typeof fieldsOf>) {
     this.#cluster = cluster;
-    this.#world = world;
+    this.#rules = rules;
     this.#fields = fields;
-    const kinds = kindsOf(world);
+    const kinds = kindsOf(rules);
     this.#kinds = new Map([...kinds.filter(([, kind]) => kind >= 0), ...kinds.toReversed()]);
   }
 
   /** The rules for the steps of a cluster; `undefined` if it has no schedule to keep to. */
   deviationsOf(cluster: Cluster): Deviations | undefined {
-    const { schedule } = this.#world.types;
+    const { schedule } = this.#rules.types;
     return schedule && entry(this.#deviations, cluster, () => new Deviations(cluster, schedule));
   }
 
@@ -71,29 +71,29 @@ export class Actions {
       const cluster = this.#cluster();
       const moves = cluster.start();
       this.deviationsOf(cluster)?.start(moves);
-      // The first state is not prepared.
+      // With this phase, `storeDraft` does not mark the first state as prepared.
       cluster.phase = BUSY;
-      store(cluster, draft);
+      storeDraft(cluster, draft);
     };
     return { parameters: {}, body };
   }
 
   get actions(): { readonly [name: string]: Action<Draft> } {
     const at = this.#fields.nodes.index;
-    const request = new Chosen((s: Draft) => this.#world.requests[s.requests.length] ?? [], printJson);
+    const request = new Chosen((s: Draft) => this.#rules.requests[s.requests.length] ?? [], printJson);
     const parameters: { [name: string]: Parameters } = {
-      receive: { message: this.#arrivals },
+      receive: { message: this.#arrivalParameter },
       request: { at, request },
-      ...(this.#world.hasFailingSends && { sendFailed: { at, peer: at } }),
+      ...(this.#rules.hasFailingSends && { sendFailed: { at, peer: at } }),
     };
     const entries = [...this.#kinds].map(([name, kind]) => {
       const action = this.#action(name, parameters[name] ?? { at });
       const mayBeAbsent = kind <= RESTART || (kind === RECEIVE && at.size === 1);
-      // No run owes a node the failure of a send.
-      const isFair = name !== "sendFailed" || !this.#world.hasFailingSends;
+      // Fairness must not force a send to fail.
+      const isFair = name !== "sendFailed" || !this.#rules.hasFailingSends;
       return [name, { ...action, ...(isFair && { fair: "weak" }), ...(mayBeAbsent && { mayBeAbsent }) }];
     });
-    return { ...Object.fromEntries(entries), ...(this.#world.types.schedule && this.#deviating) };
+    return { ...Object.fromEntries(entries), ...(this.#rules.types.schedule && this.#deviating) };
   }
 
   get faults(): { readonly [name: string]: Action<Draft> } {
@@ -102,19 +102,19 @@ export class Actions {
       print: printCrashPoint,
       nodeOf: ({ at }) => at,
     });
-    const resends = this.#messages((cluster, at) => cluster.resends(at));
+    const resends = this.#messageParameter((cluster, at) => cluster.resends(at));
     return {
-      // No crash changes a node that stores all it has.
+      // A crash may never be a step, since it does not change a node that stores its whole state.
       crash: { ...this.#action("crash", { point }), mayBeAbsent: true },
-      ...(this.#world.network !== "messages" && {
-        duplicate: this.#action("duplicate", { message: this.#arrivals }),
-        lose: this.#action("lose", { message: this.#arrivals }),
+      ...(this.#rules.network !== "messages" && {
+        duplicate: this.#action("duplicate", { message: this.#arrivalParameter }),
+        lose: this.#action("lose", { message: this.#arrivalParameter }),
       }),
-      ...(this.#world.requests.length > 0 && { resend: this.#action("resend", { message: resends }) }),
+      ...(this.#rules.requests.length > 0 && { resend: this.#action("resend", { message: resends }) }),
     };
   }
 
-  /** Takes a step in the state of a cluster, whatever the budget of a fault.  @returns whether it is enabled */
+  /** Takes a step in the state of a cluster, without checking the budget of a fault.  @returns whether the step is enabled */
   take(cluster: Cluster, action: string, given: StepLabel["choice"]): boolean {
     const [choice, deviations] = [given as Choice, this.deviationsOf(cluster)];
     deviations?.enter();
@@ -132,7 +132,7 @@ export class Actions {
   /** The move in a step from a state, if a node moves in it. */
   stepOf(draft: Draft, { action, choice }: Pick<StepLabel, "action" | "choice">): NodeStep | undefined {
     return this.#movesNode(action)
-      ? this.#find(load(this.#cluster(), draft), action, choice as Choice)
+      ? this.#find(loadDraft(this.#cluster(), draft), action, choice as Choice)
       : undefined;
   }
 
@@ -156,9 +156,9 @@ export class Actions {
     return {
       parameters,
       body: (draft, choice: Choice) => {
-        const cluster = load(this.#cluster(), draft);
+        const cluster = loadDraft(this.#cluster(), draft);
         if (!this.take(cluster, name, choice)) return false;
-        store(cluster, draft);
+        storeDraft(cluster, draft);
         return true;
       },
     };
@@ -207,12 +207,12 @@ export class Actions {
     return [{ at }, ...within];
   }
 
-  get #arrivals(): Parameters[string] {
-    return this.#messages((cluster, at) => cluster.arrivals(at));
+  get #arrivalParameter(): Parameters[string] {
+    return this.#messageParameter((cluster, at) => cluster.arrivals(at));
   }
 
-  #messages(numbersAt: (cluster: Cluster, at: number) => readonly number[]): Parameters[string] {
-    const { message } = this.#world.types.inbox;
+  #messageParameter(numbersAt: (cluster: Cluster, at: number) => readonly number[]): Parameters[string] {
+    const { message } = this.#rules.types.inbox;
     return offered({
       choose: (s: Draft) => this.#atEachNode(s, numbersAt).map((number) => message.decode(number)),
       print: printDelivery,
@@ -222,7 +222,7 @@ export class Actions {
   }
 
   #atEachNode<V>(draft: Draft, list: (cluster: Cluster, at: number) => readonly V[]): V[] {
-    const cluster = load(this.#cluster(), draft);
+    const cluster = loadDraft(this.#cluster(), draft);
     return Array.from({ length: cluster.nodes }, (_, at) => list(cluster, at)).flat() as V[];
   }
 }
@@ -236,12 +236,12 @@ export function choiceOf(at: number, kind: number, input: Delivery): Partial<Cho
 
 export function crashPointOf(
   at: number,
-  { action, input, options, cut }: { action: string; input: Delivery; options: Options; cut: number },
+  { action, input, options, cut }: { action: string; input: Delivery; options: MoveOptions; cut: number },
 ): CrashPoint {
   return { at, within: { action, input, effects: options.cuts[cut]!, of: options.call.effects.length } };
 }
 
-/** `n2 in n1→n2 vote{term: 1} after 1 of 2 effects` */
+/** Prints where a node crashes, as in `n2 in n1→n2 vote{term: 1} after 1 of 2 effects`. */
 function printCrashPoint({ at, within }: CrashPoint): string {
   if (within === undefined) return showOwner(at);
   return `${showOwner(at)} in ${printDelivery(within.input)} after ${within.effects} of ${within.of} effects`;

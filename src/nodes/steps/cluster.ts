@@ -1,6 +1,9 @@
 /**
- * The steps of a system of black-box nodes, on a state of numbers. The body of an action loads a state into a `Cluster`, lets it
- * `give` one input, and reads the result. The search calls the parts of `give` itself; see `packed-steps.ts`.
+ * The steps of a system of black-box nodes, on a state of numbers. A step gives one input to one node, or is a fault. `moves.ts`
+ * derives the node's *move* from a remembered call, and `Cluster` applies it to the inboxes, the requests and the observer.
+ *
+ * The steps exist in two forms, which must agree. An action of `actions.ts` loads a state into a `Cluster`, lets it `give` one input,
+ * and reads the result. The search runs the faster code of `packed-steps.ts`, which calls the parts of `give` itself.
  */
 
 import { showOwner } from "../../ado/ado-r.ts";
@@ -24,11 +27,11 @@ import type { ScheduleType } from "./schedule.ts";
 export interface ClusterRules extends ObserverRules {
   readonly network: NetworkKind;
   readonly queues: readonly string[];
-  /** The timers that can fire and `sendFailed`, and then `request` if there can be any. */
+  /** The budgets above 0, in this order: the timers, `sendFailed`, `request`. */
   readonly budgets: Budgets;
-  /** Those of 0 too. */
+  /** All budgets, including those of 0. */
   readonly allBudgets: Budgets;
-  /** Whether the budget `sendFailed` is no timer of that name. */
+  /** Whether sends can fail. If not, a budget named `sendFailed` is an ordinary timer. */
   readonly hasFailingSends: boolean;
   /** What each request may be. */
   readonly requests: readonly (readonly Json[])[];
@@ -43,8 +46,8 @@ export interface ClusterRules extends ObserverRules {
   /** The inputs with which all runs begin; empty without a prepared start. */
   readonly script: Script;
   /**
-   * Whether it matters that a message does not arrive: on channels, and for properties of progress or of the network. Otherwise a message that stays
-   * behind stands for one that is never sent, or is received and ignored.
+   * Whether it matters that a message does not arrive, as on channels, with deviations, and for properties of progress or of the
+   * network. Otherwise a message that stays in its inbox also stands for one that is never sent, or is received and ignored.
    */
   readonly isEveryMessageDue: boolean;
   /** Whether a property may object to a request without an answer. Linearizability never does. */
@@ -60,11 +63,11 @@ export interface ClusterRules extends ObserverRules {
   };
 }
 
-/** Whether its bounds leave out runs that its budgets allow. */
+/** Whether deviations, a total of inputs or a script leave out runs that the budgets allow. */
 export const isRestricted = ({ deviations, inputs, script }: ClusterRules): boolean =>
   deviations > 0 || inputs > 0 || script.length > 0;
 
-/** The kinds of input that have no budget; a crash between two calls counts as a restart. The others are indices into {@link ClusterRules.budgets}. */
+/** Two kinds of input without a budget. A crash between calls counts as a restart. Kinds from 0 on are indices of budgets. */
 export const [RECEIVE, RESTART] = [-1, -2];
 
 /** The names of the actions, each with its kind of input, from the least kind on. The kinds of the queues lie below {@link RESTART}. */
@@ -100,8 +103,8 @@ export class Cluster {
   readonly schedule: number;
   readonly calls: Calls;
   readonly moves: Moves;
-  readonly world: ClusterRules;
-  /** Where the current state is in its preparation; see {@link enter}. */
+  readonly rules: ClusterRules;
+  /** How far the current state has got in the script of a prepared start; see {@link enter}. */
   phase = FREE;
   readonly #network: Network;
   readonly #drops: boolean;
@@ -110,7 +113,7 @@ export class Cluster {
   readonly #offers: readonly (readonly (readonly number[])[])[];
   /** The index of `request` among the budgets, which is also the number of timers. */
   readonly #request: number;
-  /** The index of `sendFailed` among them, if it is there. */
+  /** The index of `sendFailed` among the budgets, if sends can fail. */
   readonly #sendFailed: number | undefined;
   readonly #observer: ObserverTable;
   readonly #requested: MemoTable;
@@ -121,9 +124,9 @@ export class Cluster {
   );
 
   /** @param drops whether steps drop the messages that their receivers ignore */
-  constructor(calls: Calls, world: ClusterRules, drops: boolean) {
+  constructor(calls: Calls, rules: ClusterRules, drops: boolean) {
     const { count, inputs } = calls.nodes;
-    const { budgets, types } = world;
+    const { budgets, types } = rules;
     this.calls = calls;
     this.nodes = count;
     this.inboxes = LOCALS + count;
@@ -131,17 +134,17 @@ export class Cluster {
     this.schedule = this.used + budgets.length;
     this.state = new Int32Array(this.schedule + (types.schedule ? 1 : 0));
     this.locals = this.state.subarray(LOCALS, this.inboxes);
-    this.#observer = new ObserverTable(types.ado, calls.nodes.locals, world);
-    this.moves = new Moves(calls, this.#observer, world);
-    this.world = world;
-    this.#network = new Network(world.network, types.inbox);
+    this.#observer = new ObserverTable(types.ado, calls.nodes.locals, rules);
+    this.moves = new Moves(calls, this.#observer, rules);
+    this.rules = rules;
+    this.#network = new Network(rules.network, types.inbox);
     this.#drops = drops;
-    this.#isSymmetric = world.isSymmetric && calls.asymmetry === undefined;
+    this.#isSymmetric = rules.isSymmetric && calls.asymmetry === undefined;
     this.#request = budgets.filter(([name]) => name !== "request").length;
-    this.#sendFailed = kindsOf(world).find(([name]) => world.hasFailingSends && name === "sendFailed")?.[1];
+    this.#sendFailed = kindsOf(rules).find(([name]) => rules.hasFailingSends && name === "sendFailed")?.[1];
     const offered = (name: string, used: number): Delivery[] =>
       name === "request"
-        ? world.requests[used]!.map((request) => ({ kind: "request", id: used + 1, request }))
+        ? rules.requests[used]!.map((request) => ({ kind: "request", id: used + 1, request }))
         : [{ kind: "timer", name }];
     this.#offers = budgets.map(([name, most]) =>
       Array.from({ length: most }, (_, used) => offered(name, used).map((input) => numberIn(inputs, input))),
@@ -166,9 +169,9 @@ export class Cluster {
     this.state.fill(0);
     const downs = Array.from({ length: this.nodes }, (_, at) => this.calls.down(at, {}));
     this.state.set(downs, LOCALS);
-    const moves = this.moves.firstStarts(downs, this.world.canCrash);
+    const moves = this.moves.firstStarts(downs, this.rules.canCrash);
     const sight = this.#observer.together(moves.map(({ sight }) => sight));
-    // The observer sees all nodes in the last step, since it keeps only the objections to that one.
+    // The observer keeps only its objections to the latest step, so it is shown all the starts together, with the last node's.
     for (const [at, move] of moves.entries())
       this.give(at, {
         kind: RESTART,
@@ -180,14 +183,14 @@ export class Cluster {
     return moves;
   }
 
-  /** Finds the phase of a state that has been loaded. A step from a free state must mark its successor as prepared. */
+  /** Sets {@link phase} for a state that was just loaded. If it is `FREE`, the caller must mark each successor as prepared. */
   enter(isPrepared: boolean): void {
     this.phase = FREE;
     if (isPrepared) return;
-    const kinds = kindsOf(this.world).filter(([, kind]) => kind < 0);
+    const kinds = kindsOf(this.rules).filter(([, kind]) => kind < 0);
     const isBusy = (at: number): boolean =>
       kinds.some(([, kind]) => this.offers(at, kind).some((input) => this.#changesState(at, kind, input)));
-    this.phase = phaseOf(this.world.script, this.#usedInAll(), ![...this.locals.keys()].some(isBusy));
+    this.phase = phaseOf(this.rules.script, this.#usedInAll(), ![...this.locals.keys()].some(isBusy));
     if (this.phase === FREE) this.calls.notePrepared();
   }
 
@@ -195,9 +198,9 @@ export class Cluster {
   offers(at: number, kind: number): readonly number[] {
     const local = this.state[LOCALS + at]!;
     if (!this.moves.isUp(local)) return kind === RESTART ? this.#restartOf(local) : NONE;
-    if (kind < RESTART) return this.#openInputs(local, [this.world.queues.at(kind - RESTART)!]);
+    if (kind < RESTART) return this.#openInputs(local, [this.rules.queues.at(kind - RESTART)!]);
     if (kind < 0) return kind === RECEIVE ? this.arrivals(at) : NONE;
-    if (!this.#hasTurn(at, kind) || !this.#isInputLeft()) return NONE;
+    if (!this.#isAllowed(at, kind) || !this.#isInputLeft()) return NONE;
     const offers = this.#offers[kind]![this.state[this.used + kind]!];
     if (offers === undefined) return NONE;
     return kind === this.#sendFailed ? this.#openInputs(local, [...this.locals.keys()]) : offers;
@@ -208,19 +211,19 @@ export class Cluster {
     return this.#network.arrivals(this.state[this.inboxes + at]!);
   }
 
-  /** The first message in the channel of this one, which in other networks is itself; `undefined` if there is none. */
+  /** The message at the head of the channel of `message`, or itself in a network without channels; `undefined` if there is none. */
   firstBefore(at: number, message: number): number | undefined {
     return this.#network.firstBefore(this.state[this.inboxes + at]!, message);
   }
 
-  /** The move of a node that gets an offered input; `undefined` if the node ignores it and nothing else can tell. */
+  /** The move of a node that gets an offered input; `undefined` if the node ignores it and the step would make no difference. */
   moveFor(at: number, kind: number, input: number): NodeMove | undefined {
     const { isIgnored, whole } = this.moves.of(this.state[LOCALS + at]!, input);
     if (!isIgnored) return whole;
-    const { isEveryMessageDue, isEveryRequestSeen, isEveryStepCounted, requests } = this.world;
-    // The script must go on.
+    const { isEveryMessageDue, isEveryRequestSeen, isEveryStepCounted, requests } = this.rules;
+    // Even an ignored input uses up its budget, which matters if a property counts it or a script waits for it.
     if (kind >= 0 && (isEveryStepCounted || this.phase !== FREE)) return whole;
-    // The next request may be a different one.
+    // An ignored request is still a step if a property can see it, or if a later request, which may differ, waits behind it.
     if (kind === this.#request)
       return isEveryMessageDue || isEveryRequestSeen || this.state[this.used + kind]! + 1 < requests.length
         ? whole
@@ -228,27 +231,27 @@ export class Cluster {
     return kind === RECEIVE && isEveryMessageDue ? whole : undefined;
   }
 
-  /** The move of a node that crashes between two calls; `undefined` if nothing can tell. */
+  /** The move of a node that crashes between two calls; `undefined` if it is not up, or the crash would make no difference. */
   crashFor(at: number): NodeMove | undefined {
     const local = this.state[LOCALS + at]!;
     if (!this.moves.isUp(local)) return undefined;
     const move = this.moves.crash(local);
     const isUnseen = move.local === local && move.sends.length === 0 && move.answers === NO_ANSWERS;
-    // A job that is handed out anew gets another place in the schedule.
-    const movesJob = this.world.deviations > 0 && move.parts.some((part) => part?.effects);
-    return isUnseen && !movesJob && !this.world.isEveryStepCounted ? undefined : move;
+    // A restart that hands out a job again gives it another place in the schedule, so the crash makes a difference.
+    const movesJob = this.rules.deviations > 0 && move.parts.some((part) => part?.effects);
+    return isUnseen && !movesJob && !this.rules.isEveryStepCounted ? undefined : move;
   }
 
-  /** A number that is the same for all states in which {@link offers} has the same timers and requests. */
+  /** A key for memoizing {@link offers}: states with equal keys have the same timers and requests left to offer. */
   budgetsLeft(): number {
     const { state, used } = this;
     let left = 2 * (state[used + this.#request] ?? 0) + Number(this.#hasTimerFired());
     for (let timer = 0; timer < this.#request; timer++)
       left = 2 * left + Number(state[used + timer]! < this.#offers[timer]!.length);
-    return (this.world.script.length - FREE) * (this.#isInputLeft() ? left + 1 : 0) + this.phase - FREE;
+    return (this.rules.script.length - FREE) * (this.#isInputLeft() ? left + 1 : 0) + this.phase - FREE;
   }
 
-  /** Lets a node consume an offered input, and make a move that begins with it.  @returns true: only `Deviations` refuse a step */
+  /** Lets a node consume an input and make its move.  @returns always true, unlike `Deviations.give`, which may refuse */
   give(at: number, given: ConsumedInput): boolean {
     const { state, inboxes } = this;
     const { kind, input, move } = given;
@@ -267,7 +270,7 @@ export class Cluster {
   /** A node's own inbox after its move: without the message that it got and those that it now drops, and with what it sent itself. */
   inboxAfter(at: number, inbox: number, { kind, input, move }: ConsumedInput): number {
     let left =
-      kind === RECEIVE && this.world.network !== "messages" ? this.#network.without(inbox, input) : inbox;
+      kind === RECEIVE && this.rules.network !== "messages" ? this.#network.without(inbox, input) : inbox;
     if (this.#drops) left = this.#pruned.at(move.local, left);
     for (const { to, message } of move.sends) if (to === at) left = this.inboxWith(move.local, left, message);
     return left;
@@ -278,7 +281,7 @@ export class Cluster {
     return this.#drops && this.#dropped.at(local, message) === 1 ? inbox : this.#network.with(inbox, message);
   }
 
-  /** The requests after an input and some answers; their complement, which is negative, if one of these is for no request. */
+  /** The number of the requests after an input and some answers; its complement (`~`) if an answer is to a request never made. */
   requestsAfter(kind: number, input: number, answers: number): number {
     const before = this.state[REQUESTS]!;
     const asked = kind === this.#request ? this.#requested.at(before, input) : before;
@@ -317,15 +320,15 @@ export class Cluster {
 
   /** The earlier requests, as messages to a node. */
   resends(to: number): number[] {
-    const requests = this.world.types.requests.decode(this.state[REQUESTS]!);
+    const requests = this.rules.types.requests.decode(this.state[REQUESTS]!);
     return requests.map(({ request }, i) =>
       numberIn(this.calls.nodes.inputs, { kind: "request", id: i + 1, request, to }),
     );
   }
 
-  /** The network `messages` keeps a message that has arrived, and a node may answer each copy alike. */
+  /** Whether an input changes the state. The network `messages` keeps what arrives, so the same answer to a copy is no change. */
   #changesState(at: number, kind: number, input: number): boolean {
-    if (kind !== RECEIVE || this.world.network !== "messages")
+    if (kind !== RECEIVE || this.rules.network !== "messages")
       return this.moveFor(at, kind, input) !== undefined;
     const { local, sends, answers } = this.moves.of(this.locals[at]!, input).whole;
     return (
@@ -346,7 +349,7 @@ export class Cluster {
     return this.#drops && this.#ignores(local, message) && !this.calls.isKept(local, message);
   }
 
-  /** The first open input of each line. */
+  /** The first open input of each line, which is a queue of jobs or the receiver of sends that can fail. */
   #openInputs(local: number, lines: readonly (string | number)[]): number[] {
     const { locals, inputs } = this.calls.nodes;
     const { open } = locals.decode(local)._host;
@@ -360,15 +363,15 @@ export class Cluster {
   }
 
   /** Whether the script and `symmetric` allow a node an input with a budget. */
-  #hasTurn(at: number, kind: number): boolean {
+  #isAllowed(at: number, kind: number): boolean {
     if (this.phase === FREE)
       return at === 0 || kind >= this.#request || !this.#isSymmetric || this.#hasTimerFired();
-    const [name, node] = this.world.script[this.phase] ?? [];
-    return node === at && name === this.world.budgets[kind]![0];
+    const [name, node] = this.rules.script[this.phase] ?? [];
+    return node === at && name === this.rules.budgets[kind]![0];
   }
 
   #isInputLeft(): boolean {
-    return this.world.inputs === 0 || this.#usedInAll() < this.world.inputs;
+    return this.rules.inputs === 0 || this.#usedInAll() < this.rules.inputs;
   }
 
   #usedInAll(): number {

@@ -24,7 +24,7 @@ export class DeviatingSteps implements PackedSteps {
   constructor(instance: Instance, cluster: Cluster, deviations: Deviations) {
     this.#cluster = cluster;
     this.#deviations = deviations;
-    this.#kinds = kindsOf(cluster.world);
+    this.#kinds = kindsOf(cluster.rules);
     this.#transitions = new Map(instance.transitions.map(({ name }, i) => [name, i]));
     this.#packed = new PackedCluster(instance, cluster);
     this.#source = cluster.state.slice();

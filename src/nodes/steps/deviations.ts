@@ -24,8 +24,8 @@ import { FREE } from "./preparation.ts";
 import type { Schedule, ScheduleType } from "./schedule.ts";
 
 /** @throws BoundsError if the harness has taken the name of a deviation */
-export function requireFreeNames(model: string, world: ClusterRules): void {
-  const [taken] = kindsOf(world).find(([name]) => ["delay", "isolate", "heal"].includes(name)) ?? [];
+export function requireFreeNames(model: string, rules: ClusterRules): void {
+  const [taken] = kindsOf(rules).find(([name]) => ["delay", "isolate", "heal"].includes(name)) ?? [];
   if (taken !== undefined)
     throw new BoundsError(`${model}: deviations has an action ${taken}: rename the harness's`);
 }
@@ -159,7 +159,7 @@ export class Deviations {
   }
 
   #canPay(price: number): boolean {
-    return this.#schedule.deviations + price <= this.#cluster.world.deviations;
+    return this.#schedule.deviations + price <= this.#cluster.rules.deviations;
   }
 
   /** How many deviations a step is. What is held back can arrive only when nothing is due. */
@@ -179,15 +179,15 @@ export class Deviations {
     const cluster = this.#cluster;
     const input = cluster.calls.nodes.inputs.decode(pending);
     if (input.kind !== "job") return cluster.offers(input.to!, RECEIVE).includes(pending);
-    const { queues } = cluster.world;
+    const { queues } = cluster.rules;
     const offers = cluster.offers(input.to!, RESTART - queues.length + queues.indexOf(input.queue));
     return offers.some((job) => this.#placed.at(input.to!, job) === pending);
   }
 
   /** Whether nothing can overtake it in its channel or queue. */
   #isInLine(pending: number): boolean {
-    const { calls, world } = this.#cluster;
-    return world.network === "channels" || calls.nodes.inputs.decode(pending).kind === "job";
+    const { calls, rules } = this.#cluster;
+    return rules.network === "channels" || calls.nodes.inputs.decode(pending).kind === "job";
   }
 
   /** By their texts, since their numbers depend on which worker came first. */
@@ -253,7 +253,7 @@ export class Deviations {
       const jobs = { at, open: numbersOf(locals.decode(move.local)._host.open ?? []) };
       return this.#numberOf({
         caused: numbersOf(effects),
-        ...(this.#cluster.world.queues.length > 0 && { jobs }),
+        ...(this.#cluster.rules.queues.length > 0 && { jobs }),
       });
     });
   }

@@ -32,15 +32,15 @@ export function fieldAt({ root, address }: Instance, name: string, inner?: numbe
 }
 
 /** Where each slot of a cluster's state lies. */
-export function slotsOf(instance: Instance, { locals, world }: Cluster): Field[] {
+export function slotsOf(instance: Instance, { locals, rules }: Cluster): Field[] {
   const cells = (name: string): Field[] => [...locals.keys()].map((at) => fieldAt(instance, name, at));
   return [
     fieldAt(instance, "ado"),
     fieldAt(instance, "requests"),
     ...cells("nodes"),
     ...cells("network"),
-    ...world.budgets.map(([name]) => fieldAt(instance, "used", name)),
-    ...(world.types.schedule ? [fieldAt(instance, "schedule")] : []),
+    ...rules.budgets.map(([name]) => fieldAt(instance, "used", name)),
+    ...(rules.types.schedule ? [fieldAt(instance, "schedule")] : []),
   ];
 }
 

@@ -14,24 +14,24 @@ export interface NodeMove {
   readonly sends: readonly { readonly to: number; readonly message: number }[];
   /** An index into {@link Moves.answers}. */
   readonly answers: number;
-  /** What the observer sees, by its number there. */
+  /** What the observer sees of the move, as a number of the `ObserverTable`. */
   readonly sight: number;
-  /** The calls that it makes, each with the number of its effects that happen. A crash is `undefined`. */
+  /** The calls within the move, each with the number of its effects that happen. `undefined` stands for a crash. */
   readonly parts: readonly (PartialCall | undefined)[];
 }
 
 /** What a node can do with one input. */
-export interface Options {
+export interface MoveOptions {
   readonly call: RememberedCall;
   readonly isIgnored: boolean;
   readonly whole: NodeMove;
-  /** The numbers of effects after which a crash is worth trying. */
+  /** The *cuts* of the call: the numbers of effects after which a crash is worth trying. */
   readonly cuts: readonly number[];
-  /** The move for each of them, once it has been asked for. */
+  /** For each cut, the move that crashes there. It is computed on first use. */
   readonly crashes: (NodeMove | undefined)[];
 }
 
-/** What decides where a crash is worth trying, as in the `World` of a cluster. */
+/** The part of `ClusterRules` that decides where a crash is worth trying. */
 interface CutRules {
   readonly deviations: number;
   readonly isEveryMessageDue: boolean;
@@ -48,7 +48,7 @@ export class Moves {
   readonly #observer: ObserverTable;
   readonly #calls: Calls;
   readonly #rules: CutRules;
-  readonly #options: Options[] = [];
+  readonly #options: MoveOptions[] = [];
   readonly #index = new MemoTable((local, input) => this.#options.push(this.#optionsOf(local, input)) - 1);
   readonly #crashes = new Map<number, NodeMove>();
 
@@ -62,18 +62,21 @@ export class Moves {
     return this.#calls.nodes.locals.decode(local)._host.identity !== undefined;
   }
 
-  of(local: number, input: number): Options {
+  of(local: number, input: number): MoveOptions {
     return this.#options[this.#index.at(local, input)]!;
   }
 
-  /** The move in which a node starts, after some `parts`. It stays down if a crash could interrupt the start, which is then a step. */
+  /** The move in which a node starts, after some `parts`. If a crash could cut the start short, the node stays down for a later step. */
   start(down: number, canCrash: boolean, parts: NodeMove["parts"] = []): NodeMove {
     const { call, cuts } = this.of(down, this.#calls.startOf(down));
     if (canCrash && cuts.length > 0) return this.#moveOf(down, parts);
     return this.#moveOf(call.next, [...parts, { call, effects: call.effects.length }]);
   }
 
-  /** The first moves of all nodes. Under a schedule, none starts before an earlier one, whose messages must be able to come first. */
+  /**
+   * The first moves of all nodes. With deviations, a node stays down if an earlier one does, so that the messages of the earlier node
+   * can still come first in the schedule.
+   */
   firstStarts(downs: readonly number[], canCrash: boolean): NodeMove[] {
     const moves = downs.map((down) => this.start(down, canCrash));
     const late = moves.findIndex(({ parts }) => parts.length === 0);
@@ -82,7 +85,7 @@ export class Moves {
   }
 
   /** The move in which the node crashes at the i-th cut of a call. */
-  crashWithin({ call, cuts, crashes }: Options, i: number): NodeMove {
+  crashWithin({ call, cuts, crashes }: MoveOptions, i: number): NodeMove {
     crashes[i] ??= this.#crashAfter(call.local, { call, effects: cuts[i]! });
     return crashes[i];
   }
@@ -93,8 +96,9 @@ export class Moves {
   }
 
   /**
-   * The points within a call at which a crash can lead somewhere new. Where a message may as well stay undelivered, a crash
-   * before a send or a job is like one after it, and only the points before stores count, and those before answers if a property may miss one.
+   * The points within a call at which a crash can lead to a new state. Unless every message is due, a message may stay undelivered, so
+   * a crash before a send or a job is like one after it. Then only the points before stores count, and those before answers if a
+   * property can notice a missing answer.
    */
   cutsOf({ local, effects }: RememberedCall): number[] {
     const { isEveryMessageDue, isEveryRequestSeen, isEveryStepCounted } = this.#rules;
@@ -106,7 +110,7 @@ export class Moves {
     });
   }
 
-  #optionsOf(local: number, input: number): Options {
+  #optionsOf(local: number, input: number): MoveOptions {
     const call = this.#calls.call(local, input);
     const whole = this.#moveOf(call.next, [{ call, effects: call.effects.length }]);
     return { call, isIgnored: isIgnored(call), whole, cuts: this.cutsOf(call), crashes: [] };

@@ -1,4 +1,7 @@
-/** The observer on numbers, memoized. */
+/**
+ * Memoizes the observer of `refine`, which judges what the nodes report. Its states are numbers, and so are its *sights*, which are
+ * what it sees of one step.
+ */
 
 import { entry } from "../../base/entry.ts";
 import { type Observed, withObjection } from "../../refine/observed.ts";

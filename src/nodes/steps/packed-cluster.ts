@@ -18,7 +18,7 @@ export class PackedCluster {
     this.#budgets = instance.budgets;
     this.#cluster = cluster;
     this.#slots = slotsOf(instance, cluster);
-    this.#prepared = cluster.world.script.length > 0 ? fieldAt(instance, "prepared") : undefined;
+    this.#prepared = cluster.rules.script.length > 0 ? fieldAt(instance, "prepared") : undefined;
     const faults = Object.keys(instance.budgets).filter((name) => instance.budgets[name]! > 0);
     this.#spent = new Map(faults.map((name) => [name, fieldAt(instance, "spent", name)]));
   }

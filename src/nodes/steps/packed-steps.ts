@@ -32,24 +32,24 @@ class StepsSource {
     this.#instance = instance;
     this.#cluster = cluster;
     this.#nodes = Array.from({ length: cluster.nodes }, (_, at) => at);
-    this.#budgets = cluster.world.budgets.map(([name]) => name);
+    this.#budgets = cluster.rules.budgets.map(([name]) => name);
   }
 
   all(): string {
     const slots = slotsOf(this.#instance, this.#cluster);
-    return `const untold = [], transitions = [${kindsOf(this.#cluster.world).map(([name]) => this.#transitionOf(name))}];
-      ${this.#takeListed()}
+    return `const untold = [], transitions = [${kindsOf(this.#cluster.rules).map(([name]) => this.#transitionOf(name))}];
+      ${this.#sourceOfTakeListed()}
       return (before, after, take) => {
         ${slots.map((field, slot) => `state[${slot}] = ${read("before", field)};`).join("\n")}
         cluster.enter(${this.#hasScript ? `${read("before", this.#field("prepared"))} === 1` : true});
-        const budgets = 2 * cluster.budgetsLeft() + (${this.#isLeft("crash")} ? 1 : 0), unseen = cluster.observed(${NO_SIGHT});
+        const budgets = 2 * cluster.budgetsLeft() + (${this.#sourceOfIsLeft("crash")} ? 1 : 0), unseen = cluster.observed(${NO_SIGHT});
         for (let at = 0; at < ${this.#nodes.length}; at++)
           takeListed(at, lists.startOf(locals[at], state[${this.#cluster.inboxes} + at], budgets), unseen, after, take);
-        ${NETWORK_FAULTS.map((fault) => this.#disturb(fault)).join("\n")}
+        ${NETWORK_FAULTS.map((fault) => this.#sourceOfFault(fault)).join("\n")}
       };`;
   }
 
-  #takeListed(): string {
+  #sourceOfTakeListed(): string {
     const spend = this.#budgets.map(
       (name, kind) => `if (kind === ${kind}) ${increment(this.#field("used", name))}`,
     );
@@ -75,40 +75,40 @@ class StepsSource {
         }
         if (ado !== state[${ADO}]) ${write(this.#field("ado"), "ado")}
         const isCrash = list[next++] === 1;
-        if (isCrash) { ${this.#spend("crash")} }
-        ${this.#markPrepared()}
-        take(isCrash ? ${this.#transitionOf("crash")} : transitions[kind + ${this.#cluster.world.queues.length - RESTART}], untold);
+        if (isCrash) { ${this.#sourceOfSpend("crash")} }
+        ${this.#sourceOfMarkPrepared()}
+        take(isCrash ? ${this.#transitionOf("crash")} : transitions[kind + ${this.#cluster.rules.queues.length - RESTART}], untold);
       }
     }`;
   }
 
-  #disturb(fault: string): string {
+  #sourceOfFault(fault: string): string {
     if (!this.#instance.budgets[fault]) return "";
-    return `for (let at = 0; at < ${this.#nodes.length} && ${this.#isLeft(fault)}; at++) {
+    return `for (let at = 0; at < ${this.#nodes.length} && ${this.#sourceOfIsLeft(fault)}; at++) {
       for (const message of cluster.${fault === "resend" ? "resends" : "arrivals"}(at)) {
         ${write(this.#cell("network", "at"), `cluster.disturbed("${fault}", at, message)`)}
-        ${this.#spend(fault)}
-        ${this.#markPrepared()}
+        ${this.#sourceOfSpend(fault)}
+        ${this.#sourceOfMarkPrepared()}
         take(${this.#transitionOf(fault)}, untold);
       }
     }`;
   }
 
-  #isLeft(fault: string): string {
+  #sourceOfIsLeft(fault: string): string {
     const budget = this.#instance.budgets[fault];
     if (!budget) return "false";
     return `cluster.phase === ${FREE} && ${read("before", this.#field("spent", fault))} < ${budget}`;
   }
 
   get #hasScript(): boolean {
-    return this.#cluster.world.script.length > 0;
+    return this.#cluster.rules.script.length > 0;
   }
 
-  #markPrepared(): string {
+  #sourceOfMarkPrepared(): string {
     return this.#hasScript ? `if (cluster.phase === ${FREE}) ${write(this.#field("prepared"), "1")}` : "";
   }
 
-  #spend(fault: string): string {
+  #sourceOfSpend(fault: string): string {
     return this.#instance.budgets[fault] ? increment(this.#field("spent", fault)) : "";
   }
 
@@ -120,7 +120,7 @@ class StepsSource {
     return fieldAt(this.#instance, name, inner);
   }
 
-  /** The element of an array at the index in a variable. Each number is so large that it has a word to itself. */
+  /** The field of an array's element, whose index is in the variable `index`. Elements are so wide that each has its own word. */
   #cell(name: string, index: string): SourceField {
     const first = this.#field(name, 0);
     return { ...first, word: `${first.word} + ${index}` };

@@ -7,7 +7,7 @@ import { grown } from "../../explore/steps/words.ts";
 import { type Cluster, type ConsumedInput, kindsOf, LOCALS, RESTART } from "./cluster.ts";
 import { MemoTable } from "./memo-table.ts";
 
-/** When the lists have this many numbers, they are dropped. */
+/** The lists are only a cache. To limit its memory, all are dropped when they hold more numbers than this. */
 const MAX_NUMBERS = 2 ** 25;
 
 export class SiteSteps {
@@ -25,7 +25,10 @@ export class SiteSteps {
     this.#cluster = cluster;
   }
 
-  /** Where the list of a node in the cluster's state begins.  @param budgets twice {@link Cluster.budgetsLeft}, plus 1 if a node can crash */
+  /**
+   * Where the list of a node's steps begins in {@link numbers}. The cluster must hold a state with this site.
+   * @param budgets twice {@link Cluster.budgetsLeft}, plus 1 if a node can crash
+   */
   startOf(local: number, inbox: number, budgets: number): number {
     if (this.#length > MAX_NUMBERS) [this.#length, this.#starts] = [0, this.#noStarts()];
     return this.#starts.at(local, inbox, budgets);
@@ -49,7 +52,7 @@ export class SiteSteps {
 
 function listOf(cluster: Cluster, at: number, canCrash: boolean): number[] {
   const inbox = cluster.state[cluster.inboxes + at]!;
-  const kinds = kindsOf(cluster.world).map(([, kind]) => kind);
+  const kinds = kindsOf(cluster.rules).map(([, kind]) => kind);
   const steps = stepsAt(cluster, at, kinds, canCrash);
   const numbers = [steps.length];
   for (const step of steps) {

@@ -27,7 +27,7 @@ export interface Draft {
   schedule?: Schedule;
 }
 
-/** Inboxes print with the names of their nodes, but are no part of them: a node does not act by being sent a message. */
+/** The index of the inboxes. It prints as a node but is no node type, because a node does not act when it is sent a message. */
 class Receivers extends RangeType {
   override print(node: number): string {
     return showOwner(node);
@@ -47,31 +47,31 @@ export function fieldsOf({ count, locals }: Nodes, { types, allBudgets, script }
 }
 
 /** Puts the state of a draft into a cluster.  @returns the cluster */
-export function load(cluster: Cluster, draft: Draft): Cluster {
-  const { state, world, calls } = cluster;
-  state[ADO] = world.types.ado.numberOf(draft.ado);
-  state[REQUESTS] = world.types.requests.numberOf(draft.requests);
+export function loadDraft(cluster: Cluster, draft: Draft): Cluster {
+  const { state, rules, calls } = cluster;
+  state[ADO] = rules.types.ado.numberOf(draft.ado);
+  state[REQUESTS] = rules.types.requests.numberOf(draft.requests);
   for (let at = 0; at < cluster.nodes; at++) {
     state[LOCALS + at] = calls.nodes.locals.numberOf(draft.nodes.get(at));
-    state[cluster.inboxes + at] = world.types.inbox.numberOf(draft.network.get(at));
+    state[cluster.inboxes + at] = rules.types.inbox.numberOf(draft.network.get(at));
   }
-  for (const [i, [name]] of world.budgets.entries()) state[cluster.used + i] = draft.used[name]!;
-  if (world.types.schedule) state[cluster.schedule] = world.types.schedule.numberOf(draft.schedule!);
-  cluster.enter(world.script.length === 0 || draft.prepared!);
+  for (const [i, [name]] of rules.budgets.entries()) state[cluster.used + i] = draft.used[name]!;
+  if (rules.types.schedule) state[cluster.schedule] = rules.types.schedule.numberOf(draft.schedule!);
+  cluster.enter(rules.script.length === 0 || draft.prepared!);
   return cluster;
 }
 
-export function store(
-  { state, world, calls, nodes, inboxes, used, schedule, phase }: Cluster,
+export function storeDraft(
+  { state, rules, calls, nodes, inboxes, used, schedule, phase }: Cluster,
   draft: Draft,
 ): void {
-  if (world.script.length > 0 && phase === FREE) draft.prepared = true;
-  draft.ado = world.types.ado.decode(state[ADO]!);
-  draft.requests = world.types.requests.decode(state[REQUESTS]!);
+  if (rules.script.length > 0 && phase === FREE) draft.prepared = true;
+  draft.ado = rules.types.ado.decode(state[ADO]!);
+  draft.requests = rules.types.requests.decode(state[REQUESTS]!);
   for (let at = 0; at < nodes; at++) {
     draft.nodes.set(at, calls.nodes.locals.decode(state[LOCALS + at]!));
-    draft.network.set(at, world.types.inbox.decode(state[inboxes + at]!));
+    draft.network.set(at, rules.types.inbox.decode(state[inboxes + at]!));
   }
-  for (const [i, [name]] of world.budgets.entries()) draft.used[name] = state[used + i]!;
-  if (world.types.schedule) draft.schedule = world.types.schedule.decode(state[schedule]!);
+  for (const [i, [name]] of rules.budgets.entries()) draft.used[name] = state[used + i]!;
+  if (rules.types.schedule) draft.schedule = rules.types.schedule.decode(state[schedule]!);
 }

@@ -1,4 +1,4 @@
-/** Finds what the calls of a search do where the properties cannot follow. The verdict assumes that it does not matter. */
+/** Finds behaviour in the calls of a search that the properties cannot judge. The verdict lists each such blind spot as an assumption. */
 
 import { assume, assumeOf } from "../../explain/assumptions.ts";
 import { membersOf } from "../../refine/members.ts";
@@ -17,14 +17,14 @@ interface Readers {
   readonly hasObject: boolean;
 }
 
-/** Their assumptions, each as a clause. */
+/** The assumptions for the blind spots of a search, each as a clause. */
 export function blindSpots(
   calls: Calls,
   reached: readonly Local[],
-  world: ClusterRules,
+  rules: ClusterRules,
   readers: Readers,
 ): string[] {
-  const { canCrash, hasFailingSends } = world;
+  const { canCrash, hasFailingSends } = rules;
   const { locals } = calls.nodes;
   const all = [...calls.all()];
   const allEffects = [...new Set(all.flatMap(({ effects }) => effects))];
@@ -34,25 +34,25 @@ export function blindSpots(
     after: locals.decode(next),
     effects,
   });
-  const doMembersDiffer = haveOtherMembers(reached);
+  const doMembersDiffer = haveDifferentMembers(reached);
   const changes = (doMembersDiffer ? all : []).map(stepOf).filter(changesMembers);
   return [
     ...(doMembersDiffer ? [assume("former-leaders")] : []),
-    ...assumeOf("unanswered-methods", readers.hasObject ? unansweredMethods(calls, world.requests) : []),
+    ...assumeOf("unanswered-methods", readers.hasObject ? unansweredMethods(calls, rules.requests) : []),
     ...(reached.some(hidesApplied) ? [assume("applied-log")] : []),
     ...(!reached.some(hidesApplied) && reached.some(({ compacted }) => compacted)
       ? [assume("compaction")]
       : []),
     ...(reached.some(listsFewerThanCompacted) ? [assume("whole-snapshot")] : []),
     ...(commitsOnlyNoOps(reached) ? [assume("no-value-committed")] : []),
-    ...([NO_OP, null].every((value) => reached.some((one) => holds(one, value)))
+    ...([NO_OP, null].every((value) => reached.some((one) => hasInLog(one, value)))
       ? [assume("no-op-value", { value: NO_OP })]
       : []),
-    ...(changes.some((one) => stepsDown(one) || escapesRules(one) || (canCrash && one.after.leads))
+    ...(changes.some((one) => stepsDown(one) || isUncheckedChange(one) || (canCrash && one.after.leads))
       ? [assume("member-changes")]
       : []),
     ...(changesWhenOvertaken(changes, reached) ? [assume("deposed-leaders")] : []),
-    ...(canCrash && all.some((call) => tellsEarly(stepOf(call), world)) ? [assume("early-answers")] : []),
+    ...(canCrash && all.some((call) => tellsEarly(stepOf(call), rules)) ? [assume("early-answers")] : []),
     ...(!canCrash && hasStore ? [assume("reading-back")] : []),
     ...(!hasFailingSends && reached.some(awaitsFailure) ? [assume("failing-sends")] : []),
     ...assumeOf("stand-ins", standInsOf(calls, reached, allEffects, readers)),
@@ -68,7 +68,7 @@ function progressOf(local: Local): number {
 const awaitsFailure = ({ _host: { open = [] } }: Local): boolean =>
   open.some(({ kind }) => kind === "sendFailed");
 
-const holds = ({ log = [] }: Local, sought: unknown): boolean =>
+const hasInLog = ({ log = [] }: Local, sought: unknown): boolean =>
   log.some(({ value = null }) => value === sought);
 
 const hidesApplied = (local: Local): boolean => !Array.isArray(local.applied) && progressOf(local) > 0;
@@ -93,27 +93,33 @@ interface Step extends Pick<RememberedCall, "effects"> {
   readonly after: Local;
 }
 
-function haveOtherMembers(reached: readonly Local[]): boolean {
+function haveDifferentMembers(reached: readonly Local[]): boolean {
   const all = reached.flatMap((local) => membersOf(local) ?? []);
   return all.some((members) => !isSameData(members, all[0]));
 }
 
-/** A node that starts as a leader with uncommitted entries may have appended a change among them. */
+/** Whether a call changes the members. A node that starts as a leader with uncommitted entries may have a change among them. */
 const changesMembers = ({ before, after }: Step): boolean =>
   (membersOf(before) !== undefined || (after.leads === true && lengthOf(after) > committedCount(after))) &&
   !isSameData(membersOf(before), membersOf(after));
 
-/** It cannot be told from a leader that a later one deposes, and that gets other members from it. */
+/** Whether a leader steps down. The observer cannot tell that from a leader that is deposed and gets other members from its successor. */
 const stepsDown = ({ before, after }: Step): boolean => before.leads === true && !after.leads;
 
-/** The observer knows where a change stands in the log only if it is the one new entry, and cannot tell whether a commit came before it. */
-const escapesRules = ({ before, after }: Step): boolean =>
+/**
+ * Whether the observer cannot check a leader's change of members. It knows the place of a change in the log only if that is the one new
+ * entry, and it cannot tell whether a commit in the same call came before the change.
+ */
+const isUncheckedChange = ({ before, after }: Step): boolean =>
   after.leads === true &&
   (!membersOf(before) ||
     lengthOf(after) !== lengthOf(before) + 1 ||
     committedCount(after) > committedCount(before));
 
-/** The observer takes a change for committed once any node has committed that many entries, even of another branch. */
+/**
+ * Whether a leader changes members at an index that a later term has committed. The observer takes a change for committed once any node
+ * has committed that many entries, even of another branch.
+ */
 function changesWhenOvertaken(changes: readonly Step[], reached: readonly Local[]): boolean {
   const maxByTerm = new Map<number, number>();
   for (const one of changes.length > 0 ? reached : [])
@@ -125,20 +131,26 @@ function changesWhenOvertaken(changes: readonly Step[], reached: readonly Local[
   );
 }
 
-/** The observer does not see the commit of a call that a crash interrupts, nor a leader that has only answered. */
+/**
+ * Whether a call reveals a commit or a new leader at a point after which a crash can still interrupt it. The observer does not see the
+ * commit of an interrupted call, nor a leader that has only answered.
+ */
 function tellsEarly({ before, after, effects }: Step, { isEveryMessageDue }: ClusterRules): boolean {
   const commits = progressOf(after) > progressOf(before);
   const takesLead = after.leads && (!before.leads || before.term !== after.term);
   if (!commits && !takesLead) return false;
   const kinds = effects.map((effect) => (typeof effect === "number" ? "send" : effect.kind));
-  // Another node may pass a message on to a client.
+  // A send can reveal a commit too, because its receiver may pass the news on to a client.
   const told = kinds.findIndex((kind) => kind === "answer" || (commits && kind === "send"));
   const later = told < 0 ? [] : kinds.slice(told + 1);
   // Where a message may stay undelivered, the whole call stands in for one that lacks its later sends.
   return later.some((kind) => kind === "store" || (isEveryMessageDue && kind !== "answer"));
 }
 
-/** `$Set in votes`: hosts write what JSON lacks, and wrap calls, as an object with such a key. */
+/**
+ * The stand-ins that properties may meet, as in `$Set in votes`. Hosts write a value that JSON lacks, and wrap calls, as an object
+ * whose key begins with `$`.
+ */
 function standInsOf(
   calls: Calls,
   reached: readonly Local[],

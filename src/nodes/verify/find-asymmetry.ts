@@ -17,10 +17,10 @@ import { downAfter } from "../steps/moves.ts";
 import { Likeness, type LikenessOptions } from "./likeness.ts";
 import { FEW_CALLS } from "./verify-calls.ts";
 
-/** The most calls that the test makes beyond those of the search, and the most that it compares. Early calls come first. */
+/** These limit the cost of the test: the calls that it adds to the search's, and the pairs that it compares. Early calls come first. */
 const MAX_NEW_CALLS = { few: 10_000, many: 1500 };
 const MAX_PAIRS = 200_000;
-/** A node may count an input that its original ignores, and would then have images without end. */
+/** The limit on the images of one local state. An image that counts an input which its original ignores would have endless copies. */
 const MAX_IMAGES = 64;
 
 export interface SymmetryRules extends Pick<LikenessOptions, "canCrash" | "ordersSends" | "requests"> {
@@ -64,7 +64,7 @@ class Rotation {
   readonly #messages = new Map<number, number>();
   /** Calls of the search, each with an image of its local state. */
   readonly #queue: (readonly [RememberedCall, number])[] = [];
-  /** Those whose message has no image yet, by that message. */
+  /** The items of the queue whose message has no image yet, by that message. */
   readonly #waiting = new Map<number, (readonly [RememberedCall, number])[]>();
 
   constructor(
@@ -103,7 +103,7 @@ class Rotation {
     return undefined;
   }
 
-  /** A property may name a node. One that does not gives the same answer for any local states and their images. */
+  /** Looks for a property that singles out a node. Any other gives the same answer for local states and for their images. */
   compareProperties(): string | undefined {
     const { satisfiedBy } = this.#rules;
     if (satisfiedBy === undefined) return undefined;
@@ -146,20 +146,20 @@ class Rotation {
 
   #learn(call: RememberedCall, image: RememberedCall): void {
     this.#pair(call.next, image.next);
-    for (const [message, twin] of this.#likeness.pairedSends(call, image)) {
+    for (const [message, counterpart] of this.#likeness.pairedSends(call, image)) {
       if (this.#messages.has(message)) continue;
-      this.#messages.set(message, twin);
+      this.#messages.set(message, counterpart);
       for (const waiting of this.#waiting.get(message) ?? []) this.#queue.push(waiting);
     }
     if (!this.#rules.canCrash) return;
-    const [downs, twins] = [call, image].map((one) =>
+    const [downs, imageDowns] = [call, image].map((one) =>
       one.effects.flatMap((effect, i) =>
         typeof effect !== "number" && effect.kind === "store"
           ? downAfter(this.#calls, one.local, { call: one, effects: i + 1 })
           : [],
       ),
     );
-    for (const [i, down] of downs!.entries()) this.#pair(down, twins![i]!);
+    for (const [i, down] of downs!.entries()) this.#pair(down, imageDowns![i]!);
   }
 
   #pair(local: number, image: number): void {
@@ -169,7 +169,7 @@ class Rotation {
     for (const call of this.#departures.get(local) ?? []) this.#queue.push([call, image]);
   }
 
-  /** `n1 gets [election]` */
+  /** Prints a call with its history, as in `n1 gets [election]`. */
   #print({ local, input }: RememberedCall): string {
     const { locals, inputs } = this.#calls.nodes;
     const given = [...this.#calls.historyOf(local), input].slice(1);

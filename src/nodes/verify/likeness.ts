@@ -42,14 +42,14 @@ export class Likeness {
     const [one, other] = [locals.decode(call.next), locals.decode(image.next)];
     if ((one._host.failure === undefined) !== (other._host.failure === undefined))
       return "only one of them fails";
-    const [seen, twin] = [this.#fieldsOf(one), this.#fieldsOf(other)];
+    const [seen, seenInImage] = [this.#fieldsOf(one), this.#fieldsOf(other)];
     if (!isSame(this.#membersOf(one, this.#options.by), this.#membersOf(other, 0)))
       return "their members are not renamed with them";
-    const name = Object.keys({ ...seen, ...twin }).find(
-      (name) => !this.#isAlike(name, seen[name], twin[name]),
+    const name = Object.keys({ ...seen, ...seenInImage }).find(
+      (name) => !this.#isAlike(name, seen[name], seenInImage[name]),
     );
     if (name !== undefined)
-      return `their ${name} is ${printJson(seen[name] ?? null)} and ${printJson(twin[name] ?? null)}`;
+      return `their ${name} is ${printJson(seen[name] ?? null)} and ${printJson(seenInImage[name] ?? null)}`;
     for (let to = 0; to < count; to++)
       if (this.#effectsSeenBy(call, to) !== this.#effectsSeenBy(image, this.imageOf(to)))
         return `they differ in what they store, answer, or send to ${showOwner(to)} and ${showOwner(this.imageOf(to))}`;
@@ -64,8 +64,8 @@ export class Likeness {
     const sends = ({ effects }: RememberedCall, to: number): number[] =>
       effects.filter((one) => typeof one === "number").filter((one) => this.#receiverOf(one) === to);
     return Array.from({ length: this.#nodes.count }, (_, to) => {
-      const twins = sends(image, this.imageOf(to));
-      return sends(call, to).map((message, i): [number, number] => [message, twins[i]!]);
+      const counterparts = sends(image, this.imageOf(to));
+      return sends(call, to).map((message, i): [number, number] => [message, counterparts[i]!]);
     }).flat();
   }
 
@@ -128,11 +128,13 @@ export class Likeness {
     if (typeof one === "string" && typeof other === "string")
       return withoutDigits(one) === withoutDigits(other);
     if (typeof one !== "object" || typeof other !== "object" || one === null || other === null) return false;
-    const [items, twins] = [Object.entries(one), Object.entries(other)];
+    const [items, counterparts] = [Object.entries(one), Object.entries(other)];
     return (
-      items.length === twins.length &&
+      items.length === counterparts.length &&
       items.every(([key, item]) =>
-        twins.some(([name, twin]) => this.#isRenamed(key, name) && this.#isRenamed(item, twin)),
+        counterparts.some(
+          ([name, counterpart]) => this.#isRenamed(key, name) && this.#isRenamed(item, counterpart),
+        ),
       )
     );
   }

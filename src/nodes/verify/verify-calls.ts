@@ -1,24 +1,34 @@
-/** Tests, after a complete search, that a node's dump and its input determine what it does. */
+/**
+ * Tests, after a complete search, that a node's dump and its input determine what it does. It repeats remembered calls on real nodes,
+ * after other histories that lead to the same local state.
+ *
+ * `RunningNodes.verify` runs this after the checks of the other shortcuts: `verify-drops.ts` for dropped messages, and
+ * `find-asymmetry.ts` for `symmetric`. `blind-spots.ts` and its like look through the calls for what the properties could not see, so
+ * that `account.ts` can report it.
+ */
 
 import { entry } from "../../base/entry.ts";
 import { randomBelow } from "../../explore/steps/sample.ts";
 import type { Calls, RememberedCall } from "../calls/calls.ts";
 import type { Json } from "../hosts/host.ts";
 
-/** Up to this many calls, the tests are more thorough. Beyond, they would take longer than the search. */
+/** A search with at most this many calls gets the thorough tests. With more, these would take longer than the search. */
 export const FEW_CALLS = 5000;
 
-/** How often the histories of a call repeat each idle input. A search with many calls makes only the first. */
+/** For each history that a call is tested after, how often it repeats each idle input. With many calls, only the first is used. */
 const IDLE_TIMES = [3, 1, 2];
 
-/** Go lists a small map in an unusual order one time in eight. So many runs miss that one time in 5000. */
+/**
+ * How often a call is repeated to find nondeterminism. Go iterates over a small map in an unusual order one time in eight, and this
+ * many repeats miss that only one time in 5000.
+ */
 const REPEATS = 64;
 /** After so many steps, a walk only goes on to deeper local states. */
 const WALK_LENGTH = 30;
-/** No bound limits how long nodes go on answering each other, and a library may give up after some tries. */
+/** The length of an exchange of messages in a test. No bound limits such exchanges, and a library may count its tries and give up. */
 const EXCHANGE_LENGTH = 100;
 
-/** The most real calls for each further test. */
+/** The budget of real calls for each kind of test, after a search with few calls and after one with many. */
 const RUNS = {
   few: { idling: 3000, walking: 2000, repeating: 10_000 },
   many: { idling: 800, walking: 400, repeating: 1600 },
@@ -62,7 +72,7 @@ export function* verifyCalls(
     }
 }
 
-/** Many walks through a small graph begin alike. */
+/** The tests without duplicates, which arise because many walks through a small graph begin alike. */
 function* withoutRepeats(tests: Iterable<Test>): Generator<Test> {
   const made = new Set<string>();
   for (const [history, call] of tests) {
@@ -72,7 +82,10 @@ function* withoutRepeats(tests: Iterable<Test>): Generator<Test> {
   }
 }
 
-/** An input is *idle* in a local state if it leads back to that. A field that the dump leaves out makes inputs look idle. */
+/**
+ * The remembered calls as a graph of local states, from which tests are drawn. An input is *idle* in a local state if it leads back to
+ * that state. Idle inputs are suspect, because an input that only changes a field missing from the dump looks idle.
+ */
 class CallGraph {
   readonly #calls: Calls;
   readonly #all: readonly RememberedCall[];
@@ -88,7 +101,10 @@ class CallGraph {
     }
   }
 
-  /** Every call, after a late way to its local state, with all idle inputs several times before and after the arriving one. */
+  /**
+   * Tests every call after other histories. Each reaches the call's local state by one of the last calls that lead there, and repeats
+   * all idle inputs before and after that call.
+   */
   *afterOtherHistories(idleTimes: readonly number[]): Generator<Test> {
     for (const [local, departures] of this.#departures) {
       const ways = this.#arrivals.get(local) ?? [];
@@ -99,7 +115,7 @@ class CallGraph {
         return [...before, way.input, ...this.#idleInputs(local, times)];
       });
       for (const history of new Map(histories.map((one) => [one.join(), one])).values()) {
-        // Hosts go on with their last node if they can, so a history that grows is cheap. The last call of it is free too.
+        // A host may continue its last node if the history only grows. So the idle calls, and one other call, extend one history.
         const longer = [...history];
         for (const call of departures.filter(isIdle)) {
           yield [longer, call];
@@ -123,8 +139,8 @@ class CallGraph {
   }
 
   /**
-   * Random ways through the local states. They go round the circles that a hidden field may count.
-   * @param times how often a way gives one input. A counter that acts only far beyond the bounds may be left out of a dump.
+   * Random walks through the local states. They go round cycles, which a field that is missing from the dump may count.
+   * @param times how often a walk may give one input. A counter that acts only far beyond the bounds may be left out of a dump.
    */
   *walking(times: number, runs: number): Generator<Test> {
     const below = randomBelow();
@@ -142,9 +158,9 @@ class CallGraph {
     }
   }
 
-  /** Long random ways through the calls that can repeat for ever. */
+  /** Long random walks through the calls that can repeat for ever. */
   *exchanging(runs: number, keepsMessages: boolean): Generator<Test> {
-    // A job waits in the local state, so a circle that takes one also makes one.
+    // A job is always at hand: it waits in the local state, so a cycle that consumes one also makes one.
     const isAtHand = (input: number): boolean => {
       const { kind } = this.#calls.nodes.inputs.decode(input);
       return kind === "job" || (kind === "message" && keepsMessages);
@@ -161,7 +177,7 @@ class CallGraph {
     }
   }
 
-  /** Calls with the very inputs that they had. */
+  /** Repeats calls after their original histories, which finds nondeterminism. */
   *repeating(runs: number): Generator<Test> {
     const returning = this.#all.filter(
       ({ next }) => this.#calls.nodes.locals.decode(next)._host.failure === undefined,
@@ -179,7 +195,7 @@ class CallGraph {
     return idle.flatMap(({ input }) => Array<number>(times).fill(input));
   }
 
-  /** Each call `times` times, but at most `most` in all. Every kind of call has an equal share, so rare branches get their turn. */
+  /** Each call `times` times, but at most `most` in all. Every kind of call has an equal share, so rare branches are tested too. */
   *#spread(some: readonly RememberedCall[], times: number, most: number): Generator<RememberedCall> {
     const byKind = new Map<string, RememberedCall[]>();
     for (const call of some) entry(byKind, this.#kindOf(call), () => []).push(call);
@@ -187,12 +203,12 @@ class CallGraph {
     const kinds = [...byKind.values()].sort((a, b) => a.length - b.length);
     for (const [i, kind] of kinds.entries()) {
       const share = Math.min(kind.length * times, Math.ceil(left / (kinds.length - i)));
-      for (let turn = 0; turn < share; turn++) yield kind[Math.floor((turn * kind.length) / share)]!;
+      for (let taken = 0; taken < share; taken++) yield kind[Math.floor((taken * kind.length) / share)]!;
       left -= share;
     }
   }
 
-  /** Calls of one kind probably take one branch of the code. */
+  /** A key that is equal for calls that probably take the same branch of the library's code. */
   #kindOf(call: RememberedCall): string {
     const { inputs, locals } = this.#calls.nodes;
     const shapeOf = (input: number): string => {
@@ -207,7 +223,10 @@ class CallGraph {
 
 const isIdle = ({ local, next }: RememberedCall): boolean => next === local;
 
-/** The calls that need no timer and no request: each can follow one of them and be followed by one, and its input is at hand or sent by one. */
+/**
+ * The calls that can repeat for ever without a timer or a request. Each can follow and be followed by another of them, and its input is
+ * at hand or sent by one of them.
+ */
 function endlessAmong(
   all: readonly RememberedCall[],
   isAtHand: (input: number) => boolean,

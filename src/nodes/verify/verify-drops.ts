@@ -11,13 +11,13 @@ export type Successors = (local: number) => readonly number[];
  * A message was rightly dropped in a local state if the node ignores it in every local state that the search has reached from
  * there. By induction, each run with all messages is then a run of the search, with further messages that change nothing.
  * Where that fails, the message is kept from now on.
- * @param probes remembers, from search to search, whether a local state ignores a message
+ * @param ignoring remembers, from search to search, whether a local state ignores a message
  * @returns whether all messages were rightly dropped
  */
 export function* verifyDrops(
   calls: Calls,
   successors: Successors,
-  probes: Map<string, boolean>,
+  ignoring: Map<string, boolean>,
 ): Generator<void, boolean> {
   const edges = new Map<number, readonly number[]>();
   let isSound = true;
@@ -27,7 +27,7 @@ export function* verifyDrops(
     const needing = new Set<number>();
     for (const local of reached) {
       yield;
-      if (!entry(probes, `${local} ${message}`, () => ignores(calls, local, message))) needing.add(local);
+      if (!entry(ignoring, `${local} ${message}`, () => ignores(calls, local, message))) needing.add(local);
       else
         for (const next of entry(edges, local, () => successors(local))) {
           reached.add(next);
@@ -52,7 +52,7 @@ function droppersByMessage(calls: Calls): Map<number, number[]> {
   return droppers;
 }
 
-/** A call that only this test needs is not remembered, so it adds no step to the next test. */
+/** Whether a local state ignores an input. A new call is not remembered, since it would add a successor for the next check to cover. */
 function ignores(calls: Calls, local: number, input: number): boolean {
   if (calls.nodes.locals.decode(local)._host.identity === undefined) return true;
   const known = calls.known.get(local)?.get(input);

@@ -1,4 +1,9 @@
-/** Builds and runs a harness in Go that uses the package in `harness/go`. */
+/**
+ * Builds and runs a harness in Go that uses the package in `harness/go`.
+ *
+ * `go-tool.ts` runs the toolchain, `go-packages.ts` finds and digests the sources, and `go-runtime.ts` changes the runtime for a
+ * harness with goroutines. A `ProgramHost` runs the executable.
+ */
 
 import { randomUUID } from "node:crypto";
 import { copyFileSync, existsSync, mkdtempSync, rmSync } from "node:fs";

@@ -1,4 +1,9 @@
-/** Builds and runs a harness on the JVM that uses the kit in `harness/java`. */
+/**
+ * Builds and runs a harness on the JVM that uses the kit in `harness/java`.
+ *
+ * `jdk.ts` and `maven.ts` run the tools, and `class-path.ts` keeps the classes where no later build can change them. A `ProgramHost`
+ * runs the JVM.
+ */
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";

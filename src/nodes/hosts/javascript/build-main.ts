@@ -10,7 +10,7 @@ import { reveal } from "./graph/reveal.ts";
 import { loadHarness } from "./load-harness.ts";
 import { type Building, bundleOf, HARNESS_FILE, type Setup } from "./setup.ts";
 
-/** Loading replaces it. */
+/** The real function is saved here, because loading the harness replaces it. */
 const write = writeSync;
 const setup = JSON.parse(process.argv[2]!) as Setup;
 

@@ -17,9 +17,9 @@ import { Wire } from "./wire.ts";
 import { watchOtherIo } from "./world/refuse-io.ts";
 import { replace } from "./world/world.ts";
 
-/** Both are replaced later. */
+/** The real functions are saved here, because the host later replaces them for the nodes. */
 const [write, exit] = [writeSync, process.exit.bind(process)];
-/** For so many replays, all asynchronous work is watched. Real I/O nearly always shows in the first ones. */
+/** The number of replays in which all asynchronous work is watched for real I/O, which nearly always shows in the first ones. */
 const WATCHED_REPLAYS = 50;
 
 const setup = JSON.parse(process.argv[2]!) as Setup;
@@ -43,7 +43,7 @@ async function serve(): Promise<void> {
   let [replays, last] = [0, ""];
   for (const line of lines()) {
     Atomics.add(calls, 0, 1);
-    // Random runs often ask for one input more than the last time.
+    // Random runs often ask for the previous inputs and one more, and the latest node can then continue.
     const outcome = await replay(line, line.startsWith(`${last.slice(0, -2)},`) ? last : undefined, shared);
     Atomics.add(calls, 0, 1);
     reply(outcome);
@@ -88,12 +88,12 @@ function refuseIo(attempt: Error): void {
   RunningNode.latest?.refuse(`the node does real I/O. ${advice} ${attempt.message}`, attempt);
 }
 
-/** For work that is under way already. An exception in an asynchronous hook would end the process. */
+/** Notes I/O that has begun already. It must not throw, since an exception in an asynchronous hook would end the process. */
 function noteIo(attempt: Error): void {
   try {
     refuseIo(attempt);
   } catch {
-    // The node has noted it.
+    // The node has recorded the refusal before throwing it.
   }
 }
 
@@ -105,12 +105,12 @@ function catchFailures(): void {
     RunningNode.latest?.fail(error);
     throw error;
   };
-  // Listeners of the process would keep every node alive.
+  // Nodes cannot add listeners to the process, since those would keep every node from being collected.
   const ignore = (): unknown => process;
   replace(process, { exit: exitNode, on: ignore, once: ignore, addListener: ignore });
 }
 
-/** @returns the counter of the beginnings and ends of calls */
+/** Starts the thread that detects endless calls.  @returns a counter to increment when a call begins and when it ends */
 function startWatchdog(): Int32Array {
   const calls = new Int32Array(new SharedArrayBuffer(4));
   const workerData: WatchdogState = { calls, callSeconds: setup.callSeconds, event: "muchado:endless" };

@@ -111,7 +111,7 @@ function problemOf(node: unknown): string | undefined {
     return "`timers` must have a function for each name, as in { election(node, env) { … } }";
   if (!Array.isArray(classes) || !classes.every(isFunction)) return "`classes` must be a list of classes";
   const names = [...new Set(classes)].map(({ name }) => name);
-  const twin = names.find((name, i) => names.indexOf(name) < i);
-  if (twin === undefined) return undefined;
-  return `two of its \`classes\` are named ${twin}, and a message keeps only that name: encode one of them yourself`;
+  const repeated = names.find((name, i) => names.indexOf(name) < i);
+  if (repeated === undefined) return undefined;
+  return `two of its \`classes\` are named ${repeated}, and a message keeps only that name: encode one of them yourself`;
 }

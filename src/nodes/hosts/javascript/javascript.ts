@@ -1,4 +1,10 @@
-/** Runs nodes that are JavaScript objects, in a child process whose clocks, randomness and I/O belong to the host. */
+/**
+ * Runs nodes that are JavaScript objects, in a child process whose clocks, randomness and I/O belong to the host.
+ *
+ * `build-main.ts` bundles the harness, and `child-main.ts` serves its calls over the protocol of `../process`. In the child,
+ * `running-node.ts` gives a node its inputs, `node-env.ts` collects its effects, `world` replaces the globals, and `graph` makes the
+ * dump. A node with state that cannot be read gets no dump, and is known by its inputs.
+ */
 
 import { existsSync, mkdtempSync, readFileSync, realpathSync, writeSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
@@ -24,13 +30,13 @@ interface BuiltHarness extends Built {
   readonly hasTold: Int32Array;
 }
 
-/** The child's watchdog finds the place of an endless call. The time after which the child is killed leaves room for that. */
+/** The extra time before a silent child is killed, so that its watchdog can first report the place of an endless call. */
 const SPARE_SECONDS = 5;
 
-/** Nodes open no connections, and parsing these certificates would take longer than Node's own start. */
+/** The child gets no extra certificates: nodes open no connections, and parsing them would take longer than Node's own start. */
 const ENVIRONMENT = { NODE_EXTRA_CA_CERTS: undefined };
 
-/** What a bundle has of CommonJS, `require` and `import()`. */
+/** Matches the traces that CommonJS, `require` and `import()` leave in a bundle. */
 const LOADS_BY_CALLS = /__commonJS\(|__require\(|[^$]createRequire\d*\(|\bimport\(/;
 
 /**
@@ -74,7 +80,7 @@ export function javascript(file: string | URL, options: JavaScriptOptions = {}):
   };
 }
 
-/** The command of the child would mean nothing to the user, so errors leave it out. */
+/** Runs the inputs, and removes the child's command from errors, since it would mean nothing to the user. */
 function runOn(host: Host, inputs: readonly Input[]): Outcome {
   try {
     return host.run(inputs);
@@ -101,7 +107,7 @@ function harnessAt(file: string | URL): string {
 
 let parent: string | undefined;
 
-/** It is removed when the process ends. The path is the real one, as in stack traces. */
+/** A new folder for a bundle, which is removed when the process ends. Its path has no symbolic links, like those in stack traces. */
 function harnessFolder(): string {
   parent ??= realpathSync(temporaryFolder());
   return mkdtempSync(join(parent, "harness-"));

@@ -7,7 +7,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { isEngineFile, packageFolder } from "../../../model/stack.ts";
 import { HostError } from "../host.ts";
 import { keepNotes } from "./graph/notes.ts";
-import { drained, installProbe, modules, noteExports } from "./graph/probe.ts";
+import { drainMicrotasks, installIntrospection, modules, noteExports } from "./graph/probe.ts";
 import { asHarness, type Harness } from "./harness.ts";
 import { Places } from "./places.ts";
 import { portableName, type RevealedFiles, revealFile } from "./reveal-file.ts";
@@ -44,7 +44,7 @@ export async function loadHarness(setup: Setup, onIo?: OnIo): Promise<Loaded> {
   replaceRandomness(setup.random);
   if (onIo !== undefined) guardIo(onIo);
   syncBuiltinESMExports();
-  installProbe();
+  installIntrospection();
   const endLoading = keepNotes();
   const file = basename(setup.harness);
   const exports = await import(pathToFileURL(bundleOf(setup)).href).catch((error: unknown) => {
@@ -71,10 +71,10 @@ const MAX_IMMEDIATES = 1000;
  */
 async function finishLoading(): Promise<void> {
   const { clock } = current.world;
-  await drained();
+  await drainMicrotasks();
   for (let left = MAX_IMMEDIATES; left > 0 && clock.immediates.length > 0; left--) {
     clock.fire(clock.immediates[0]!);
-    await drained();
+    await drainMicrotasks();
   }
 }
 

@@ -3,7 +3,7 @@
 import type { LoadHook } from "node:module";
 import { fileURLToPath } from "node:url";
 import { isEngineFile } from "../../../model/stack.ts";
-import { PROBE } from "./graph/probe.ts";
+import { GLOBAL_NAME } from "./graph/probe.ts";
 import { portableName, type RevealedFiles, revealFile } from "./reveal-file.ts";
 import { bundleOf } from "./setup.ts";
 
@@ -22,6 +22,6 @@ export const load: LoadHook = async (url, context, nextLoad) => {
   // Each query loads the file anew.
   const name = portableName(file, files) + url.replace(/^[^?#]*/, "");
   const [quoted, self] = [name, url].map((text) => JSON.stringify(text));
-  const note = `\n;import * as ${PROBE}Self from ${self};${PROBE}.noteExports(${quoted},${PROBE}Self);`;
+  const note = `\n;import * as ${GLOBAL_NAME}Self from ${self};${GLOBAL_NAME}.noteExports(${quoted},${GLOBAL_NAME}Self);`;
   return { ...loaded, source: revealFile(code, name, files) + note };
 };

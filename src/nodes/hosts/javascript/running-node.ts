@@ -6,7 +6,7 @@ import type { Blame } from "./blame.ts";
 import type { Dumps } from "./graph/dumps.ts";
 import type { ModuleObjects } from "./graph/module-objects.ts";
 import type { ModuleState } from "./graph/module-state.ts";
-import { drained, withoutInsertions } from "./graph/probe.ts";
+import { drainMicrotasks, withoutInsertions } from "./graph/probe.ts";
 import type { Harness } from "./harness.ts";
 import { NodeEnv, type Start, startsIn } from "./node-env.ts";
 import type { Places } from "./places.ts";
@@ -31,7 +31,7 @@ export type Trouble = ({ readonly failure: string } | { readonly error: string }
 };
 
 /** A call counts as endless if it runs more immediates and timers than this while `env.advance` lets no time pass. */
-const MAX_TURNS = 20_000;
+const MAX_TASKS = 20_000;
 
 export class RunningNode {
   /** The node that was made last. Earlier ones never run again. */
@@ -75,7 +75,7 @@ export class RunningNode {
     this.#effects.unshift(...this.#env.countStart(this.#world.isUsed()));
   }
 
-  /** It follows every call, and not only the last, so that its side effects are the same in every replay. */
+  /** Observes and dumps the node. This follows every call, and not only the last, so that its side effects are alike in every replay. */
   async #observe(): Promise<void> {
     const { harness, wire } = this.#shared;
     const count = this.#effects.length;
@@ -93,7 +93,7 @@ export class RunningNode {
 
   /** What the last call did. */
   async outcome(): Promise<Outcome | Trouble> {
-    // A package's scheduler, such as Bluebird's, would wait in all later nodes for an immediate that never runs.
+    // The process exits if an immediate is left: a scheduler such as Bluebird's would wait for it in all later nodes.
     if (this.trouble !== undefined)
       return { ...this.trouble, exits: this.#world.clock.immediates.length > 0 };
     const { harness, dumps, moduleObjects, wire } = this.#shared;
@@ -102,7 +102,7 @@ export class RunningNode {
       return {
         error: `a node changes an object in the module-level \`${variable}\`, which all nodes share; make that object in \`start\`, or keep it in the node`,
       };
-    // Without a dump, the node is known by its inputs.
+    // A node with a write under way gets no dump, so it is known by its inputs.
     const dump = this.#env.isWriting
       ? undefined
       : await dumps.of(...this.#graph(harness.dump ? "dump" : "node"));
@@ -120,7 +120,7 @@ export class RunningNode {
   describe(part: Describing["part"]): string {
     const { harness, dumps } = this.#shared;
     const [roots, given] = this.#graph(harness.dump ? part : "node");
-    // What the host adds about `env` is nothing that a harness could leave out.
+    // `env` is left out, because the host adds it to every dump, so no harness could forget it.
     return dumps.describe({ ...roots, env: undefined }, given);
   }
 
@@ -206,19 +206,19 @@ export class RunningNode {
     const { clock } = this.#world;
     const attempt = async (task: () => unknown): Promise<unknown> => task();
     let task = handler;
-    for (let turns = 0; ; turns++) {
+    for (let tasks = 0; ; tasks++) {
       attempt(task).catch((thrown) => this.fail(thrown));
-      await drained();
+      await drainMicrotasks();
       const { ahead } = clock;
       const timer = this.trouble === undefined ? clock.next() : undefined;
       if (timer === undefined) return;
-      if (clock.ahead < ahead) turns = 0;
+      if (clock.ahead < ahead) tasks = 0;
       task = () => clock.fire(timer);
-      if (turns === MAX_TURNS) clock.schedule = () => this.#failEndless();
+      if (tasks === MAX_TASKS) clock.schedule = () => this.#failEndless();
     }
   }
 
-  /** Stands in for the clock's `schedule`, so that the stack shows who asks for one more turn. */
+  /** Replaces the clock's `schedule` in an endless call, so that the stack shows who schedules yet another task. */
   #failEndless(): never {
     const error = new Error("immediates or timers follow one another without end");
     this.trouble ??= { failure: error.message + this.#shared.places.at(error) };

@@ -1,4 +1,9 @@
-/** Runs nodes in a Rust program that is written with the crate in `harness/rust`. */
+/**
+ * Runs nodes in a Rust program that is written with the crate in `harness/rust`.
+ *
+ * `cargo.ts` builds the program with overflow checks and debug assertions, and `rust-digest.ts` computes the digest for certificates. A
+ * `ProgramHost` runs the executable.
+ */
 
 import { existsSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";

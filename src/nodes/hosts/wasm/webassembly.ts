@@ -1,4 +1,9 @@
-/** The host for C, C++, Rust and whatever else compiles to WebAssembly. A node's state is its memory without the stack. */
+/**
+ * The host for C, C++, Rust and whatever else compiles to WebAssembly. A node's state is its memory without the stack.
+ *
+ * `load-code.ts` gets the module, `sandbox.ts` runs it from a snapshot of its memory, and `wasm-node.ts` makes a call of that.
+ * `known-states.ts` keeps the states that were seen, so that a call needs no replay.
+ */
 
 import { assumptionsOfRust } from "../../../compiled/assumptions.ts";
 import { Trap } from "../../../compiled/trap.ts";

@@ -1,4 +1,9 @@
-/** Makes the dumps of nodes from their object graphs. */
+/**
+ * Makes the dumps of nodes from their object graphs.
+ *
+ * `graph-walk.ts` writes a graph as a text. Reflection cannot see captured variables and private fields, so `reveal.ts` inserts code
+ * that tells them. The `module-*.ts` files keep the nodes of one process from sharing module-level state.
+ */
 
 import { hash } from "node:crypto";
 import { Constants, type Origins } from "./constants.ts";
@@ -6,7 +11,7 @@ import { GraphWalk, Hidden, type Knowledge } from "./graph-walk.ts";
 import { Kinds } from "./kinds.ts";
 import { noteLastingKeys } from "./notes.ts";
 
-/** Make it once the modules have loaded, and before any node exists. */
+/** The maker of dumps for one process. Construct it after the modules have loaded, and before any node exists. */
 export class Dumps {
   /** Whether the last dump has left a handler on a pending promise, whose rejection would then count as handled. */
   hasLeftHandler = false;

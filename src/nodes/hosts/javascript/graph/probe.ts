@@ -4,7 +4,7 @@ import { entry } from "../../../../base/entry.ts";
 import { quietMap } from "./notes.ts";
 
 /** The global variable that the inserted code uses. */
-export const PROBE = "$muchado";
+export const GLOBAL_NAME = "$muchado";
 
 /** Reads a captured variable, and writes it if the code ever does. Reading throws before its declaration has run. */
 export type Accessor = readonly [read: () => unknown, write?: (value: unknown) => void];
@@ -26,39 +26,39 @@ export interface Site {
   readonly hasCaptures: boolean;
 }
 
-/** It ends the source of a function, which `toString` gives. */
+/** The comment that marks a site. It ends the source of a function, so `toString` reveals it. */
 export const siteComment = (id: string, hasCaptures: boolean): string =>
   `/*$${id}${hasCaptures ? "+" : ""}*/`;
 
 const SITE = /\/\*\$(\w+:\d+)(\+?)\*\/\}$/;
 const LONGEST_SITE = 40;
 
-/** `undefined` for a function without inserted code. */
+/** The site that the source of a function names; `undefined` for a function without inserted code. */
 export function siteIn(source: string): Site | undefined {
   const [, id, plus] = SITE.exec(source.slice(-LONGEST_SITE)) ?? [];
   return id === undefined ? undefined : { id, hasCaptures: plus === "+" };
 }
 
-/** A class that uses `eval` has inserted code and no site. */
+/** Whether a source has inserted code. Its site alone does not tell, since a class that uses `eval` has none. */
 export const hasInsertions = (source: string): boolean =>
-  siteIn(source) !== undefined || source.includes(PROBE);
+  siteIn(source) !== undefined || source.includes(GLOBAL_NAME);
 
 const INSERTED = /;if\(\$muchado\.isAsking\)return \$muchado\.tell\([^;]*;|\/\*\$\w+:\d+\+?\*\//g;
 
-/** A bare `assert(…)` quotes the code that has run. */
+/** A message without the inserted code, which gets there because a bare `assert(…)` quotes the code that has run. */
 export const withoutInsertions = (message: string): string => message.replaceAll(INSERTED, "");
 
 /** The calls of `import()` that have not settled. */
 export const imports = new Set<Promise<unknown>>();
 
-/** The global one is replaced later. */
+/** The real `setImmediate` is saved here, because the host later replaces the global one. */
 const realImmediate = setImmediate;
-const nextTurn = (): Promise<void> => new Promise((resolve) => realImmediate(resolve));
+const nextImmediate = (): Promise<void> => new Promise((resolve) => realImmediate(resolve));
 
 /** Resolves when no microtask, no tick and no `import()` is left. */
-export async function drained(): Promise<void> {
-  await nextTurn();
-  while (imports.size > 0) await Promise.all(imports).then(nextTurn);
+export async function drainMicrotasks(): Promise<void> {
+  await nextImmediate();
+  while (imports.size > 0) await Promise.all(imports).then(nextImmediate);
 }
 
 function trackImport(module: Promise<unknown>): Promise<unknown> {
@@ -98,10 +98,10 @@ type Stamp = (object: object) => readonly (() => unknown)[];
 
 const stamps = quietMap<Stamp[]>();
 
-/** One for each class that has given an object private fields. That class need not be in its chain of prototypes. */
+/** The stamps of an object, one for each class that gave it private fields. Such a class need not be among its prototypes. */
 export const stampsOn = (object: object): readonly Stamp[] => stamps.get(object) ?? [];
 
-const probe = {
+const introspection = {
   stamp(object: object, stamp: Stamp): void {
     entry(stamps, object, () => []).push(stamp);
   },
@@ -124,13 +124,13 @@ const probe = {
   staticFields: Symbol("staticFields"),
 };
 
-export function installProbe(): void {
-  Object.defineProperty(globalThis, PROBE, { value: probe });
+export function installIntrospection(): void {
+  Object.defineProperty(globalThis, GLOBAL_NAME, { value: introspection });
 }
 
 /** Whether a key is that of an inserted method. */
 export const isInserted = (key: PropertyKey): boolean =>
-  key === probe.captured || key === probe.fields || key === probe.staticFields;
+  key === introspection.captured || key === introspection.fields || key === introspection.staticFields;
 
 /** An argument that fits every pattern of parameters, so that no default value is computed. */
 const anything: object = new Proxy(
@@ -141,22 +141,22 @@ const ARGUMENTS = Array.from({ length: 16 }, () => anything);
 
 /** The variables of a function or class whose site has captures. No code of its body runs. */
 export function capturedBy(closure: object): readonly Accessor[] | undefined {
-  if (Object.hasOwn(closure, probe.captured)) return Reflect.get(closure, probe.captured)();
+  if (Object.hasOwn(closure, introspection.captured)) return Reflect.get(closure, introspection.captured)();
   told = undefined;
-  probe.isAsking = true;
+  introspection.isAsking = true;
   try {
     // The body of a generator begins with `next`.
     Reflect.apply(closure as () => Partial<Iterator<unknown>> | undefined, undefined, ARGUMENTS)?.next?.();
   } catch {
     // A class, or parameters that cannot be bound: nothing is told.
   } finally {
-    probe.isAsking = false;
+    introspection.isAsking = false;
   }
   return told;
 }
 
 /** Reads the private fields that `owner`, a class, declares for an instance or for itself. */
 export function privateFields(owner: object, object: object): readonly (() => unknown)[] {
-  const key = owner === object ? probe.staticFields : probe.fields;
+  const key = owner === object ? introspection.staticFields : introspection.fields;
   return Object.hasOwn(owner, key) ? Reflect.get(owner, key)(object) : [];
 }

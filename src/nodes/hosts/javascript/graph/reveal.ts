@@ -10,7 +10,7 @@
 import { type AnyNode, type Class, type Function as FunctionNode, type Program, parse } from "acorn";
 import { type Insertion, insert, type MappedCode } from "../../../../model/bundling/insertions.ts";
 import { childrenOf } from "../../../../schema/plain/function-source.ts";
-import { PROBE, siteComment } from "./probe.ts";
+import { GLOBAL_NAME, siteComment } from "./probe.ts";
 import { type ScopeVariable, type Variables, variablesIn } from "./scopes.ts";
 
 /**
@@ -24,7 +24,7 @@ export function reveal(file: MappedCode, id: string): MappedCode {
   const plan = new Plan(captures, id);
   plan.visit(program);
   const kept = [...topLevel].map(accessorOf);
-  if (kept.length > 0) plan.insertions.push([file.code.length, `\n;${PROBE}.keep("${id}",${kept});`]);
+  if (kept.length > 0) plan.insertions.push([file.code.length, `\n;${GLOBAL_NAME}.keep("${id}",${kept});`]);
   return insert(
     file,
     plan.insertions.sort(([a], [b]) => a - b),
@@ -59,7 +59,7 @@ class Plan {
     const before = this.#evaluations;
     if (node.type === "WithStatement" || isEval(node)) this.#evaluations++;
     if ("params" in node) this.#openFunction(node);
-    if (node.type === "ImportExpression") this.#add(node.start, ` ${PROBE}.beginImport()(`);
+    if (node.type === "ImportExpression") this.#add(node.start, ` ${GLOBAL_NAME}.beginImport()(`);
     for (const child of childrenOf(node)) this.visit(child);
     if (node.type === "ImportExpression") this.#add(node.end, ")");
     const isClass = node.type === "ClassDeclaration" || node.type === "ClassExpression";
@@ -75,7 +75,7 @@ class Plan {
   #openFunction(node: AnyNode & FunctionNode): void {
     const { body } = node;
     const answer = this.#captures.has(node)
-      ? `;if(${PROBE}.isAsking)return ${PROBE}.tell(${this.#accessors(node)});`
+      ? `;if(${GLOBAL_NAME}.isAsking)return ${GLOBAL_NAME}.tell(${this.#accessors(node)});`
       : "";
     if (body.type !== "BlockStatement") this.#add(body.start, `{${answer}return `);
     else this.#add(body.body.findLast((first) => "directive" in first)?.end ?? body.start + 1, answer);
@@ -96,9 +96,9 @@ class Plan {
       ["staticFields", fields(true).join()],
     ];
     const own = fields(false).join();
-    const stamp = own === "" ? "" : `;#${PROBE}=${PROBE}.stamp(this,($object)=>[${own}])`;
+    const stamp = own === "" ? "" : `;#${GLOBAL_NAME}=${GLOBAL_NAME}.stamp(this,($object)=>[${own}])`;
     const methods = members.map(([key, list]) =>
-      list === "" ? "" : `;static[${PROBE}.${key}]($object){return[${list}]}`,
+      list === "" ? "" : `;static[${GLOBAL_NAME}.${key}]($object){return[${list}]}`,
     );
     return stamp + methods.join("");
   }

@@ -1,4 +1,9 @@
-/** What the replaced globals act on: the clock and the randomness of the node that runs. */
+/**
+ * What the replaced globals act on: the clock and the randomness of the node that runs.
+ *
+ * `replace-time.ts` and `replace-randomness.ts` point Node's globals at this world, and `refuse-io.ts` shuts out the real one. A replay
+ * of the same inputs therefore sees the same times and the same random numbers.
+ */
 
 import { EPOCH } from "../../epoch.ts";
 import { Clock } from "./clock.ts";
