@@ -1,9 +1,14 @@
 /**
  * Infers conjuncts that make a model's claims inductive. Start reading this module here.
  *
- * `language` says which clauses there are, `separate` finds the cheapest one that holds in sampled states and excludes a
- * counterexample to induction, and `solver` finds those counterexamples at small sizes. Nothing here is trusted: the prover
- * takes the result as it takes an author's conjuncts.
+ * `samples.ts` collects reachable states at small sizes. `strengthening.ts` then asks `small-proofs.ts`, and so the SAT solver in `solver`,
+ * for a counterexample to induction. `separate` finds the cheapest clause that holds in the samples and excludes that counterexample, among
+ * the clauses that `language` allows for the model. `proof-graph.ts` records what rests on which clause. When no counterexample is left,
+ * `conjuncts.ts` and `invariant-code.ts` write the needed clauses as code. The runner gives that code to the prover, and brings the
+ * prover's objections back to {@link Inference}.
+ *
+ * Nothing here is trusted: the prover takes the result as it takes an author's conjuncts. So a misleading sample, or a solver that gives
+ * up, can cost a proof but cannot make a false one.
  */
 
 import type { Assignments } from "../model/assignments.ts";
@@ -24,11 +29,12 @@ import { Strengthening, Stuck } from "./strengthening.ts";
 const WIDTH = { guess: 50, inference: 100 };
 /** Ten million steps take about a second. */
 const MAX_STEPS = { guess: 25e6, inference: 2e9, farSizes: 1e8 };
-/** Most models need few samples. One that has taken so many steps gets as many again. */
+/** Most models need few samples. If inference has taken so many steps, it samples all sizes once more. */
 const STEPS_BEFORE_MORE_SAMPLES = 1.5e8;
 const MAX_GUESS_COST = 6;
 /** Before it begins, inference looks for a violation in one of so many samples. */
 const EARLY_SHARE = 16;
+/** The factor by which the SAT solver's limit on conflicts grows once the prover has left obligations undecided. */
 const MORE_PATIENCE = 4;
 
 /** The simplest conjunct that holds in some sampled states, and excludes the first state of a proof's counterexample. */
@@ -38,11 +44,11 @@ export function guessFor(instance: Instance, proof: Proof, isTyped: boolean): In
     const sampling = new Sampling(instance, proof, { seed: 0, width: WIDTH.guess });
     const { signature, separator } = sampling;
     const size = sizeAt(instance, signature, bounds)!;
-    sampling.add(size, WIDTH.guess);
+    sampling.addAt(size, WIDTH.guess);
     const sought = { maxCost: MAX_GUESS_COST, deadEnds: [], isBanned: () => false, others: () => [] };
     const separate = (mayBeDeep: boolean) =>
       separator.separate({ state: trace.first.state, size }, { ...sought, mayBeDeep });
-    // Nothing puts a guess on trial, and a deep clause is more often useless.
+    // A guess is not tested for induction, and a deep clause is more often useless, so a shallow one is preferred.
     const clause = separate(false) ?? separate(true);
     const [found] = conjunctsOf(clause ? [clause] : [], { signature, taken: namesOf(instance), isTyped });
     return found && { name: found.name, code: found.code };
@@ -63,11 +69,11 @@ export class Inference {
   readonly #proofs: SmallProofs;
   readonly #strengthening: Strengthening;
   /** What the prover has found, and the next call of {@link advance} takes in. */
-  #news: (() => void) | undefined;
+  #pendingUpdate: (() => void) | undefined;
   #steps = 0;
   #hasMoreSamples = false;
   #clauses: readonly Clause[] = [];
-  /** Set once the prover has failed to exclude an error. */
+  /** The clauses that limit the lengths of lists. They are added once the prover has failed to exclude an error. */
   #lengths: readonly Clause[] | undefined;
 
   /** Samples the model.  @param proof one that has failed without inference */
@@ -82,7 +88,7 @@ export class Inference {
     return this.#strengthening.counterexamples;
   }
 
-  /** Whether other clauses are found sooner than the prover gives up. With the ADO's tree they take minutes. */
+  /** Whether finding other clauses is quicker than letting the prover try all its strategies. With the ADO's tree it takes minutes. */
   get isQuick(): boolean {
     return !this.#clauses.some(needsTree);
   }
@@ -97,9 +103,9 @@ export class Inference {
     try {
       if (this.#steps === 0 && this.#sampling.firstBreach(reachable.filter((_, i) => i % EARLY_SHARE === 0)))
         return this.#violated();
-      const news = this.#news;
-      this.#news = undefined;
-      news?.();
+      const update = this.#pendingUpdate;
+      this.#pendingUpdate = undefined;
+      update?.();
       if (this.#steps > MAX_STEPS.inference) throw new Stuck(strengthening.latest);
       if (this.#steps > STEPS_BEFORE_MORE_SAMPLES && !this.#hasMoreSamples) {
         this.#hasMoreSamples = true;
@@ -120,7 +126,7 @@ export class Inference {
     const sampling = this.#sampling;
     const breach =
       sampling.firstBreach(sampling.reachable) ??
-      withinSteps(MAX_STEPS.farSizes, () => sampling.farBreach(WIDTH.inference));
+      withinSteps(MAX_STEPS.farSizes, () => sampling.findBreachAtFarSizes(WIDTH.inference));
     return breach && { kind: "violated", breach };
   }
 
@@ -128,7 +134,7 @@ export class Inference {
   refute({ bounds, trace, obligation }: InductionCounterexample): void {
     const [step] = trace.steps;
     const action = step?.action ?? this.#proofs.actions.find((name) => obligation.startsWith(`${name} `))!;
-    this.#news = () => {
+    this.#pendingUpdate = () => {
       const size = this.#sizeAt(bounds);
       const before = { state: trace.first.state, size };
       this.#strengthening.refute(before, action, step && { state: step.state, size });
@@ -137,10 +143,15 @@ export class Inference {
 
   /** Takes in a reachable state in which a clause fails. */
   admit(state: object, bounds: Assignments): void {
-    this.#news = () => this.#strengthening.removeRefuted(this.#sampling.add(this.#sizeAt(bounds), 1, state));
+    this.#pendingUpdate = () =>
+      this.#strengthening.removeRefuted(this.#sampling.addAt(this.#sizeAt(bounds), 1, state));
   }
 
-  /** Takes in that the prover can decide neither way about some obligations.  @returns whether there is another way to try */
+  /**
+   * Changes course after the prover has neither proved nor refuted some obligations: first by limits on the lengths of lists, then by more
+   * effort and larger sizes, and at last by banning suspect clauses.
+   * @returns whether there is another way to try
+   */
   avoid(open: readonly OpenObligation[]): boolean {
     if (this.#lengths === undefined && open.some(({ name }) => name.endsWith(" without an error"))) {
       this.#lengths = lengthClauses(this.#sampling.signature, this.#sampling.separator.templates);
@@ -190,13 +201,13 @@ export class Inference {
     });
   }
 
-  /** A size that the prover has come to is sampled and tried from then on. */
+  /** The size with these bounds, at which the prover has found a state. It is sampled, and induction is tried there from now on. */
   #sizeAt(bounds: Assignments): Size {
     const { sizes, signature } = this.#sampling;
     const known = sizes.find(({ instance }) => isSame(instance.bounds, bounds));
     const size = known ?? sizeAt(this.#instance, signature, bounds)!;
     if (known === undefined) sizes.push(size);
-    this.#strengthening.removeRefuted(this.#sampling.add(size, WIDTH.inference));
+    this.#strengthening.removeRefuted(this.#sampling.addAt(size, WIDTH.inference));
     return size;
   }
 
@@ -212,7 +223,7 @@ export class Inference {
     let clauses = this.#strengthening.graph.clauses.filter((clause) => !needsTree(clause));
     const isKept = (goal: Clause): boolean =>
       sizes.every((size) =>
-        proofs.actions.every((action) => "core" in proofs.begin({ goal, size, action }, []).using(clauses)),
+        proofs.actions.every((action) => "core" in proofs.begin({ goal, size, action }, []).tryWith(clauses)),
       );
     for (let count = Infinity; clauses.length < count; clauses = clauses.filter(isKept))
       count = clauses.length;

@@ -22,13 +22,13 @@ export interface Breach {
 }
 
 /** The first two sizes get a beam so many times as wide. */
-const FAVOUR = 4;
+const EXTRA_WIDTH = 4;
 const STEPS_PER_TEST = 2000;
 
 export class Sampling {
   readonly signature: Signature;
   readonly separator: Separator;
-  /** Where induction is tried. */
+  /** The sizes at which induction is tried. */
   readonly sizes: Size[];
   /** Further sizes that are sampled. */
   readonly larger: Size[];
@@ -50,15 +50,15 @@ export class Sampling {
   /** Adds the samples of a beam at each size. */
   addEverywhere(width: number): Reached[] {
     const found = [...new Set([...this.sizes, ...this.larger])].flatMap((size, i) =>
-      beam(size, i < 2 ? FAVOUR * width : width, this.#random),
+      beam(size, i < 2 ? EXTRA_WIDTH * width : width, this.#random),
     );
     for (const sample of found) this.reachable.push(sample);
     for (const sample of this.#random.order(found)) this.separator.samples.push(sample);
     return found;
   }
 
-  /** Adds the samples of another beam, which are tried first. */
-  add(size: Size, width: number, from?: object): Reached[] {
+  /** Samples one size with another beam, which starts at `from` if that is given. Clauses are tested on the new samples first. */
+  addAt(size: Size, width: number, from?: object): Reached[] {
     const found = beam(size, width, this.#random, from);
     if (from === undefined) this.reachable.push(...found);
     else if (found.length === 0) found.push({ state: from, size, parent: undefined });
@@ -67,13 +67,16 @@ export class Sampling {
   }
 
   /** Samples sizes beyond all others, only to look for a violation there. */
-  farBreach(width: number): Breach | undefined {
+  findBreachAtFarSizes(width: number): Breach | undefined {
     return firstDefined(farSizes(this.sizes[0]!.instance, this.signature), (size) =>
       this.firstBreach(beam(size, width, this.#random)),
     );
   }
 
-  /** A conjunct often breaks a few steps before a property does, but only the property shows that the protocol is wrong. */
+  /**
+   * The first sample that breaks a property, or else a conjunct. A conjunct often breaks a few steps before a property does, but only the
+   * property shows that the protocol is wrong.
+   */
   firstBreach(samples: readonly Reached[]): Breach | undefined {
     const { properties, conjuncts } = this.#scope;
     return this.#breachOf(properties, samples) ?? this.#breachOf(conjuncts, samples);
@@ -91,9 +94,9 @@ export class Sampling {
   }
 }
 
-/** A test that throws is left to the prover. */
+/** Why a sample violates a property, if it does. A property that throws is left to the prover. */
 function objectionTo({ state, size, parent }: Reached, property: StepProperty<unknown>): string | undefined {
-  // No step has led here. A refinement can still be asked, since it accepts one that changes nothing.
+  // No step has led to a first sample. A refinement can still judge it, since it accepts a step that changes nothing.
   if (parent === undefined && property.kind === "step") return undefined;
   try {
     return violationAt(size.instance, property, { before: parent?.state ?? state, after: state });

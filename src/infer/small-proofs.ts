@@ -15,21 +15,22 @@ export interface Counterexample {
   readonly before: Sample;
   /** `undefined` if the step fails. */
   readonly after: Sample | undefined;
-  /** The first states of further ones. Each is near a reachable state, so little is wrong with it but what the step needs. */
+  /** The first states of other counterexamples. Each is near a reachable state, so little is wrong with it but what the step needs. */
   others(): readonly Sample[];
 }
 
 /** The steps for writing out a size, or one action. */
 const MAX_STEPS = 20_000_000;
-/** A counterexample is mostly found at once, whereas to exclude all can take long. */
+/** The most conflicts of the SAT solver for one question. It mostly finds a counterexample at once, but to exclude all can take long. */
 const CONFLICTS = { firstSize: 3000, others: 700 };
+/** How many other counterexamples are sought for {@link Counterexample.others}. */
 const OTHERS = 12;
 const GIVING_UP: InductionQuery = { assuming: () => undefined };
 
 export class SmallProofs {
   /** The actions and faults, and `undefined` for the first states. */
   readonly actions: readonly (string | undefined)[];
-  /** By what the solver's conflicts are multiplied. */
+  /** The factor by which the limits in {@link CONFLICTS} are multiplied. */
   patience = 1;
   /** Whether the model's own claims may be assumed before a step. */
   assumesModel = true;
@@ -52,14 +53,15 @@ export class SmallProofs {
     const induction = entry(
       this.#inductions,
       size,
-      () => writtenOut(() => new FiniteInduction(size.instance, this.#proof, this.#refinement)) ?? null,
+      () => tryToWriteOut(() => new FiniteInduction(size.instance, this.#proof, this.#refinement)) ?? null,
     );
     const attempts =
       induction &&
-      writtenOut(() =>
+      tryToWriteOut(() =>
         induction.attempts(goal === "model" ? undefined : goal.test, action, {
           assumesModel: this.assumesModel,
-          // The prover can carry a branch over from another clause, but not from a property that finds its position otherwise.
+          // The prover can carry a branch of the ADO's tree over from another clause, but not from a property, which finds its position in
+          // another way. So a clause about the tree must not rest on properties.
           assumesProperties: goal === "model" || !needsTree(goal),
           isImplied,
         }),
@@ -70,7 +72,7 @@ export class SmallProofs {
   }
 }
 
-function writtenOut<T>(code: () => T): T | undefined {
+function tryToWriteOut<T>(code: () => T): T | undefined {
   try {
     return withinSteps(MAX_STEPS, code);
   } catch (error) {
@@ -82,7 +84,7 @@ function writtenOut<T>(code: () => T): T | undefined {
 export class SmallProof {
   readonly #duty: Duty;
   readonly #attempts: readonly InductionQuery[];
-  /** The last answer to each attempt that had no counterexample. */
+  /** The latest support for each obligation of the duty. It is used again as long as all its clauses are assumed. */
   readonly #supports = new Map<InductionQuery, Support>();
   readonly #assumed: Set<Clause>;
   readonly #conflicts: number;
@@ -101,13 +103,13 @@ export class SmallProof {
     this.#conflicts = conflicts;
   }
 
-  /** One for each obligation. */
+  /** This proof, split into one for each obligation. */
   get parts(): SmallProof[] {
     return this.#attempts.map((one) => new SmallProof(this.#duty, [one], [], this.#conflicts));
   }
 
-  /** @param usable the earlier ones are preferred */
-  using(usable: readonly Clause[], assumed = this.#assumed): Support | Counterexample {
+  /** Tries to discharge the duty with some of the `usable` clauses, of which the earlier ones are preferred. */
+  tryWith(usable: readonly Clause[], assumed = this.#assumed): Support | Counterexample {
     for (const attempt of this.#attempts) {
       if (this.#supports.get(attempt)?.core.every((clause) => assumed.has(clause))) continue;
       const outcome = this.#outcomeOf(attempt, usable, assumed);
@@ -160,13 +162,13 @@ export class SmallProof {
     }
   }
 
-  /** A support with as few clauses as possible besides some that are there anyway. */
-  withFewBesides(old: readonly Clause[], first: Support): Support {
+  /** Shrinks a support, so that it has as few clauses as possible besides the `old` ones, which are needed anyway. */
+  shrinkSupport(old: readonly Clause[], first: Support): Support {
     let support = first;
     const added = first.core.filter((clause) => !old.includes(clause) && clause !== first.goal);
     for (const clause of first.isGuess ? [] : added.sort((a, b) => b.cost - a.cost)) {
       const rest = support.core.filter((other) => other !== clause);
-      const outcome = rest.length < support.core.length ? this.using(old, new Set(rest)) : support;
+      const outcome = rest.length < support.core.length ? this.tryWith(old, new Set(rest)) : support;
       if ("core" in outcome && !outcome.isGuess) support = outcome;
     }
     return support;

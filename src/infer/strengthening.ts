@@ -1,10 +1,13 @@
 /**
- * Adds clauses until the model's claims are inductive at small sizes. Each counterexample to induction gets the cheapest clause
- * that excludes it and holds in all samples.
+ * Adds clauses until the model's claims are inductive at small sizes. Each counterexample to induction gets the cheapest clause that
+ * excludes it and holds in all samples.
  *
- * The enemy is the clause that is true and useless, since keeping it takes ever dearer ones. So a clause is *on trial*: if no
- * simple clause excludes a counterexample to it, it goes, and that step becomes a dead end for all like it. Only when little
- * else is left is a clause *trusted*, and supported at any cost.
+ * The danger is a clause that is true but useless, since making it inductive takes ever costlier ones. So a new clause is *on trial*: if no
+ * simple clause excludes a counterexample to it, it is removed, and that step becomes a *dead end*, which rules out every clause that it
+ * breaks. Only when little else is left is a clause *trusted*, and supported at any cost.
+ *
+ * A *duty* is an obligation at one small size, and its *support* names the clauses that discharge it (`proof-graph.ts`). A clause is *deep*
+ * if it has a quantified literal that says more than that a certain message was sent, such as one about a quorum.
  */
 
 import { entry } from "../base/entry.ts";
@@ -30,9 +33,12 @@ export class Stuck extends Error {
 
 const MAX_COST = { trusted: 8, onTrial: 6, deepOnTrial: 3, implying: 3, shortcut: 4 };
 const MAX_SHORTCUTS = 8;
-/** The work for one clause. Beyond it, there is taken to be none. */
+/** The most steps of the search for one clause. If they run out, inference goes on as if there were no such clause. */
 const MAX_STEPS = 3e8;
-/** A deep clause is examined as soon as it is learnt, at so many sizes. So many also decide whether a clause can be spared. */
+/**
+ * The number of sizes that are tried before the others. A deep clause is examined at these as soon as it is learnt, and they also decide
+ * whether a clause can be spared.
+ */
 const FIRST_SIZES = 3;
 /** The width of the beam from a state that cannot be excluded. */
 const WIDTH = 20;
@@ -47,11 +53,11 @@ export class Strengthening {
   readonly #trusted = new Set<Goal>(["model"]);
   readonly #deadEnds: DeadEnd[] = [];
   readonly #bans: ((clause: Clause) => boolean)[] = [];
-  /** By the number of sizes: the clauses that it has tried to do without. */
+  /** The clauses that inference has tried to do without, by the number of sizes at which it has tried. */
   readonly #examined = new Map<number, Set<Clause>>();
-  /** After how many counterexamples it has last tried that. */
+  /** For each such clause, the number of counterexamples at the time of the last try. A try is repeated only after a new one. */
   readonly #triedWithout = new Map<Clause, number>();
-  /** The supports that have their shortcuts. From then on, no clause is spared. */
+  /** The supports that {@link #addShortcuts} has extended. Once there is one, inference no longer tries to do without clauses. */
   readonly #shortened = new Set<Support>();
 
   constructor(sampling: Sampling, proofs: SmallProofs) {
@@ -90,16 +96,20 @@ export class Strengthening {
     return true;
   }
 
-  /** The prover shows a property of quorums far sooner from the conjuncts than by induction. */
+  /**
+   * An open duty to derive the model's properties from the clauses alone, if a deep clause is needed. The prover shows a property of
+   * quorums far sooner from the conjuncts than by induction.
+   */
   #implication(needed: readonly Clause[], sizes: readonly Size[]): Duty | undefined {
     const duties = sizes.map((size): Duty => ({ goal: "model", size, action: NO_STEP }));
     return needed.some(({ isDeep }) => isDeep) ? duties.find((duty) => this.graph.isOpen(duty)) : undefined;
   }
 
   /**
-   * A plain fact may follow by way of a quorum: a round has a commit, so some node has voted, so the round is elected. Beside the
-   * ADO's tree the prover does not find such a way. So an obligation also gets plain clauses, if those are enough for it.
-   * @returns whether there was a support to do that for
+   * Adds shallow clauses to one support that rests on a deep clause, if those are enough for it. A simple fact may follow by way of a
+   * quorum: a round has a commit, so some node has voted, so the round is elected. The prover does not find such an argument when it also
+   * has to reason about the ADO's tree.
+   * @returns whether there was such a support
    */
   #addShortcuts(): boolean {
     const { graph } = this;
@@ -118,7 +128,7 @@ export class Strengthening {
     return true;
   }
 
-  /** Empty if it finds none. */
+  /** Shallow clauses that are enough for `proof`, learning a few if need be. The result is empty if none are found. */
   #plainCore(proof: SmallProof): readonly Clause[] {
     const { graph } = this;
     const old = graph.needed.filter(({ isDeep }) => !isDeep);
@@ -126,8 +136,8 @@ export class Strengthening {
       const others = graph.clauses
         .filter((clause) => !hasInnerQuantifier(clause))
         .sort((a, b) => a.cost - b.cost);
-      const outcome = proof.using([...old, ...others]);
-      if ("core" in outcome) return proof.withFewBesides(old, outcome).core;
+      const outcome = proof.tryWith([...old, ...others]);
+      if ("core" in outcome) return proof.shrinkSupport(old, outcome).core;
       const limits = { maxCost: MAX_COST.shortcut, mayBeDeep: false, deadEnds: this.#openDeadEnds("model") };
       const clause = this.#separate(outcome, limits);
       if (clause === undefined) break;
@@ -145,7 +155,7 @@ export class Strengthening {
   /** Takes a counterexample that the prover has found.  @throws Stuck */
   refute(before: Sample, action: string, after: Sample | undefined): void {
     const { graph } = this;
-    // The bans were for a prover that seemed to be at a loss.
+    // Clauses were banned because the prover could not decide obligations. Now it has refuted one, so the clauses may not be to blame.
     this.#bans.length = 0;
     if (graph.needed.some((clause) => excludes(clause, before))) return;
     const goal = graph.needed.find((clause) => after && excludes(clause, after)) ?? "model";
@@ -165,12 +175,12 @@ export class Strengthening {
     return undefined;
   }
 
-  /** What was enough at other sizes. */
+  /** The clauses that were enough for the same goal and action at other sizes. */
   #earlierCore({ goal, action }: Omit<Duty, "size">): Clause[] {
     return this.graph.supportsOf(goal).flatMap((support) => (support.action === action ? support.core : []));
   }
 
-  /** Closes a duty, unless its goal goes or a deep clause has to stand its trial first. */
+  /** Closes a duty, learning clauses as needed. It stays open if its goal is removed, or a new deep clause must stand its trial first. */
   #discharge(duty: Duty): undefined {
     const { graph } = this;
     if (duty.action === NO_STEP) return this.#imply(duty);
@@ -180,8 +190,8 @@ export class Strengthening {
       .sort((a, b) => burdenOf(a) - burdenOf(b));
     const proof = this.#proofs.begin({ ...duty, isImplied: this.#isImplied(duty) }, this.#earlierCore(duty));
     for (const usable = [...needed, ...others]; ; ) {
-      const outcome = proof.using(usable);
-      if ("core" in outcome) return graph.close(proof.withFewBesides(needed, outcome));
+      const outcome = proof.tryWith(usable);
+      if ("core" in outcome) return graph.close(proof.shrinkSupport(needed, outcome));
       const clause =
         duty.action === undefined ? this.#giveUp(duty.goal, outcome.after) : this.#learn(duty.goal, outcome);
       if (clause === undefined || clause.isDeep) return;
@@ -189,7 +199,10 @@ export class Strengthening {
     }
   }
 
-  /** Properties are dear to write out after each step. If clauses imply them at the first sizes, only that is asked at the others. */
+  /**
+   * Whether a duty may leave out the model's properties, which are costly to write out after each step. It may at the later sizes, if
+   * clauses have implied the properties so far. Only that implication is then asked there.
+   */
   #isImplied({ goal, size }: Duty): boolean {
     const first = this.#sampling.sizes.slice(0, FIRST_SIZES);
     const implications = this.graph.supportsOf(goal).filter(({ action }) => action === NO_STEP);
@@ -198,13 +211,13 @@ export class Strengthening {
     );
   }
 
-  /** Looks for clauses that imply the properties, with few inner quantifiers. If there are none, the duty closes without. */
+  /** Looks for clauses that imply the properties, with few inner quantifiers. If there are none, the duty closes with an empty core. */
   #imply(duty: Duty): undefined {
     const { graph } = this;
     const proof = this.#proofs.begin(duty, this.#earlierCore(duty));
     for (const usable = graph.clauses.filter((clause) => !hasInnerQuantifier(clause)); ; ) {
-      const outcome = proof.using(usable);
-      if ("core" in outcome) return graph.close(proof.withFewBesides([], outcome));
+      const outcome = proof.tryWith(usable);
+      if ("core" in outcome) return graph.close(proof.shrinkSupport([], outcome));
       const clause =
         this.#separate(outcome, {
           maxCost: MAX_COST.implying,
@@ -229,7 +242,7 @@ export class Strengthening {
     this.counterexamples++;
     if (goal === "model") this.latest = before;
     let clause = this.#separate(counterexample, sought);
-    // There are too many dear plain clauses to try them all before a cheap one is trusted.
+    // There are too many costly shallow clauses to try them all, so a cheap clause that a dead end rules out is trusted first.
     const isDear = clause !== undefined && !clause.isDeep && clause.cost > MAX_COST.onTrial;
     if ((clause === undefined || isDear) && isTrusted && deadEnds.length > 0) {
       const limits = isDear ? { maxCost: MAX_COST.onTrial, mayBeDeep: false } : sought;
@@ -240,7 +253,8 @@ export class Strengthening {
     if (clause !== undefined) return clause;
     if (goal === "model") throw new Stuck(before);
     if (isTrusted) return this.#giveUp(goal, after);
-    // One quorum may come from another. That one gets no such help, so the trial ends.
+    // A fact about one quorum may follow from one about another, so a costly deep goal may get a cheap deep clause. That clause is too
+    // cheap to get such help itself, so the trial ends.
     if (goal.isDeep && goal.cost > MAX_COST.deepOnTrial)
       clause = this.#separate(counterexample, { maxCost: MAX_COST.deepOnTrial, mayBeDeep: true, deadEnds });
     if (clause !== undefined) return clause;
@@ -249,7 +263,7 @@ export class Strengthening {
     return undefined;
   }
 
-  /** Those that begin where all clauses hold, apart from a deep goal that is on trial. */
+  /** The dead ends that still apply: all clauses hold in their first state, apart from `goal` if it is deep and on trial. */
   #openDeadEnds(goal: Goal): DeadEnd[] {
     const standing = this.graph.clauses.filter(
       (clause) => clause !== goal || !clause.isDeep || this.#trusted.has(goal),
@@ -272,11 +286,11 @@ export class Strengthening {
     return clause;
   }
 
-  /** Gives up a goal that fails in a state where every invariant of our clauses holds. That state and what follows it become samples. */
+  /** Removes a goal that fails in a state that our clauses cannot exclude. That state and some that follow it become samples. */
   #giveUp(goal: Goal, failing: Sample | undefined): undefined {
     if (goal === "model") throw new Stuck(undefined);
     this.graph.remove(goal);
-    const samples = failing ? this.#sampling.add(failing.size, WIDTH, failing.state) : [];
+    const samples = failing ? this.#sampling.addAt(failing.size, WIDTH, failing.state) : [];
     const breach = this.#sampling.firstBreach(samples)?.sample;
     if (breach !== undefined) throw new Stuck(breach.parent ?? this.latest);
     this.removeRefuted(samples);
@@ -297,13 +311,13 @@ export class Strengthening {
     const usable = rest.filter((clause) => hasInnerQuantifier(spare) || !hasInnerQuantifier(clause));
     const premises = this.#premisesOf(spare, usable);
     const supports: Support[] = [];
-    // Most tries fail, and do so soonest at the first size.
+    // Most tries fail, and a failure shows soonest at the first size, so the sizes are taken in order.
     const { sizes } = this.#sampling;
     for (const old of users.sort((a, b) => sizes.indexOf(a.size) - sizes.indexOf(b.size))) {
       const kept = old.core.filter((clause) => clause !== spare);
       const outcome = premises
         ? { ...old, core: [...kept, ...premises] }
-        : this.#proofs.begin(old, kept).using(usable);
+        : this.#proofs.begin(old, kept).tryWith(usable);
       if (!("core" in outcome) || (outcome.isGuess && !old.isGuess)) return;
       supports.push(outcome);
     }
@@ -314,7 +328,7 @@ export class Strengthening {
   #premisesOf(goal: Clause, usable: readonly Clause[]): readonly Clause[] | undefined {
     let premises: readonly Clause[] = [];
     for (const size of this.#sampling.sizes) {
-      const outcome = this.#proofs.begin({ goal, size, action: NO_STEP }, premises).using(usable);
+      const outcome = this.#proofs.begin({ goal, size, action: NO_STEP }, premises).tryWith(usable);
       if (!("core" in outcome) || outcome.isGuess) return undefined;
       premises = [...new Set([...premises, ...outcome.core])];
     }
@@ -322,6 +336,6 @@ export class Strengthening {
   }
 }
 
-/** What a clause costs the prover. */
+/** How hard a clause is for the prover: its cost, and much more if it has an inner quantifier. */
 const burdenOf = (clause: Clause): number =>
   clause.cost + (hasInnerQuantifier(clause) ? MAX_COST.trusted : 0);

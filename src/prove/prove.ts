@@ -1,9 +1,15 @@
 /**
- * Proves a model by induction, after a search has found nothing. Start reading the prover here.
+ * Proves a model by induction for all values of its free bounds, after a search has found no violation. Start reading the prover here.
  *
- * The solver first looks for a counterexample to induction at the size of the search, unless that is large, and then tries
- * each obligation at all sizes. If some stay open, it looks for a counterexample at nearby sizes. Then the formulas are checked
- * against the model's own code, and for what is still open the solver tries harder, and looks at larger sizes.
+ * The interpreter in `code` runs the model's own functions on symbolic values (`values`, `state`, `loops`), which gives formulas (`logic`).
+ * `system` states the obligations about them, with the ADO's rules from `ado`, and `solver` puts each to Z3. `check` tests the translation:
+ * it evaluates the formulas in concrete states (`evaluate`), and compares the results with the real code. This file orders the `stages`.
+ * The solver first looks for a counterexample to induction at the size of the search, unless that is large, and then tries each obligation
+ * at all sizes. If some stay open, it looks for a counterexample at nearby sizes. Then the translation is checked, and for what is still
+ * open the solver tries harder, and looks at larger sizes.
+ *
+ * The verdict is "proved" only if every obligation is evident or proved by the solver, and the check has found no difference. A
+ * counterexample is reported only once the real code has confirmed it. Code that the interpreter cannot follow is refused.
  */
 
 import { createHash } from "node:crypto";
@@ -16,7 +22,7 @@ import {
   type OpenObligation,
   type Proof,
 } from "../verdict/proof.ts";
-import { assumedOf } from "./check/mistakes.ts";
+import { assumptionsAboutCode } from "./check/mistakes.ts";
 import { Difference, startOf } from "./check/translation.ts";
 import { TranslationCheck } from "./check/translation-check.ts";
 import { withinSteps } from "./logic/work.ts";
@@ -36,11 +42,11 @@ export interface ProofTask extends Setting {
   readonly instance: Instance;
   /** The actions and faults that the search has seen. Its states satisfy the hypotheses. */
   readonly seen: readonly string[];
-  /** That of a copy of the model that has never run, if there is one. */
+  /** The digest of the formulas for a copy of the model that has never run, if there is such a copy. */
   readonly pristineDigest: string | undefined;
   /** Aborted by a limit or an interrupt. */
   readonly signal: AbortSignal;
-  /** For conjuncts that were tested at small sizes: the quick strategies come first, and no others follow. */
+  /** Set for inferred conjuncts, which were tested at small sizes: if the quick strategies leave an obligation open, no others follow. */
   readonly isHasty?: boolean;
   /** Hears at once of each corollary that does not follow, and each obligation that the quick strategies leave open. */
   readonly tell?: (text: string) => void;
@@ -57,17 +63,21 @@ const CHECKING = "checking the translation";
 
 /** The solver's steps for one action at a small size: at first, and once an obligation is open. */
 const SMALL_STEPS = { first: 2_000_000, later: 4_000_000 };
-/** The steps for writing out a small size: to refute an obligation, and to seek a state for a branch. */
+/** The most steps of translation for writing out a small size: to refute an obligation, and to seek a state for a branch. */
 const WRITING = { refute: 30_000_000, seek: 400_000 };
+/** How many of the breaches that the check has met are tried as counterexamples. */
 const MAX_CONFIRMED = 4;
-/** At how many sizes, how far beyond the first, and with how many steps for an action. */
+/**
+ * The limits of a second opinion on a finished proof: how many sizes it tries, by how much they must exceed the size of the search, and how
+ * many steps the solver gets for an action.
+ */
 const SECOND_OPINION = { sizes: 6, beyond: 16, steps: 500_000 };
 
 export class Prover {
   /** The actions that no state enables, as far as the solver can tell. */
   readonly neverEnabled: string[] = [];
   readonly #task: ProofTask;
-  /** The sizes beyond which no state is sought. */
+  /** The sizes that have proved too large to write out. No state is sought at or beyond them, except at the size of the search. */
   readonly #large: Instance[] = [];
   #all: AllSizes | undefined;
   /** The size of the search, which several stages use. */
@@ -84,7 +94,7 @@ export class Prover {
     this.#task = task;
   }
 
-  /** What it is doing, and how far it has come. */
+  /** The current stage and the number of proved obligations, for the progress line. */
   get progress(): string {
     const [total, open] = [this.#all?.attempts.size ?? 0, this.#all?.open.length ?? 0];
     return total === 0 ? this.#stage : `${total - open} of ${total} obligations proved, ${this.#stage}`;
@@ -92,7 +102,7 @@ export class Prover {
 
   get #open(): OpenObligation[] {
     const all = this.#all;
-    return all?.open.map((one) => ({ name: one.name, errors: [], advice: aboutCorollary(all, one) })) ?? [];
+    return all?.open.map((one) => ({ name: one.name, errors: [], advice: corollaryAdvice(all, one) })) ?? [];
   }
 
   /** What a proof with these options does not show, to follow "assuming that". */
@@ -102,7 +112,7 @@ export class Prover {
       ...assumeOf("in-range", parts),
       ...assumeOf("unread-properties", this.#unread),
       ...this.#beyondCheck,
-      ...(this.#all ? assumedOf(this.#all, this.#task.instance) : []),
+      ...(this.#all ? assumptionsAboutCode(this.#all, this.#task.instance) : []),
       assume("exact-arithmetic"),
     ];
   }
@@ -120,7 +130,7 @@ export class Prover {
   /** @throws Difference; Error if the solver breaks */
   async prove(): Promise<Proof> {
     const { scope, signal } = this.#task;
-    const ending = await this.#stages().catch((error): Partial<Proof> => {
+    const ending = await this.#runStages().catch((error): Partial<Proof> => {
       if (error instanceof Unprovable) return { verdict: "refused", refusal: error.message };
       if (error instanceof Difference || !signal.aborted) throw error;
       return { open: this.#open };
@@ -133,12 +143,12 @@ export class Prover {
     return { ...blankProof(scope), unlimited: this.#all?.unlimited ?? [], ...figures, ...ending };
   }
 
-  async #stages(): Promise<Partial<Proof>> {
+  async #runStages(): Promise<Partial<Proof>> {
     const { instance, pace, queries, isHasty } = this.#task;
     const all = await pace.run(() => new AllSizes(instance.model, this.#task));
     this.#all = all;
     const wasPristine = await this.#isPristine();
-    // This only spares the search for counterexamples: each obligation still needs an answer of its own.
+    // The note of an earlier proof only spares the search for counterexamples: each obligation still needs an answer of its own.
     const key = isHasty ? undefined : keyOf(this.#task);
     const wasProved = key !== undefined && queries.memory.get(key) !== undefined;
     const early = wasProved || isHasty ? undefined : await this.#refuteAtFirstSize(all.actions);
@@ -159,12 +169,14 @@ export class Prover {
     if (check.breaches.length === 0) await all.tryOpen(ALL);
     this.#stage = CHECKING;
     if (all.open.length === 0) {
-      const missed = new MissedBranches(check, all, this.#task, (at, use) => this.#at(at, use, WRITING.seek));
+      const missed = new MissedBranches(check, all, this.#task, (at, use) =>
+        this.#atSmallSize(at, use, WRITING.seek),
+      );
       this.#beyondCheck = await missed.seek(instance.bounds);
       await pace.run(() => check.varyWitnesses());
     }
     // A sampled state may be far larger than a counterexample needs to be.
-    const sampled = await this.#confirm(check, all);
+    const sampled = await this.#confirmBreach(check, all);
     const far =
       (await this.#refuteOpen(all, "far", sampled?.bounds)) ??
       sampled ??
@@ -176,7 +188,7 @@ export class Prover {
       return { open, soughtUpTo: this.#soughtUpTo };
     }
 
-    await Promise.all(all.actions.map((action) => this.#requireEnabled(all, check, action)));
+    await Promise.all(all.actions.map((action) => this.#noteIfNeverEnabled(all, check, action)));
     const untested = check.uncompared.filter((name) => !this.neverEnabled.includes(name));
     if (untested.length > 0)
       throw new Unprovable(
@@ -195,7 +207,7 @@ export class Prover {
   async #tryAll(all: AllSizes, strategies: readonly Strategy[]): Promise<void> {
     const { tell } = this.#task;
     this.#stage = "stating the obligations";
-    await all.state();
+    await all.stateObligations();
     for (const claim of all.failedCorollaries) tell?.(notImplied(claim));
     this.#stage = "proving";
     await all.tryOpen(strategies, (name) => tell?.(`still open, trying harder: ${name}`));
@@ -205,12 +217,12 @@ export class Prover {
     const { instance, queries } = this.#task;
     const isLayered = one.hypotheses.some(({ isAside }) => isAside);
     const lacking = isLayered
-      ? await this.#at(instance, (size) => size.lackedBy(one, SMALL_STEPS.later))
+      ? await this.#atSmallSize(instance, (size) => size.missingHypotheses(one, SMALL_STEPS.later))
       : [];
     return {
       name: one.name,
       errors: await all.errorsOf(one),
-      advice: [...aboutCorollary(all, one), ...(await adviceFor(one, lacking ?? [], queries))],
+      advice: [...corollaryAdvice(all, one), ...(await adviceFor(one, lacking ?? [], queries))],
     };
   }
 
@@ -222,8 +234,9 @@ export class Prover {
   }
 
   /**
-   * Code that no translation covers has run too, such as `system` at other values of a fixed bound.
-   * @param wasPristine as it was when the proof began, since a later change may undo an earlier one
+   * Refuses a model whose formulas have changed since it was loaded. Code that no translation covers has run too, such as `system` at other
+   * values of a fixed bound, and may have changed what the model's functions close over.
+   * @param wasPristine whether the formulas were unchanged when the proof began, since a later change may undo an earlier one
    */
   async #requireUnchanged(wasPristine: boolean): Promise<void> {
     const { instance, scope, pace } = this.#task;
@@ -237,15 +250,15 @@ export class Prover {
 
   #refuteAtFirstSize(actions: readonly string[]): Promise<InductionCounterexample | undefined> {
     const { instance } = this.#task;
-    return this.#at(instance, async (size) => {
+    return this.#atSmallSize(instance, async (size) => {
       // The solver would spend its steps on reading a large size.
       if (size.isLarge) return undefined;
-      this.#stage = seekingAt(instance);
+      this.#stage = seekingText(instance);
       return size.refuteActions(actions, SMALL_STEPS.first);
     });
   }
 
-  /** Looks for a counterexample to the open obligations.  @param than only sizes smaller than these are tried */
+  /** Looks for a counterexample to the open obligations at small sizes.  @param than only sizes smaller than these are tried */
   async #refuteOpen(
     { open }: AllSizes,
     reach: "near" | "far",
@@ -254,8 +267,8 @@ export class Prover {
     const { instance, scope } = this.#task;
     for (const other of open.length === 0 ? [] : smallSizes(instance, scope.free, reach)) {
       if (than !== undefined && totalOf(other.bounds) >= totalOf(than)) continue;
-      this.#stage = seekingAt(other);
-      const found = await this.#at(other, async (size) => {
+      this.#stage = seekingText(other);
+      const found = await this.#atSmallSize(other, async (size) => {
         const own = await size.refuteObligations(open, SMALL_STEPS.later);
         for (const name of scope.free)
           this.#soughtUpTo[name] = Math.max(this.#soughtUpTo[name] ?? -Infinity, other.bounds[name]!);
@@ -267,8 +280,9 @@ export class Prover {
   }
 
   /**
-   * A second opinion where a large number in the code hides a branch from the first size. Random states seldom satisfy all
-   * conjuncts there, and a size that is written out needs none of the facts and hypotheses for all sizes.
+   * Looks for a counterexample at the sizes that large numbers in the code call for, since such a number hides a branch from the size of
+   * the search. Random states seldom satisfy all conjuncts there. If no obligation is open, this is a second opinion: a size that is
+   * written out needs none of the facts and hypotheses for all sizes.
    */
   async #refuteAtNumbers(
     check: TranslationCheck,
@@ -285,21 +299,24 @@ export class Prover {
     const chosen = check.sizesOfNumbers.filter(isLarge).slice(0, SECOND_OPINION.sizes);
     for (const bounds of chosen.sort((a, b) => totalOf(a) - totalOf(b))) {
       const trial = await pace.run(() => check.trialAt(bounds));
-      const found = trial && (await this.#at(trial.instance, refute, WRITING.seek));
+      const found = trial && (await this.#atSmallSize(trial.instance, refute, WRITING.seek));
       if (found !== undefined) return found;
     }
     return undefined;
   }
 
-  /** The counterexample in a state that the check has met.  @throws Difference if the solver has proved that there is none */
-  async #confirm(check: TranslationCheck, all: AllSizes): Promise<InductionCounterexample | undefined> {
+  /**
+   * Turns a breach, a failing step that the check of the translation has met, into a counterexample to induction.
+   * @throws Difference if the solver has proved that there is none
+   */
+  async #confirmBreach(check: TranslationCheck, all: AllSizes): Promise<InductionCounterexample | undefined> {
     const [{ scope, pace }, [first]] = [this.#task, check.breaches];
     if (first === undefined) return undefined;
     if (all.open.length === 0) {
       const place = startOf(all.obligations.step(first.action));
       throw new Difference(place, `${first.what}, and all obligations are proved`, first.occasion);
     }
-    await pace.run(() => check.narrow());
+    await pace.run(() => check.narrowBreach());
     for (const { instance, action, occasion } of check.breaches.slice(0, MAX_CONFIRMED)) {
       const plain = new PlainInduction(instance, scope, all.unlimited);
       const found = await pace.run(() =>
@@ -312,8 +329,8 @@ export class Prover {
     return undefined;
   }
 
-  /** Uses a small size, unless the model is too large to be written out there. */
-  async #at<T>(
+  /** Writes the model out at the size of `instance`, and passes that to `use`.  @returns `undefined` if it is too large there */
+  async #atSmallSize<T>(
     instance: Instance,
     use: (size: SmallSize) => Promise<T>,
     maxSteps = WRITING.refute,
@@ -336,8 +353,11 @@ export class Prover {
     }
   }
 
-  /** From contradictory hypotheses everything follows. So each action needs a plain state that satisfies them and enables it. */
-  async #requireEnabled(all: AllSizes, check: TranslationCheck, action: string): Promise<void> {
+  /**
+   * Adds `action` to {@link neverEnabled} unless some plain state satisfies the hypotheses and enables it. From contradictory hypotheses
+   * everything follows, so without such a state its obligations may be vacuous.
+   */
+  async #noteIfNeverEnabled(all: AllSizes, check: TranslationCheck, action: string): Promise<void> {
     const isMet = this.#task.seen.includes(action) || check.hasEnabled(action);
     if (await all.isContradictory(action)) {
       if (isMet || (await this.#findsEnabled(action, ["near"])))
@@ -350,20 +370,20 @@ export class Prover {
     const { instance, scope } = this.#task;
     for (const reach of reaches)
       for (const other of smallSizes(instance, scope.free, reach))
-        if (await this.#at(other, (size) => size.enables(action, SMALL_STEPS.later))) return true;
+        if (await this.#atSmallSize(other, (size) => size.enables(action, SMALL_STEPS.later))) return true;
     return false;
   }
 }
 
-const seekingAt = ({ bounds }: Instance): string =>
+const seekingText = ({ bounds }: Instance): string =>
   ["seeking a counterexample", assignmentsText(bounds)].filter(Boolean).join(" at ");
 
-/** Under which the memory notes that these formulas were proved. */
+/** The key under which the cache of answers notes that these formulas were proved. */
 const keyOf = ({ pristineDigest, scope }: ProofTask): string | undefined =>
   pristineDigest &&
   createHash("sha256").update(pristineDigest).update(JSON.stringify(scope)).digest("base64url");
 
-const aboutCorollary = ({ failedCorollaries }: AllSizes, { claim }: Obligation): string[] =>
+const corollaryAdvice = ({ failedCorollaries }: AllSizes, { claim }: Obligation): string[] =>
   failedCorollaries.includes(claim) ? [notImplied(claim)] : [];
 
 const refutedBy = (counterexample: InductionCounterexample): Partial<Proof> => ({

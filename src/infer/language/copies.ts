@@ -7,9 +7,9 @@ import type { AnyNode } from "acorn";
 import { entry } from "../../base/entry.ts";
 import type { Instance } from "../../model/instance.ts";
 import { childrenOf, nodesIn } from "../../schema/plain/function-source.ts";
-import { functionsIn, lastName, type ModelFunction, opened } from "./model-functions.ts";
+import { functionsIn, lastName, type ModelFunction, readModelFunction } from "./model-functions.ts";
 
-/** It stands where TypeScript needs a type, since those of the original are gone. */
+/** A mark for the places in a copy where TypeScript needs a type, since the types of the original are gone. */
 export const UNTYPED = "/*: any */";
 
 export class Copies {
@@ -50,7 +50,7 @@ export class Copies {
 
   /** The code of a function of the model, or of plain data. */
   codeOfValue(value: unknown): string {
-    const own = opened(value);
+    const own = readModelFunction(value);
     if (own?.isOfModel) return this.codeOf(own.syntax, own);
     if (Array.isArray(value)) return `[${value.map((item) => this.codeOfValue(item)).join(", ")}]`;
     if (value?.constructor?.name !== "Object")

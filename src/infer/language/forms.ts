@@ -16,7 +16,7 @@ import {
   SequenceType,
 } from "../../schema/types/values.ts";
 import type { Formula } from "./expression.ts";
-import type { Probes, Readings } from "./formulas.ts";
+import type { NearbySizes, Readings } from "./formulas.ts";
 
 export interface NumberForm {
   readonly kind: "number";
@@ -65,39 +65,39 @@ export type Form =
 
 const OTHER: Form = { kind: "other" };
 
-export function numberForm(probes: Probes, low: number, highs: Readings, prefix?: string): NumberForm {
-  const bounds = probes.boundsOf(highs);
-  const high = probes.fit(highs);
+export function numberForm(nearby: NearbySizes, low: number, highs: Readings, prefix?: string): NumberForm {
+  const bounds = nearby.boundsOf(highs);
+  const high = nearby.fit(highs);
   const sort = `${prefix ?? ""}:${high ? bounds.join() || highs[0] : highs}`;
   return { kind: "number", sort, prefix, bounds, low, highs, high };
 }
 
-/** @param types one type, as it is at each probe */
-export function formOf(types: readonly (AnyType | undefined)[], probes: Probes): Form {
+/** @param types one type, as it is at each of the nearby sizes */
+export function formOf(types: readonly (AnyType | undefined)[], nearby: NearbySizes): Form {
   const [type] = types;
   if (type === undefined || types.some((other) => other?.constructor !== type.constructor)) return OTHER;
   const each = <T extends AnyType, V>(_: T, read: (own: T) => V): V[] => (types as T[]).map(read);
   const inner = <T extends AnyType>(own: T, read: (own: T) => AnyType | undefined): Form =>
-    formOf(each(own, read), probes);
+    formOf(each(own, read), nearby);
   const collection = (kind: "set" | "list", item: Form, sizes: Readings): Form => ({
     kind,
     isValue: type instanceof SubsetType || type instanceof SequenceType,
     isBag: type instanceof SetPlace && type.isBag,
     item,
-    size: numberForm(probes, 0, sizes),
+    size: numberForm(nearby, 0, sizes),
   });
 
   if (type instanceof RangeType) {
     if (each(type, ({ low }) => low).some((low) => low !== type.low)) return OTHER;
     return numberForm(
-      probes,
+      nearby,
       type.low,
       each(type, ({ high }) => high),
       type instanceof NodeType ? type.prefix : undefined,
     );
   }
   if (type instanceof EnumerationType) {
-    const bounds = probes.boundsOf(each(type, ({ size }) => size));
+    const bounds = nearby.boundsOf(each(type, ({ size }) => size));
     const names = bounds.length === 0 ? type.names : undefined;
     return { kind: "name", sort: `names of ${names ?? bounds}`, names };
   }

@@ -16,10 +16,11 @@ export function formulaOf(text: string, bounds: readonly string[]): Formula {
 const MOVES = [6, 3, 2, 1, -1];
 const DIVISORS = [1, 2, 3];
 
-/** A number of the model, as it is at each probe. */
+/** A number of the model, with one value for each of the {@link NearbySizes.instances}. */
 export type Readings = readonly (number | undefined)[];
 
-export class Probes {
+/** The model at its given bounds and at nearby ones, from which formulas for its numbers are fitted. */
+export class NearbySizes {
   /** The first one has the given bounds, and each other one differs from it in one bound. */
   readonly instances: readonly Instance[];
   readonly free: readonly string[];
@@ -54,13 +55,13 @@ export class Probes {
     return texts.map((text) => formulaOf(text, this.free)).find(fits);
   }
 
-  /** The probes that move a bound, the farthest first. */
+  /** The indices of the instances in which a bound is moved, the farthest first. */
   #moved(name: string): number[] {
     return [...this.instances.keys()].filter((i) => this.#bounds(i)[name] !== this.#bounds(0)[name]);
   }
 
-  #bounds(probe: number): Assignments {
-    return this.instances[probe]!.bounds;
+  #bounds(index: number): Assignments {
+    return this.instances[index]!.bounds;
   }
 
   #quotients(readings: Readings, names: readonly string[], divisor: number): string[] {
@@ -87,7 +88,7 @@ export class Probes {
   }
 }
 
-/** `2 * faulty + 1` */
+/** A sum as code, such as `2 * faulty + 1`. `rest` is its constant. */
 function sumText(terms: readonly { code: string; factor: number }[], rest: number): string {
   const parts = [
     ...terms.map(({ code, factor }) => ({

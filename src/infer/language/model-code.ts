@@ -5,7 +5,7 @@ import { entry } from "../../base/entry.ts";
 import type { Instance } from "../../model/instance.ts";
 import { childrenOf } from "../../schema/plain/function-source.ts";
 import type { Formula } from "./expression.ts";
-import { boundCode, formulaOf, type Probes } from "./formulas.ts";
+import { boundCode, formulaOf, type NearbySizes } from "./formulas.ts";
 import { functionsOf, lastName, type ModelFunction } from "./model-functions.ts";
 
 export interface Arithmetic {
@@ -27,21 +27,21 @@ export interface ModelCode {
   readonly hasFirst: boolean;
 }
 
-export function readModelCode(probes: Probes): ModelCode {
+export function readModelCode(nearby: NearbySizes): ModelCode {
   const all = new Map<Instance, ModelFunction[]>();
   const functionsAt = (instance: Instance): ModelFunction[] =>
     entry(all, instance, () => functionsOf(instance));
-  const [first] = probes.instances as [Instance];
-  const found = new ArithmeticCollector(probes.free);
+  const [first] = nearby.instances as [Instance];
+  const found = new ArithmeticCollector(nearby.free);
   for (const [i, own] of functionsAt(first).entries()) {
     const fixedCode = (node: AnyNode): string | undefined => {
       const [value, name] = [own.outerValue(node), lastName(node)];
       if (typeof value !== "number") return undefined;
-      if (first.bounds[name] === value) return probes.free.includes(name) ? boundCode(name) : String(value);
-      const readings = probes.instances.map(
+      if (first.bounds[name] === value) return nearby.free.includes(name) ? boundCode(name) : String(value);
+      const readings = nearby.instances.map(
         (instance) => functionsAt(instance)[i]?.outerValue(node) as number,
       );
-      const text = probes.fit(readings)?.text;
+      const text = nearby.fit(readings)?.text;
       return text?.includes(" ") ? `(${text})` : text;
     };
     found.visit(own.syntax, { source: own.source, fixedCode });
@@ -56,14 +56,14 @@ interface FunctionContext {
 }
 
 class ArithmeticCollector {
-  readonly #bounds: Probes["free"];
+  readonly #bounds: NearbySizes["free"];
   readonly #tests = new Map<string, Arithmetic>();
   readonly #functions = new Map<string, Arithmetic>();
   readonly #ordered = new Set<string>();
   readonly #offsets: number[] = [];
   #hasFirst = false;
 
-  constructor(bounds: Probes["free"]) {
+  constructor(bounds: NearbySizes["free"]) {
     this.#bounds = bounds;
   }
 

@@ -32,7 +32,7 @@ export function functionsIn(root: unknown): ModelFunction[] {
         visit(field, depth + 1);
       return;
     }
-    const own = opened(value);
+    const own = readModelFunction(value);
     if (own === undefined) return;
     if (own.isOfModel) found.push(own);
     // A function of the engine may wrap one of the model.
@@ -44,8 +44,8 @@ export function functionsIn(root: unknown): ModelFunction[] {
   return found;
 }
 
-/** `undefined` for anything but a function with a source. */
-export function opened(value: unknown): ModelFunction | undefined {
+/** The syntax and closure of a function; `undefined` for anything but a function with a source. */
+export function readModelFunction(value: unknown): ModelFunction | undefined {
   const reflection = typeof value === "function" ? reflect(value as RealFunction) : undefined;
   if (reflection === undefined) return undefined;
   const { syntax, source, scopes, placeOf } = reflection;

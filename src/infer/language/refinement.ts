@@ -19,7 +19,7 @@ export interface Refinement {
   readonly indices: readonly string[];
   /** Statements that declare `view` and `replay`, given the bounds and the `system`. */
   readonly declarations: readonly string[];
-  /** Those two at a size. */
+  /** The view and the replay at one size. */
   at(instance: Instance): { view(state: unknown): AdoView; replay: Replay };
 }
 

@@ -5,7 +5,7 @@ import { SubsetType } from "../../schema/types/subset.ts";
 import type { ProofScope } from "../../verdict/proof.ts";
 import type { Domain, Formula } from "./expression.ts";
 import { type Form, formOf, formsIn, isWithin, type NumberForm, numberForm } from "./forms.ts";
-import { formulaOf, Probes, type Readings } from "./formulas.ts";
+import { formulaOf, NearbySizes, type Readings } from "./formulas.ts";
 import { type Arithmetic, type ModelCode, readModelCode } from "./model-code.ts";
 import { type Refinement, refinementOf } from "./refinement.ts";
 
@@ -49,7 +49,7 @@ export class Signature {
   readonly refinement: Refinement | undefined;
   /** `$ + 1`, and the like for each other number that the model adds or subtracts. */
   readonly offsets: readonly Formula[];
-  readonly #probes: Probes;
+  readonly #nearby: NearbySizes;
   readonly #code: ModelCode;
   readonly #limits: readonly Limit[];
   /** The numbers in fields and parameters, by name. */
@@ -57,21 +57,21 @@ export class Signature {
 
   constructor(instance: Instance, scope: ProofScope) {
     const { free } = scope;
-    const probes = new Probes(instance, free);
-    const { instances } = probes;
+    const nearby = new NearbySizes(instance, free);
+    const { instances } = nearby;
     this.free = free;
-    this.#probes = probes;
-    this.#code = readModelCode(probes);
+    this.#nearby = nearby;
+    this.#code = readModelCode(nearby);
     this.state = formOf(
       instances.map(({ root }) => root),
-      probes,
+      nearby,
     );
     this.sizing = formsIn(this.state).flatMap(([, own]) =>
       own.kind === "number" ? own.bounds : own.kind === "list" ? own.size.bounds : [],
     );
     const parameters = instances.map(({ transitions }) => transitions.flatMap((one) => one.parameters));
     const typesOf = (i: number) => parameters.map((all) => all[i]?.[1].type);
-    const chosen = parameters[0]!.flatMap(([name], i) => formsIn(formOf(typesOf(i), probes), name));
+    const chosen = parameters[0]!.flatMap(([name], i) => formsIn(formOf(typesOf(i), nearby), name));
     this.#numbers = [...formsIn(this.state), ...chosen].filter(
       (one): one is [string, NumberForm] => one[0] !== "" && one[1].kind === "number",
     );
@@ -93,7 +93,7 @@ export class Signature {
       .slice(0, MAX_OFFSETS)
       .map((by) => formulaOf(`$ + ${by}`, []));
     this.domains = this.#domains();
-    this.hints = hintsOf(probes);
+    this.hints = hintsOf(nearby);
     this.refinement = refinementOf(instances[0]!, scope);
   }
 
@@ -150,7 +150,7 @@ export class Signature {
       return named.length === 0 || named.some(([, other]) => other.sort === form.sort);
     };
     return distinctFormulas(this.#code.functions.filter(takes)).flatMap((formula) => {
-      const results = this.#probes.instances.map(({ bounds }, i) =>
+      const results = this.#nearby.instances.map(({ bounds }, i) =>
         Array.from(
           { length: form.highs[i]! - form.low + 1 },
           (_, at) => formula.at(bounds, form.low + at) as number,
@@ -166,11 +166,11 @@ export class Signature {
   }
 
   #limit(readings: Readings, operand: string): Limit | undefined {
-    const formula = readings.includes(undefined) ? undefined : this.#probes.fit(readings);
-    return formula && { formula, readings, bounds: this.#probes.boundsOf(readings), operand };
+    const formula = readings.includes(undefined) ? undefined : this.#nearby.fit(readings);
+    return formula && { formula, readings, bounds: this.#nearby.boundsOf(readings), operand };
   }
 
-  /** Those of the indices of arrays, and of nodes. */
+  /** The domains of the indices of arrays, and of nodes. */
   #domains(): NamedDomain[] {
     const forms = formsIn(this.state).flatMap(([, form]) =>
       form.kind === "array" ? form.index : form.kind === "number" && form.prefix !== undefined ? form : [],
@@ -179,7 +179,7 @@ export class Signature {
     return [...distinct.values()].flatMap((form, i) => {
       const { low, high, prefix, highs, bounds } = form;
       const sizes = highs.map((top) => top! - low + 1);
-      const count = this.#probes.fit(sizes);
+      const count = this.#nearby.fit(sizes);
       if (high === undefined || count === undefined) return [];
       const domain: Domain = {
         kind: "domain",
@@ -194,7 +194,7 @@ export class Signature {
         domain,
         form,
         noun: prefix ?? "i",
-        counts: numberForm(this.#probes, 0, sizes).sort,
+        counts: numberForm(this.#nearby, 0, sizes).sort,
         quorums: hasNodes ? this.#quorums(form, sizes) : undefined,
       };
     });
@@ -224,14 +224,14 @@ function flipOf({ formula }: Arithmetic, { bounds }: Instance): number | undefin
   return undefined;
 }
 
-function hintsOf(probes: Probes): HintForm[] {
-  const all = probes.instances.map(({ transitions }) => systemOf.get(transitions)!.hints ?? {});
+function hintsOf(nearby: NearbySizes): HintForm[] {
+  const all = nearby.instances.map(({ transitions }) => systemOf.get(transitions)!.hints ?? {});
   return Object.entries(all[0]!).map(([name, { of = [], is }]) => ({
     name,
     given: of.map((_, i) =>
       formOf(
         all.map((hints) => hints[name]?.of?.[i]),
-        probes,
+        nearby,
       ),
     ),
     result:
@@ -239,7 +239,7 @@ function hintsOf(probes: Probes): HintForm[] {
         ? { kind: "flag" }
         : formOf(
             all.map((hints) => hints[name]?.is),
-            probes,
+            nearby,
           ),
   }));
 }

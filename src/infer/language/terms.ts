@@ -177,7 +177,7 @@ function collect(form: Form, from: Reached, indices: readonly Term[], found: Ter
   return found;
 }
 
-/** The same for a set or a list. */
+/** Collects the terms about the items of a set or a list. */
 function collectItems(form: CollectionForm, from: Reached, indices: readonly Term[], found: Terms): void {
   const { expression: of, isFar } = from;
   const items = form.item.kind === "variant" ? form.item.records : [form.item];

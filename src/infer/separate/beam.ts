@@ -89,7 +89,7 @@ class Sampler {
           if (place < width) share.kept[place] = { words: this.#after(step), parent };
         }
       }
-      level = inTurns(
+      level = interleave(
         shares.map(({ kept }) => random.order(kept)),
         width,
       );
@@ -177,7 +177,7 @@ function packedStart({ model, bounds, budgets }: Instance, from: object | undefi
   }
 }
 
-/** That of one among some states. Two may share it, which only loses a sample. */
+/** The hash of one of the states in `words`. Two states may share it, which only loses a sample. */
 function hashOf(words: Int32Array, state: number, length: number): number {
   let hash = 0;
   for (let i = state * length; i < (state + 1) * length; i++) hash = mixed(hash, words[i]!);
@@ -185,7 +185,7 @@ function hashOf(words: Int32Array, state: number, length: number): number {
 }
 
 /** One item of each list in turn, up to a number. */
-function inTurns<T>(lists: readonly (readonly T[])[], most: number): T[] {
+function interleave<T>(lists: readonly (readonly T[])[], most: number): T[] {
   const items: T[] = [];
   for (let i = 0; items.length < most && lists.some(({ length }) => i < length); i++)
     for (const list of lists) if (i < list.length) items.push(list[i]!);

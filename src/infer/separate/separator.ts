@@ -35,9 +35,12 @@ interface Family {
 
 const MAX_LITERALS = { alone: 5, withQuantified: 3 };
 const MIN_QUANTIFIED_COST = 2;
-/** The strongest of so many quantified atoms is chosen, by so many rows. */
+/** To choose the strongest quantified atom, at most so many candidates are scored, on at most so many rows. */
 const STRONGEST = { members: 400, rows: 60 };
-/** Each refuted clause leaves a row that refutes it, except where a set has more elements than a word has bits. */
+/**
+ * Ends a search that repeats itself. A refuted clause leaves a row that refutes it, except where a set has more elements than a word has
+ * bits, and then the same clause can be proposed again.
+ */
 const MAX_REFUTED = 3000;
 const TYPICAL_SAMPLES = 64;
 const FURTHER_STEPS = 2_000_000;
@@ -45,14 +48,14 @@ const FURTHER_STEPS = 2_000_000;
 const STRICTER = { "!==": ["<", ">"], "<=": ["<", "==="], ">=": [">", "==="] } as const;
 
 export class Separator {
-  /** The order changes: one that refutes a clause moves forward. */
+  /** The states in which a clause must hold. One that refutes a clause moves forward, so that it is tried sooner next time. */
   readonly samples: Sample[] = [];
   readonly templates: readonly Template[];
   readonly #signature: Signature;
   readonly #tables = new Map<Template, AtomTable>();
   /** The dead ends that have ruled out a clause of each table. */
   readonly #deadEnds = new Map<AtomTable, DeadEnd[]>();
-  /** By its key, how many samples there were when a clause held in all. Samples are never removed. */
+  /** For each clause's key, the number of samples when it last held in all of them. Samples are never removed. */
   readonly #held = new Map<string, number>();
 
   constructor(signature: Signature) {
@@ -60,7 +63,7 @@ export class Separator {
     this.templates = templatesOf(signature);
   }
 
-  /** Once it has a clause, it looks a little further for one that excludes more of the `others`. */
+  /** The cheapest clause that excludes `state`, or a slightly costlier one that excludes more of the `others`. */
   separate(state: Sample, sought: Sought): Clause | undefined {
     const { maxCost, mayBeDeep, others } = sought;
     const start = stepsTaken();
@@ -70,7 +73,7 @@ export class Separator {
         if (best && (best.score === others().length || stepsTaken() > best.maxSteps)) return best.clause;
         const found = this.#clauseAgainst([bad], family, sought, best ? best.score + 1 : 0);
         if (found === undefined) continue;
-        const clause = this.#widest(found, bad, family, sought);
+        const clause = this.#widen(found, bad, family, sought);
         const maxSteps = stepsTaken() + Math.max(FURTHER_STEPS, stepsTaken() - start);
         best = { maxCost: cost + 1, maxSteps, ...best, clause, score: scoreOf(clause, sought) };
       }
@@ -85,7 +88,7 @@ export class Separator {
   }
 
   /** A clause of the same family that excludes more of the `others`. */
-  #widest(first: Clause, bad: Row, family: Family, sought: Sought): Clause {
+  #widen(first: Clause, bad: Row, family: Family, sought: Sought): Clause {
     let clause = first;
     for (const other of sought.others())
       for (const row of badRows(family, other)) {
@@ -140,14 +143,14 @@ export class Separator {
       const step = deadEnds.find((one) => leadsOut(clause, one));
       if (step !== undefined) for (const steps of [known, relevant]) steps.push(step);
       else if (this.#holds(table, clause)) {
-        const strictest = this.#strictest(family, clause, choice, deadEnds);
+        const strictest = this.#tightenComparisons(family, clause, choice, deadEnds);
         return isBanned(strictest) || !usesAllVariables(strictest) ? undefined : strictest;
       }
     }
     return undefined;
   }
 
-  /** Whether a clause holds in all samples. If it does not, its table gets a row. */
+  /** Whether a clause holds in all samples. If it does not, the row that refutes it is added to `table`. */
   #holds(table: AtomTable, clause: Clause): boolean {
     const { samples } = this;
     if (this.#held.get(clause.key) === samples.length) return true;
@@ -165,7 +168,12 @@ export class Separator {
   }
 
   /** The clause with `<` for `!==` and the like, where that holds too. */
-  #strictest(family: Family, first: Clause, { atoms }: ChosenAtoms, deadEnds: readonly DeadEnd[]): Clause {
+  #tightenComparisons(
+    family: Family,
+    first: Clause,
+    { atoms }: ChosenAtoms,
+    deadEnds: readonly DeadEnd[],
+  ): Clause {
     let clause = first;
     for (const [i, atom] of atoms.toSorted((a, b) => a - b).entries()) {
       const literal = clause.literals[i]!;
@@ -189,7 +197,7 @@ const scoreOf = (clause: Clause, { others }: Sought): number =>
 const leadsOut = (clause: Clause, { before, after }: DeadEnd): boolean =>
   excludes(clause, after) && !excludes(clause, before);
 
-/** Otherwise a cheaper clause says the same, which was ruled out. */
+/** Whether a clause mentions all its variables over domains. If not, a cheaper clause says the same, and that one was ruled out. */
 const usesAllVariables = ({ template, test }: Clause): boolean =>
   template.binders.every(({ variable, over }) => over.kind !== "domain" || mentions(test, variable));
 

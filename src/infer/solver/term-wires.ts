@@ -2,7 +2,7 @@
 
 import { entry } from "../../base/entry.ts";
 import type { Literal } from "../../prove/logic/data.ts";
-import { opened } from "../../prove/logic/quantifiers.ts";
+import { instantiateForall } from "../../prove/logic/quantifiers.ts";
 import { type FunctionSymbol, literal, type Term } from "../../prove/logic/term.ts";
 import { refuse } from "../../prove/values/execution.ts";
 import { isListed } from "../../prove/values/list.ts";
@@ -131,5 +131,5 @@ function instancesOf(quantifier: Term): Term[] {
   const bound = quantifier.details.bound!;
   if (bound.length > 2 || bound.some(({ sort }) => sort !== "Int")) return [];
   const tuples = productOf(bound.map(() => ANY_NUMBER.slice(0, MAX_INDICES)));
-  return tuples.map((tuple) => opened(quantifier, (_, i) => literal(tuple[i]!)).body);
+  return tuples.map((tuple) => instantiateForall(quantifier, (_, i) => literal(tuple[i]!)).body);
 }

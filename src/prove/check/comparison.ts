@@ -18,7 +18,7 @@ import { mayBeEndless, startOf, type Translation } from "./translation.ts";
 
 /** A value that the formulas allow for a parameter. */
 interface Offer {
-  /** Of its constants. */
+  /** The values of the parameter's constants that give it. */
   readonly data: readonly Datum[];
   readonly value: unknown;
 }
@@ -30,7 +30,7 @@ export class Comparison {
   readonly #operands: SameOperands;
   readonly #claims: SameClaims;
   readonly #audit: SampleAudit;
-  /** Those of the current state. */
+  /** The contents of the current state, as values for the symbols of the formulas. */
   #cells: Cells = new Map();
 
   /** @throws Difference, as its methods do. They also throw TooMuchWork */
@@ -69,11 +69,12 @@ export class Comparison {
     const result = isEndless ? { value: undefined } : plain.run(scene.state, transition, values);
     if ("error" in result && exceedsCapacity(this.#translation.unlimited, result.error)) return undefined;
     this.#compareResults(step, trouble, result);
-    // Only now have its branches been compared.
+    // The step's branches count as covered only now that its results have been compared.
     scene.note(step, trouble);
-    // A chosen function holds the state on which the step has just run.
+    // Comparing operands runs the step again. A function that was chosen as a parameter rules that out, since it closes over the state on
+    // which the step has just run.
     if (trouble.kind === "none" && !step.doubts.has("chosen function"))
-      this.#operands.compare(step.probes, ({ steps }) =>
+      this.#operands.compare(step.watchpoints, ({ steps }) =>
         steps.run(scene.state, steps.transition(action), values),
       );
     if ("error" in result && !this.#isAssumedAway(step, result.error))
@@ -131,7 +132,7 @@ export class Comparison {
           : differ(`choosing ${name} has no error, and the formulas have one`);
       if ("error" in real) return scene.unforeseen(startOf(step), `choosing ${name}`, real.error);
       this.#operands.compare(
-        parameter.probes,
+        parameter.watchpoints,
         ({ steps }) => steps.offered(scene.state, steps.transition(action).parameters[i]![1], picks[i]),
         (evaluate) => this.#withEachChoice(parameter, evaluate),
       );
@@ -148,7 +149,7 @@ export class Comparison {
     return chosen;
   }
 
-  /** Runs `code` as the constants stand, and for each value that the real test of `where` gets. */
+  /** Runs `code` with the current values of a parameter's constants, and again for each value that the real test of `where` gets. */
   #withEachChoice({ source, constants }: Parameter, code: () => void): void {
     const { world } = this.scene;
     code();
@@ -158,7 +159,7 @@ export class Comparison {
     }
   }
 
-  /** Of a type, only `pick` is tried. */
+  /** The values that the formulas allow for a parameter. If it ranges over a whole type, only `pick` is tried. */
   #offers(parameter: Parameter, { within }: Domain<unknown>, pick: unknown): Offer[] | Trouble {
     const [{ scene }, { source, constants, when, value }] = [this, parameter];
     const troubleNow = (): Trouble | undefined => {

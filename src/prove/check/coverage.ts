@@ -8,13 +8,13 @@ import { dependsOnState } from "../logic/smt-lib.ts";
 import { ifExact } from "../logic/sums.ts";
 import { FALSE, type Term } from "../logic/term.ts";
 import { TooMuchWork } from "../logic/work.ts";
-import type { Branch, CodeLocation, Extent, Probe } from "../values/execution.ts";
+import type { Branch, CodeLocation, Extent, Watchpoint } from "../values/execution.ts";
 
-/** Code that runs in a state: the tests of one, or the steps of an action, which for `undefined` is `init`. */
+/** Code that runs in a state: `"state"` stands for the claims about it, and an action for its steps. The action `undefined` is `init`. */
 export type InState = "state" | { readonly action: string | undefined };
 export type Origin = "system" | InState;
 
-/** One way that some code can go. */
+/** One way that some code can go: a {@link Branch} with all its occurrences in the formulas, and how often it was covered. */
 export interface Way {
   readonly key: string;
   readonly place: CodeLocation;
@@ -24,7 +24,7 @@ export interface Way {
   readonly visits: { readonly origin: Origin; readonly when: Term }[];
   /** How often a comparison has gone that way, without an error. */
   count: number;
-  /** Whether one has that ended in an error. Some ways always do. */
+  /** Whether a comparison that ended in an error has gone that way. Some ways always end in one. */
   isTakenInError: boolean;
   /** Whether the solver has found that no state goes that way. */
   isImpossible?: boolean;
@@ -57,7 +57,7 @@ const isRare = (one: Watched, isInError: boolean): boolean =>
     : one.inner.some((inner) => isRare(inner, isInError));
 
 /** Whether the comparisons that `code` makes go some way. */
-export function goes(way: Way, code: () => void): boolean {
+export function takesWay(way: Way, code: () => void): boolean {
   const { count } = way;
   way.isFollowed = true;
   code();
@@ -69,20 +69,22 @@ export class Coverage {
   /** The ways that were taken for the first time, until somebody notes where. */
   readonly newlyTaken: Way[] = [];
   readonly #ways = new Map<string, Way>();
-  readonly #watched = new Map<readonly Probe[], readonly Watched[]>();
+  readonly #watched = new Map<readonly Watchpoint[], readonly Watched[]>();
 
-  /** Those that the formulas do not exclude at first sight. */
+  /** The ways whose conditions do not simplify to false. */
   get ways(): Way[] {
     return [...this.#ways.values()].filter(({ visits }) => visits.length > 0);
   }
 
-  watch(origin: Origin, probes: readonly Probe[]): void {
-    const prepare = (probe: Probe): Watched[] => {
-      if (probe.kind === "loop") return [{ ...probe, inner: probe.probes.flatMap(prepare) }];
-      if (probe.kind !== "branch") return [];
+  /** Registers the branches of some code, so that {@link note} can count them. */
+  watch(origin: Origin, watchpoints: readonly Watchpoint[]): void {
+    const prepare = (watchpoint: Watchpoint): Watched[] => {
+      if (watchpoint.kind === "loop")
+        return [{ ...watchpoint, inner: watchpoint.watchpoints.flatMap(prepare) }];
+      if (watchpoint.kind !== "branch") return [];
       // A hypothesis leaves out the states in which its claim throws, so each such error needs a witness. Goals must exclude the others.
-      if (probe.of === "error" && origin !== "state") return [];
-      const [key, { place, outcome, of }] = [keyOfWay(probe), probe];
+      if (watchpoint.of === "error" && origin !== "state") return [];
+      const [key, { place, outcome, of }] = [keyOfWay(watchpoint), watchpoint];
       const way = entry(this.#ways, key, () => ({
         key,
         place,
@@ -92,16 +94,16 @@ export class Coverage {
         count: 0,
         isTakenInError: false,
       }));
-      const when = way.visits.length < MAX_VISITS ? probe.when() : FALSE;
+      const when = way.visits.length < MAX_VISITS ? watchpoint.when() : FALSE;
       if (when === FALSE) return [];
       way.visits.push({ origin, when });
       return [{ when, way }];
     };
-    entry(this.#watched, probes, () => probes.flatMap(prepare));
+    entry(this.#watched, watchpoints, () => watchpoints.flatMap(prepare));
   }
 
   /** Counts the ways that some watched code takes.  @returns whether one of them is rare */
-  note(world: Interpretation, probes: readonly Probe[], isInError: boolean): boolean {
+  note(world: Interpretation, watchpoints: readonly Watchpoint[], isInError: boolean): boolean {
     const taken = new Set<Way>();
     const visit = (one: Watched): void => {
       if (!isRare(one, isInError) || ("way" in one && taken.has(one.way)) || !world.holds(one.when)) return;
@@ -110,7 +112,7 @@ export class Coverage {
         for (const data of one.loop.run(world).iterations)
           world.with(one.loop.variables, data, () => one.inner.forEach(visit));
     };
-    this.#watched.get(probes)!.forEach(visit);
+    this.#watched.get(watchpoints)!.forEach(visit);
     const isNew = [...taken].some((way) => !isInError || !way.isTakenInError);
     for (const way of taken) {
       if (isInError) way.isTakenInError = true;
@@ -121,33 +123,33 @@ export class Coverage {
 }
 
 /** Runs every loop of some code, before the real code is tried.  @throws TooMuchWork if that would take long; Unprovable */
-export function requireQuick(world: Interpretation, probes: readonly Probe[]): void {
-  for (const probe of probes) {
+export function requireQuick(world: Interpretation, watchpoints: readonly Watchpoint[]): void {
+  for (const watchpoint of watchpoints) {
     if (
-      probe.kind === "extent" &&
-      (ifExact(() => world.value(probe.amount) as number) ?? Infinity) > probe.most
+      watchpoint.kind === "extent" &&
+      (ifExact(() => world.value(watchpoint.amount) as number) ?? Infinity) > watchpoint.most
     )
-      throw probe.refusal?.() ?? new TooMuchWork();
-    if (probe.kind !== "loop" || !world.holds(probe.when)) continue;
-    for (const data of probe.loop.run(world).iterations)
-      world.with(probe.loop.variables, data, () => requireQuick(world, probe.probes));
+      throw watchpoint.refusal?.() ?? new TooMuchWork();
+    if (watchpoint.kind !== "loop" || !world.holds(watchpoint.when)) continue;
+    for (const data of watchpoint.loop.run(world).iterations)
+      world.with(watchpoint.loop.variables, data, () => requireQuick(world, watchpoint.watchpoints));
   }
 }
 
 /** Whether a loop hands a list on to its next iteration. */
-export const mayGrowLists = (probes: readonly Probe[]): boolean =>
-  probes.some(
+export const mayGrowLists = (watchpoints: readonly Watchpoint[]): boolean =>
+  watchpoints.some(
     (one) =>
       one.kind === "loop" &&
       (one.loop.handed.some(({ before }) => blankDatum(before.sort) instanceof Sequence) ||
-        mayGrowLists(one.probes)),
+        mayGrowLists(one.watchpoints)),
   );
 
-/** The extents that the bounds alone decide. */
-export function extentsOfBounds(probes: readonly Probe[]): Extent[] {
-  const all = (some: readonly Probe[]): Extent[] =>
-    some.flatMap((one) => (one.kind === "loop" ? all(one.probes) : one.kind === "extent" ? [one] : []));
-  const different = new Map(all(probes).map((one) => [`${one.amount.id} ${one.most}`, one]));
+/** The extents that the bounds alone decide. They tell whether a size is too slow before any state is tried. */
+export function extentsOfBounds(watchpoints: readonly Watchpoint[]): Extent[] {
+  const all = (some: readonly Watchpoint[]): Extent[] =>
+    some.flatMap((one) => (one.kind === "loop" ? all(one.watchpoints) : one.kind === "extent" ? [one] : []));
+  const different = new Map(all(watchpoints).map((one) => [`${one.amount.id} ${one.most}`, one]));
   return [...different.values()].filter(
     ({ amount, refusal }) => refusal === undefined && amount.free.length === 0 && !dependsOnState([amount]),
   );

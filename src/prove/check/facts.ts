@@ -31,13 +31,13 @@ export interface Source {
 const TRIES = 3;
 const MAX_STEPS = 50_000;
 
-/** The facts that some formulas rest on. They take turns. */
+/** The facts that some formulas rest on. Each call of {@link Facts.testNext} tests one, in a round robin. */
 export class Facts {
   readonly #facts: Fact[] = [];
   readonly #names: readonly string[];
   #next = 0;
 
-  /** @param known facts that others test, which gets these too */
+  /** @param known the facts that other objects already test. Those are left out here, and the rest are added to it */
   constructor(formulas: readonly Term[], known: Set<Term>) {
     const goals = theoryFor(formulas, Infinity).symbols.flatMap(({ lemmas }) =>
       lemmas.map(({ goal }) => goal),

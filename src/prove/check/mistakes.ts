@@ -9,22 +9,25 @@ import type { AnyType } from "../../schema/drafts/type.ts";
 import { isAskedByLibraries } from "../../schema/drafts/unknown-names.ts";
 import { typesIn } from "../../schema/parts.ts";
 import { RecordValueType } from "../../schema/types/record-values.ts";
-import { type Absence, type Doubt, type Remains, Unprovable } from "../values/execution.ts";
+import { type Absence, type Doubt, type ExecutionNotes, Unprovable } from "../values/execution.ts";
 import type { Translation } from "./translation.ts";
 
 /** What a proof assumes of such code, with the actions and claims that have it. */
-export function assumedOf({ obligations, steps, system }: Translation, instance: Instance): string[] {
+export function assumptionsAboutCode(
+  { obligations, steps, system }: Translation,
+  instance: Instance,
+): string[] {
   const all = [
     ...[...steps.values()]
       .flat()
       .map(({ claim, action = "init", formula }) => ({ name: claim || action, formula })),
     ...obligations.before.map(([{ name }, formula]) => ({ name, formula })),
   ];
-  const about = (isMeant: (code: Remains) => boolean, id: AssumptionId): string[] => {
+  const about = (isMeant: (code: ExecutionNotes) => boolean, id: AssumptionId): string[] => {
     const names = new Set(all.filter(({ formula }) => isMeant(formula)).map(({ name }) => name));
     return assumeOf(id, [...names]);
   };
-  const has = (doubt: Doubt) => (code: Remains) => code.doubts.has(doubt);
+  const has = (doubt: Doubt) => (code: ExecutionNotes) => code.doubts.has(doubt);
   const mayBeMisspelt = spellingTest(instance);
   return [
     ...(system.namedTypes.some((type) => Object.hasOwn(type, "print"))
@@ -48,7 +51,7 @@ export function assumedOf({ obligations, steps, system }: Translation, instance:
 }
 
 /** @throws Unprovable if some code surely misspells a field */
-export function requireKnownFields(instance: Instance, code: readonly Remains[]): void {
+export function requireKnownFields(instance: Instance, code: readonly ExecutionNotes[]): void {
   const all = code.flatMap(({ absences }) => absences).filter(spellingTest(instance));
   for (const { name, isStored, fields, place } of all)
     if (name !== undefined && (isStored || keyOf(fields) === HEAD_OF_CHANNEL))

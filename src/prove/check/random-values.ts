@@ -25,7 +25,7 @@ const MAX_RECENT = 6;
 export class RandomValues {
   readonly #random: Random;
   readonly #notable: readonly number[];
-  /** Those that a list may get as its length, beyond the usual ones. */
+  /** The lengths that a list may get beyond the usual ones. */
   readonly #lengths: readonly number[];
   readonly #arrays: readonly (readonly number[])[];
   #recent: unknown[] = [];

@@ -164,7 +164,7 @@ export class SameClaims {
           trouble.kind === "throws" ? trouble.hazard.place : startOf(formula),
           `${claim} ${holds ? "fails" : "holds"}, and the formulas say the opposite`,
         );
-      if (trouble.kind === "none") this.#operands.compare(formula.probes, ({ claims }) => test(claims));
+      if (trouble.kind === "none") this.#operands.compare(formula.watchpoints, ({ claims }) => test(claims));
       return holds;
     });
   }

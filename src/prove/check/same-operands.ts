@@ -9,7 +9,7 @@ import { elementsOf } from "../../schema/drafts/collection.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import { withinSteps } from "../logic/work.ts";
 import { UNKNOWN } from "../values/concrete.ts";
-import type { CodeLocation, Probe } from "../values/execution.ts";
+import type { CodeLocation, Watchpoint } from "../values/execution.ts";
 import { type PlainClaims, plainClaims } from "./plain-claims.ts";
 import { attempt, PlainSteps } from "./plain-steps.ts";
 import type { Scene } from "./scene.ts";
@@ -22,11 +22,11 @@ const MAX_STEPS = { all: 10_000, sample: 200_000 };
 type Thinning = <T>(iterations: readonly T[]) => readonly T[];
 
 const ALL: Thinning = (iterations) => iterations;
-/** The first, the last, and one that changes with `turn`. */
+/** Keeps the first iteration, the last, and one that changes with `run`. */
 const sampleFor =
-  (turn: number): Thinning =>
+  (run: number): Thinning =>
   (iterations) =>
-    iterations.filter((_, i, { length }) => i === 0 || i === length - 1 || i === (turn * turn) % length);
+    iterations.filter((_, i, { length }) => i === 0 || i === length - 1 || i === (run * run) % length);
 
 /** The plain implementation, with copies of the model's functions. */
 interface Watched {
@@ -55,7 +55,7 @@ export class SameOperands {
   readonly #operands = new Operands();
   readonly #watched: Watched;
   /** How often each piece of code has run at this size. */
-  readonly #runs = new Map<readonly Probe[], number>();
+  readonly #runs = new Map<readonly Watchpoint[], number>();
 
   constructor({ scope }: Translation, scene: Scene) {
     const instance = this.#operands.code.of(scene.instance);
@@ -68,15 +68,19 @@ export class SameOperands {
    * @param run runs that code
    * @throws Difference
    */
-  compare(probes: readonly Probe[], run: (watched: Watched) => unknown, repeat?: Run["repeat"]): void {
-    const [{ world, isRare }, runs] = [this.#scene, (this.#runs.get(probes) ?? 0) + 1];
-    this.#runs.set(probes, runs);
+  compare(
+    watchpoints: readonly Watchpoint[],
+    run: (watched: Watched) => unknown,
+    repeat?: Run["repeat"],
+  ): void {
+    const [{ world, isRare }, runs] = [this.#scene, (this.#runs.get(watchpoints) ?? 0) + 1];
+    this.#runs.set(watchpoints, runs);
     if (!isRare && !Number.isInteger(Math.log2(runs))) return;
     // A branch may need a large size, where a loop would use up the steps for all code after it.
     const sample = isRare ? sampleFor(runs) : undefined;
     const mismatch = this.#operands.mismatchIn({
       world,
-      probes,
+      watchpoints,
       real: () => run(this.#watched),
       repeat,
       sample,
@@ -88,7 +92,7 @@ export class SameOperands {
 /** One piece of code, as formulas and as it really runs. */
 interface Run {
   readonly world: Interpretation;
-  readonly probes: readonly Probe[];
+  readonly watchpoints: readonly Watchpoint[];
   /** Calls the copies. */
   real(): unknown;
   /** Calls its argument for each call that `real` makes of that code. */
@@ -106,14 +110,21 @@ export class Operands {
   /** The ranges of the operations whose operands the formulas do not tell. */
   readonly #unwatched = new Set<string>();
 
-  mismatchIn({ world, probes, real, sample, repeat = (evaluate) => evaluate() }: Run): Mismatch | undefined {
+  mismatchIn({
+    world,
+    watchpoints,
+    real,
+    sample,
+    repeat = (evaluate) => evaluate(),
+  }: Run): Mismatch | undefined {
     this.#operands.clear();
     const evaluateAll = (): boolean => {
-      repeat(() => this.#evaluate(world, probes, ALL));
+      repeat(() => this.#evaluate(world, watchpoints, ALL));
       return true;
     };
     const isComplete = withinSteps(MAX_STEPS.all, evaluateAll) ?? false;
-    if (!isComplete && sample) withinSteps(MAX_STEPS.sample, () => this.#evaluate(world, probes, sample));
+    if (!isComplete && sample)
+      withinSteps(MAX_STEPS.sample, () => this.#evaluate(world, watchpoints, sample));
     attempt(real);
     const mismatch = this.#mismatch(isComplete);
     if (mismatch === undefined || isComplete) return mismatch;
@@ -148,16 +159,19 @@ export class Operands {
     return undefined;
   }
 
-  #evaluate(world: Interpretation, probes: readonly Probe[], thinned: Thinning): void {
-    for (const probe of probes) {
-      if (probe.kind === "loop" && world.holds(probe.when))
-        for (const data of thinned(probe.loop.run(world).iterations))
-          world.with(probe.loop.variables, data, () => this.#evaluate(world, probe.probes, thinned));
-      if (probe.kind === "unwatched") for (const { range } of probe.places) this.#unwatched.add(range());
-      if (probe.kind !== "operands" || !world.holds(probe.when)) continue;
-      const { place } = probe;
-      for (const [side, data] of probe.valuesIn(world).entries()) {
-        const sides = this.#sidesOf({ place, side }, probe.isWhole);
+  #evaluate(world: Interpretation, watchpoints: readonly Watchpoint[], thinned: Thinning): void {
+    for (const watchpoint of watchpoints) {
+      if (watchpoint.kind === "loop" && world.holds(watchpoint.when))
+        for (const data of thinned(watchpoint.loop.run(world).iterations))
+          world.with(watchpoint.loop.variables, data, () =>
+            this.#evaluate(world, watchpoint.watchpoints, thinned),
+          );
+      if (watchpoint.kind === "unwatched")
+        for (const { range } of watchpoint.places) this.#unwatched.add(range());
+      if (watchpoint.kind !== "operands" || !world.holds(watchpoint.when)) continue;
+      const { place } = watchpoint;
+      for (const [side, data] of watchpoint.valuesIn(world).entries()) {
+        const sides = this.#sidesOf({ place, side }, watchpoint.isWhole);
         if (isKnown(data)) sides.symbolic.add(textOf(data));
         else sides.hasUnknown = true;
       }

@@ -14,7 +14,13 @@ import type { StatePart } from "../state/layout.ts";
 import { PARTS } from "../system/symbolic-system.ts";
 import { AdoSpecification } from "../system/vocabulary.ts";
 import { plainOf } from "../values/concrete.ts";
-import { type CodeLocation, executeSafely, NOWHERE, type Remains, Unprovable } from "../values/execution.ts";
+import {
+  type CodeLocation,
+  type ExecutionNotes,
+  executeSafely,
+  NOWHERE,
+  Unprovable,
+} from "../values/execution.ts";
 import { type Coverage, requireQuick } from "./coverage.ts";
 import { attempt } from "./plain-steps.ts";
 import type { Operands } from "./same-operands.ts";
@@ -43,7 +49,7 @@ export function sameSystemAt(
   const differ = (what: string, place = startOf(setup)): never => {
     throw new Difference(place, what, { bounds });
   };
-  requireQuick(world, setup.probes);
+  requireQuick(world, setup.watchpoints);
   // An obligation excludes these hazards, so the solver will fail.
   if (setup.hazards.some(({ happens }) => world.holds(happens))) return undefined;
   const built = attempt(() => instantiateUnpacked(like.model, bounds, like.budgets));
@@ -55,7 +61,7 @@ export function sameSystemAt(
     // At a small size it is no limit, but a mistake such as a negative length.
     if (isBuilt && Object.entries(bounds).every(([name, value]) => value <= like.bounds[name]! + 1))
       unbuilt.push(`${assignmentsText(bounds)}: ${thrownText(built.error)}`);
-    coverage.note(world, setup.probes, true);
+    coverage.note(world, setup.watchpoints, true);
     return undefined;
   }
   if (!isBuilt) {
@@ -65,16 +71,16 @@ export function sameSystemAt(
   requireSameParts(translation, built.value, world, differ);
   const [system, all] = [operands.code.systemOf(like.model), { ...translation.scope.fixed, ...bounds }];
   const real = () => withTypes("unpacked", () => system(all, like.budgets));
-  const mismatch = operands.mismatchIn({ world, probes: setup.probes, real });
+  const mismatch = operands.mismatchIn({ world, watchpoints: setup.watchpoints, real });
   if (mismatch !== undefined) differ(mismatch.what, mismatch.place);
-  coverage.note(world, setup.probes, false);
+  coverage.note(world, setup.watchpoints, false);
   return built.value;
 }
 
 /** Real values that are equal have one order, that of the first type, and the formulas do not know it.  @throws Unprovable */
 export function requireOwnOrders(
   types: readonly AnyType[],
-  code: readonly Pick<Remains, "listings">[],
+  code: readonly Pick<ExecutionNotes, "listings">[],
 ): void {
   const [{ subset, record }, [listing]] = [reorderedIn(types), code.flatMap(({ listings }) => listings)];
   if (subset)

@@ -7,7 +7,13 @@ import { thrownText } from "../../model/thrown.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import type { Term } from "../logic/term.ts";
 import { withinSteps } from "../logic/work.ts";
-import { type CodeLocation, type Hazard, type Probe, type Remains, Unprovable } from "../values/execution.ts";
+import {
+  type CodeLocation,
+  type ExecutionNotes,
+  type Hazard,
+  Unprovable,
+  type Watchpoint,
+} from "../values/execution.ts";
 import { type Coverage, mayGrowLists, requireQuick } from "./coverage.ts";
 import { hasLargeNumbers } from "./random-values.ts";
 import { Difference, type Occasion, type Translation, worldAt } from "./translation.ts";
@@ -36,7 +42,7 @@ export type Trouble =
   | { readonly kind: "none" | "limit" }
   | { readonly kind: "throws"; readonly hazard: Hazard };
 
-type Code = Pick<Remains, "hazards" | "probes">;
+type Code = Pick<ExecutionNotes, "hazards" | "watchpoints">;
 
 /** A hazard of a loop may quantify over all numbers, so it cannot always be evaluated. */
 const MAX_STEPS_OF_HAZARD = 5000;
@@ -51,7 +57,7 @@ export class Scene {
   /** Whether the state or the step has gone a way that few others have. */
   isRare = false;
   #mayLoopLong = false;
-  readonly #fillsMemory = new Map<readonly Probe[], boolean>();
+  readonly #fillsMemory = new Map<readonly Watchpoint[], boolean>();
 
   constructor(translation: Translation, instance: Instance, findings: Findings) {
     this.instance = instance;
@@ -88,15 +94,18 @@ export class Scene {
   }
 
   /** Whether some code may double a list too often at this size. */
-  mayFillMemory(probes: readonly Probe[]): boolean {
+  mayFillMemory(watchpoints: readonly Watchpoint[]): boolean {
     const isLarge = (): boolean => Math.max(...Object.values(this.instance.bounds)) > MAX_DOUBLINGS;
-    return entry(this.#fillsMemory, probes, () => isLarge() && mayGrowLists(probes));
+    return entry(this.#fillsMemory, watchpoints, () => isLarge() && mayGrowLists(watchpoints));
   }
 
-  /** It must be asked before the real code runs.  @throws Difference if the solver is told something else of a hazard */
-  troubleIn({ hazards, probes }: Code): Trouble {
+  /**
+   * The trouble that the formulas predict for some code. Ask this before the real code runs.
+   * @throws Difference if the solver is told something else of a hazard
+   */
+  troubleIn({ hazards, watchpoints }: Code): Trouble {
     const { world } = this;
-    if (this.#mayLoopLong || this.mayFillMemory(probes)) requireQuick(world, probes);
+    if (this.#mayLoopLong || this.mayFillMemory(watchpoints)) requireQuick(world, watchpoints);
     const met = hazards.filter(({ happens }) => world.holds(happens));
     const seems = (term: Term): boolean | undefined =>
       withinSteps(MAX_STEPS_OF_HAZARD, () => world.holds(term));
@@ -114,7 +123,7 @@ export class Scene {
 
   /** Notes that some code was compared, and which ways it went. */
   note(code: Code, { kind }: Trouble): void {
-    if (this.findings.coverage.note(this.world, code.probes, kind !== "none")) this.isRare = true;
+    if (this.findings.coverage.note(this.world, code.watchpoints, kind !== "none")) this.isRare = true;
     if (kind !== "limit") this.findings.compared.add(code);
   }
 }

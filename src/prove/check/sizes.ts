@@ -10,7 +10,7 @@ import { subterms, type Term } from "../logic/term.ts";
 import type { Translation } from "./translation.ts";
 import { worldAt } from "./translation.ts";
 
-/** Beyond 16, subsets have another order. */
+/** The large sizes: values for all bounds together, and one for each bound alone. That is above 16, where subsets get another order. */
 const LARGE = { all: [7, 13], one: 17 };
 /** How many numbers of the code get sizes of their own, besides those that are compared with a bound. */
 const MAX_NUMBERS = 4;
@@ -18,7 +18,7 @@ const MAX_NUMBERS = 4;
 export interface Sizes {
   /** The default, the least, both sides of each comparison of bounds, and some large sizes; the more important ones first. */
   readonly all: readonly Assignments[];
-  /** Those that the numbers in the code call for. */
+  /** The sizes that the numbers in the code call for. */
   readonly ofNumbers: readonly Assignments[];
 }
 
@@ -37,7 +37,7 @@ export function sizesFor(
     ...free.map((name) => at([name], value)),
     at(free, value),
   ];
-  const turns = comparisonsOfBounds(formulas).flatMap((test) =>
+  const crossings = comparisonsOfBounds(formulas).flatMap((test) =>
     free.flatMap((name) => {
       const holds = (value: number) => holdsAt(translation, { ...bounds, [name]: value }, test);
       const isUsed = subterms([test]).includes(translation.system.bounds.get(name)!);
@@ -59,7 +59,7 @@ export function sizesFor(
   const all = [
     bounds,
     ...eachAndAll(() => -Infinity),
-    ...turns,
+    ...crossings,
     at(free, (name) => bounds[name]! + 1),
     ...LARGE.all.map((size) => at(free, (name) => Math.max(size, bounds[name]!))),
     ...free.map((name) => at([name], () => Math.max(LARGE.one, bounds[name]!))),
@@ -69,7 +69,7 @@ export function sizesFor(
   const near = new Map<Assignments, Assignments[]>();
   const withBuilt = (sizes: readonly Assignments[]): Assignments[] =>
     distinct(sizes.flatMap((size) => [size, ...entry(near, size, () => builtNear(translation, size))]));
-  return { all: withBuilt(all), ofNumbers: withBuilt([...reaching.toReversed(), ...turns.toReversed()]) };
+  return { all: withBuilt(all), ofNumbers: withBuilt([...reaching.toReversed(), ...crossings.toReversed()]) };
 }
 
 /** `undefined` where a number is not exact. */
@@ -104,13 +104,13 @@ function comparisonsOfBounds(formulas: readonly Term[]): Term[] {
   });
 }
 
-const MAX_TURNS = 2;
+const MAX_TURNING_POINTS = 2;
 const LARGEST = 2 ** 31;
 
 /** The first numbers above `least` at which a test changes its answer. Beyond the first few, it must change only once in a doubling. */
 function turningPoints(least: number, holds: (value: number) => boolean | undefined): number[] {
   const points: number[] = [];
-  for (let low = least; low < LARGEST && points.length < MAX_TURNS; ) {
+  for (let low = least; low < LARGEST && points.length < MAX_TURNING_POINTS; ) {
     let high = low - least < 16 ? low + 1 : least + 2 * (low - least);
     const [before, after] = [holds(low), holds(high)];
     if (after === undefined) break;

@@ -14,7 +14,7 @@ import { stepsTaken, withinSteps } from "../logic/work.ts";
 import type { Store } from "../state/store.ts";
 import type { Obligation } from "../system/obligations.ts";
 import type { Formula } from "../system/symbolic-system.ts";
-import { type Extent, placed } from "../values/execution.ts";
+import { type Extent, messageAt } from "../values/execution.ts";
 import { Coverage, extentsOfBounds, isMissed, isRareWay, type Origin, type Way } from "./coverage.ts";
 import { Facts } from "./facts.ts";
 import { requireKnownFields } from "./mistakes.ts";
@@ -34,13 +34,13 @@ const EFFORT = {
   ofExtremes: 10_000_000,
 };
 const ROUNDS_OF_EXTREMES = 64;
-/** What one state costs besides its formulas, and what a plain step costs at least. */
+/** The steps that are charged for one state besides its formulas, and the least that are charged for a step of the real code. */
 const STEPS_OF_ROUND = 2000;
 const STEPS_OF_PLAIN = 30;
-/** The part of the effort that varies the witnesses of common ways, and the most that one witness gets. */
+/** The share of the effort for varying the witnesses of common branches, and the largest share that one witness gets. */
 const VARYING = { common: 1 / 4, each: 1 / 12 };
 const MAX_SIZES = 64;
-/** How many more values than a state of the search a state may have that is compared. */
+/** A size is left out if its states have more than so many values beyond those of a state of the search. */
 const MAX_CELLS = 3000;
 const MAX_STEPS_TO_BUILD = 3_000_000;
 
@@ -48,12 +48,12 @@ export class TranslationCheck {
   readonly #bench: Bench;
   readonly #instance: Instance;
   readonly sizes: readonly Assignments[];
-  /** Those that the numbers in the code call for. */
+  /** The sizes that the numbers in the code call for. */
   readonly sizesOfNumbers: readonly Assignments[];
   /** The small sizes at which a type or a budget is invalid, each with the reason. */
   readonly unbuilt: string[] = [];
   readonly #trials = new Map<string, Trial | undefined>();
-  /** Those of `system`. */
+  /** Collects the operands in the code of `system`. */
   readonly #operands = new Operands();
   readonly #formulas: readonly Formula[];
   readonly #extents: readonly Extent[];
@@ -61,7 +61,7 @@ export class TranslationCheck {
   /** How many values a state of the search has. */
   readonly #cells: number;
 
-  /** @param instance the model at the bounds of the search.  @param share of the usual effort */
+  /** @param instance the model at the bounds of the search.  @param share the fraction of the usual effort to spend */
   constructor(translation: Translation, instance: Instance, share = 1) {
     const { system, obligations, steps } = translation;
     const [coverage, actions] = [new Coverage(), [...steps.keys()]];
@@ -76,8 +76,9 @@ export class TranslationCheck {
     requireOwnOrders([...typesOf(instance), ...system.namedTypes], this.#formulas);
     requireKnownFields(instance, inStates);
     for (const action of actions)
-      for (const { probes } of obligations.step(action).parameters) coverage.watch({ action }, probes);
-    for (const [origin, { probes }] of code) coverage.watch(origin, probes);
+      for (const { watchpoints } of obligations.step(action).parameters)
+        coverage.watch({ action }, watchpoints);
+    for (const [origin, { watchpoints }] of code) coverage.watch(origin, watchpoints);
     const ofStates = [
       system.setup.term,
       ...[system.setup, ...obligations.before.map(([, one]) => one)].flatMap(termsIn),
@@ -96,7 +97,7 @@ export class TranslationCheck {
     const numbers = constants.filter((one) => typeof one === "number");
     this.#extents = extentsOfBounds(
       [...code.map(([, one]) => one), ...actions.flatMap((one) => obligations.step(one).parameters)].flatMap(
-        ({ probes }) => probes,
+        ({ watchpoints }) => watchpoints,
       ),
     );
     const known = new Set<Term>();
@@ -127,7 +128,7 @@ export class TranslationCheck {
     this.#stepsOfSize = (share * effort) / this.sizes.length;
   }
 
-  /** Those of small sizes first. */
+  /** The failing steps that were met in states that satisfy all claims, those at small sizes first. */
   get breaches(): Breach[] {
     return this.#bench.breaches.toSorted((a, b) => totalOf(a.instance.bounds) - totalOf(b.instance.bounds));
   }
@@ -138,7 +139,7 @@ export class TranslationCheck {
   }
 
   /** Looks for a breach at smaller bounds than the least so far, by halving the distance to those of the search. */
-  narrow(): void {
+  narrowBreach(): void {
     for (const name of this.#bench.translation.scope.free) {
       const least = (): Assignments => this.breaches[0]!.instance.bounds;
       for (let low = this.#instance.bounds[name]!; least()[name]! - low > 1; ) {
@@ -182,7 +183,10 @@ export class TranslationCheck {
       }
   }
 
-  /** Compares more states on each rare way, and then on others, those that were found last first.  @throws Difference */
+  /**
+   * Compares variations of the first sample that took each rare branch, and then those of other branches, the latest first.
+   * @throws Difference
+   */
   varyWitnesses(): void {
     const effort = this.#stepsOfSize * this.sizes.length;
     const all = this.#bench.witnesses.filter(
@@ -197,7 +201,7 @@ export class TranslationCheck {
       if (!rare.includes(one) && stepsTaken() < end) one.trial.vary(one, effort * VARYING.each);
   }
 
-  /** `undefined` if the model refuses these bounds, or is too large there.  @throws Difference */
+  /** The comparisons at one size; `undefined` if the model refuses these bounds, or is too large there.  @throws Difference */
   trialAt(bounds: Assignments): Trial | undefined {
     const [key, { translation, coverage }] = [JSON.stringify(bounds), this.#bench];
     if (!this.#trials.has(key)) {
@@ -210,7 +214,7 @@ export class TranslationCheck {
           unbuilt: this.unbuilt,
         }),
       );
-      // Each instance settles the orders of shared types anew.
+      // Each instance settles the order of fields in shared types anew, so the test is repeated at each size.
       if (instance !== undefined) requireOwnOrders(typesOf(instance), this.#formulas);
       const world = worldAt(translation, bounds);
       const amounts =
@@ -243,7 +247,7 @@ export class TranslationCheck {
 
   get summary(): TranslationTest {
     const { coverage, counts } = this.#bench;
-    // A loop over a quorum cannot be empty, and nobody needs to be told. Nor of an error that did not happen.
+    // The summary leaves out impossible counts of iterations, such as none for a loop over a quorum, and errors that did not happen.
     const isWay = ({ of, isImpossible }: Way): boolean =>
       of === "condition" || (of === "loop" && !isImpossible);
     const untaken = this.missed.filter((way) => !way.isTakenInError && isWay(way));
@@ -251,7 +255,7 @@ export class TranslationCheck {
       sizes: this.tried.length,
       ...counts,
       branches: coverage.ways.filter((way) => way.place.isOfModel() && isWay(way)).length,
-      untaken: [...new Set(untaken.map(({ place, outcome }) => placed(place, outcome)))],
+      untaken: [...new Set(untaken.map(({ place, outcome }) => messageAt(place, outcome)))],
     };
   }
 }

@@ -9,7 +9,7 @@ import { Interpretation } from "../evaluate/interpretation.ts";
 import type { StateClaim } from "../system/claims.ts";
 import type { Obligation, Obligations } from "../system/obligations.ts";
 import type { SymbolicSystem } from "../system/symbolic-system.ts";
-import { type CodeLocation, NOWHERE, placed, type Remains } from "../values/execution.ts";
+import { type CodeLocation, type ExecutionNotes, messageAt, NOWHERE } from "../values/execution.ts";
 
 /** A model as formulas for all sizes. */
 export interface Translation {
@@ -49,7 +49,7 @@ export class Difference extends Error {
 
   constructor(place: CodeLocation, what: string, { bounds, root, state, step }: Occasion) {
     const size = assignmentsText(bounds);
-    super(placed(place, `the proof has misread this code${size && ` at ${size}`}: ${what}`));
+    super(messageAt(place, `the proof has misread this code${size && ` at ${size}`}: ${what}`));
     this.failure = {
       message: `${this.message}\nThis is a defect of Muchado. Please report it; the same code may be read correctly in other words.`,
       step: step ?? null,
@@ -61,9 +61,9 @@ export class Difference extends Error {
 }
 
 /** The model's function that some code begins with. */
-export const startOf = ({ entered }: Pick<Remains, "entered">): CodeLocation =>
+export const startOf = ({ entered }: Pick<ExecutionNotes, "entered">): CodeLocation =>
   entered.find((place) => place.isOfModel()) ?? NOWHERE;
 
 /** Whether some code has a loop that may not end, at least in states that no run reaches. */
-export const mayBeEndless = ({ hazards }: Pick<Remains, "hazards">): boolean =>
+export const mayBeEndless = ({ hazards }: Pick<ExecutionNotes, "hazards">): boolean =>
   hazards.some((one) => one.mayBeEndless);

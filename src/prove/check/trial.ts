@@ -9,7 +9,7 @@ import { INEXACT, InexactNumber } from "../logic/sums.ts";
 import { spend, stepsTaken, Unbounded, withinSteps } from "../logic/work.ts";
 import { Unprovable } from "../values/execution.ts";
 import { Comparison } from "./comparison.ts";
-import { goes, type Way } from "./coverage.ts";
+import { takesWay, type Way } from "./coverage.ts";
 import type { Facts } from "./facts.ts";
 import { anyPicks, hasLargePicks, type Picks } from "./plain-steps.ts";
 import { hasLargeNumbers, RandomValues } from "./random-values.ts";
@@ -33,9 +33,9 @@ export interface Witness {
 export interface Bench extends Findings {
   readonly translation: Translation;
   readonly random: Random;
-  /** Those of the code. */
+  /** The numbers that the model's code mentions, and its arrays of several. */
   readonly constants: readonly (number | readonly number[])[];
-  /** Those of the claims about a state, and the further ones of each action. */
+  /** The facts behind the claims about a state, and the further facts behind each action. */
   readonly facts: { readonly ofStates: Facts; readonly ofSteps: ReadonlyMap<string | undefined, Facts> };
   readonly counts: { states: number; steps: number };
   /** In the order in which they were found, so those of rare ways come last. */
@@ -105,7 +105,7 @@ export class Trial {
     this.#someSteps(state);
   }
 
-  /** The same for a state whose numbers and lengths are all at one of their ends. */
+  /** Like {@link round}, for a state whose numbers and lengths are all at one of their ends. */
   extremeRound(): void {
     this.#rounds++;
     const state = withinSteps(MAX_STEPS, () => this.#asState(this.#values.extreme(this.instance.root)));
@@ -150,7 +150,7 @@ export class Trial {
     const changes = this.#changesOf(sample);
     for (let i = 0, latest = sample; i < VARIATIONS * changes.length && stepsTaken() < end; i++) {
       const next = changes[i % changes.length]!(latest);
-      if (goes(way, () => this.compare(next))) latest = next;
+      if (takesWay(way, () => this.compare(next))) latest = next;
     }
   }
 
@@ -272,7 +272,7 @@ export class Trial {
       transition === this.instance.init ? undefined : transition.name,
     );
     if (mayBeEndless(step) || hasLargeNumbers([state, this.instance.bounds])) return undefined;
-    if (this.comparison.scene.mayFillMemory(step.probes)) return undefined;
+    if (this.comparison.scene.mayFillMemory(step.watchpoints)) return undefined;
     for (let left = transition.parameters.length === 0 ? 1 : TRIES; left > 0; left--) {
       spend(this.#weight);
       const picks = this.#anyPicks(transition);

@@ -170,7 +170,7 @@ function operandsOf(node: AnyNode): readonly (AnyNode | null)[] {
   return "arguments" in node ? node.arguments : [];
 }
 
-/** It calls no getter of an object. */
+/** The values that a table holds, found without calling any getter of an object. */
 function contentsOf(table: object): Iterable<unknown> {
   if (typeof table === "function" || types.isProxy(table) || types.isModuleNamespaceObject(table)) return [];
   if (ArrayBuffer.isView(table)) return [];

@@ -11,7 +11,7 @@ import { reduceSequence } from "../loops/recursion.ts";
 import { lookUp, methods } from "../values/built-in.ts";
 import { Callable, call, maySourceBe } from "../values/callable.ts";
 import { identical } from "../values/equality.ts";
-import { forked, hazard, refuse } from "../values/execution.ts";
+import { hazard, noteCondition, refuse } from "../values/execution.ts";
 import { Cell } from "../values/journal.ts";
 import { isListed, List } from "../values/list.ts";
 import { join } from "../values/printed.ts";
@@ -74,7 +74,7 @@ const asking =
 const testing =
   (list: List, callback: Value) =>
   (item: Value, position: Value): Term =>
-    forked(truth(asking(list, callback)(item, position)), "the test of an item");
+    noteCondition(truth(asking(list, callback)(item, position)), "the test of an item");
 
 /** The array of all that `produce` gives for each item. */
 export function collect(list: List, callback: Value, produce: (item: Value, position: Value) => List): List {

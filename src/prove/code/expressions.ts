@@ -14,8 +14,8 @@ import type {
 } from "acorn";
 import { literal, ONE, Term } from "../logic/term.ts";
 import { callWith } from "../values/callable.ts";
-import { probeOperands } from "../values/concrete.ts";
-import { type CodeLocation, execution, forked, noteTruthValue, refuse } from "../values/execution.ts";
+import { noteOperands } from "../values/concrete.ts";
+import { type CodeLocation, execution, noteCondition, noteTruthValue, refuse } from "../values/execution.ts";
 import type { Cell } from "../values/journal.ts";
 import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
@@ -84,7 +84,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
       return unary(node.operator, (node.operator === "!" ? part : operand)(node.argument));
     case "BinaryExpression": {
       const [left, right] = [operand(node.left as Expression), operand(node.right)];
-      probeOperands([left, right].map(termsAlone));
+      noteOperands([left, right].map(termsAlone));
       return operate(node.operator, left, right);
     }
     case "LogicalExpression":
@@ -94,7 +94,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
       });
     case "ConditionalExpression":
       return branch(
-        forked(truth(tested(node, node.test, scope))),
+        noteCondition(truth(tested(node, node.test, scope))),
         () => part(node.consequent),
         () => part(node.alternate),
       );
@@ -127,7 +127,7 @@ export function evaluate(node: Expression, scope: Scope): Value {
 export function tested(owner: Node, test: Expression, scope: Scope): Value {
   const value = evaluate(test, scope);
   scope.visit(owner);
-  probeOperands([termsAlone(value)]);
+  noteOperands([termsAlone(value)]);
   return value;
 }
 
@@ -172,8 +172,13 @@ interface Operand {
 
 function logical(operator: string, left: Value, { place, value: right }: Operand): Value {
   if (operator === "??")
-    return branch(forked(isNullish(left), "the need for a default", place), right, () => present(left));
-  const [isAnd, holds] = [operator === "&&", forked(truth(left), `the left side of ${operator}`, place)];
+    return branch(noteCondition(isNullish(left), "the need for a default", place), right, () =>
+      present(left),
+    );
+  const [isAnd, holds] = [
+    operator === "&&",
+    noteCondition(truth(left), `the left side of ${operator}`, place),
+  ];
   const kept = (): Value => distribute(left, (one) => (kindOf(one) === "Bool" ? literal(!isAnd) : one));
   return isAnd ? branch(holds, right, kept) : branch(holds, kept, right);
 }
@@ -188,7 +193,7 @@ function listOf(node: ArrayExpression | CallExpression | NewExpression, scope: S
     return { operand: termsAlone(value), segments: [single(value)] };
   });
   scope.visit(node);
-  probeOperands(parts.map(({ operand }) => operand));
+  noteOperands(parts.map(({ operand }) => operand));
   return new List(parts.flatMap(({ segments }) => segments));
 }
 
@@ -227,7 +232,7 @@ function chain(node: Expression, scope: Scope, rest: (value: Value, self?: Value
         : rest(notingThresholds(calling(node, found, self, scope)));
     return node.optional
       ? branch(
-          forked(isNullish(value), "the absence before ?.", scope.surroundings.placeOf(node)),
+          noteCondition(isNullish(value), "the absence before ?.", scope.surroundings.placeOf(node)),
           () => undefined,
           () => next(present(value)),
         )

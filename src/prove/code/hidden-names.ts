@@ -46,7 +46,7 @@ function scriptOf(scriptId: string): string {
   }
 }
 
-/** They take a module as well as a script. */
+/** Options with which the parser takes a module as well as a script. */
 const OPTIONS = {
   ecmaVersion: "latest",
   allowImportExportEverywhere: true,

@@ -9,7 +9,7 @@ import { namesIn, nodesIn } from "../../schema/plain/function-source.ts";
 import { atMost, greatest, ite } from "../logic/formulas.ts";
 import { linear, minus, plus, shifted, times } from "../logic/sums.ts";
 import { type Term, ZERO } from "../logic/term.ts";
-import { apart } from "../values/execution.ts";
+import { captureNotes } from "../values/execution.ts";
 import { withoutEffects } from "../values/journal.ts";
 import { casesOf, isNullish, kindOf, type Value } from "../values/value.ts";
 import { evaluate } from "./expressions.ts";
@@ -80,7 +80,7 @@ const numberIn = (value: Value): Term | undefined =>
 /** How far a comparison is from failing. */
 function gapIn(test: Expression, scope: Scope): Term | undefined {
   const peek = (node: AnyNode): Value =>
-    apart(() =>
+    captureNotes(() =>
       withoutEffects(
         () => evaluate(node as Expression, scope),
         "a proof needs a test of this loop that changes nothing",

@@ -11,7 +11,7 @@ import type {
   Property,
 } from "acorn";
 import { literal } from "../logic/term.ts";
-import { forked, hazard, refuse } from "../values/execution.ts";
+import { hazard, noteCondition, refuse } from "../values/execution.ts";
 import type { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { concatenated } from "../values/texts.ts";
@@ -55,7 +55,7 @@ export function destructure(pattern: Pattern, read: () => Value, to: Destination
 }
 
 function orDefault(value: Value, otherwise: Expression, to: Destination): Value {
-  forked(
+  noteCondition(
     holdsOf(value, (one) => literal(one === undefined)),
     "the need for a default",
   );

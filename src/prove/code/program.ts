@@ -6,7 +6,7 @@ import { type AnyType, Place, Scalar } from "../../schema/drafts/type.ts";
 import { nodesIn } from "../../schema/plain/function-source.ts";
 import { literal, type Term, TRUE } from "../logic/term.ts";
 import { Callable, callWith, type Source } from "../values/callable.ts";
-import { CHANGES_OUTSIDE, execution, probe, refuse, Unprovable } from "../values/execution.ts";
+import { CHANGES_OUTSIDE, execution, noteBranch, refuse, Unprovable } from "../values/execution.ts";
 import { ANCIENT, Cell, Journal } from "../values/journal.ts";
 import { List } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
@@ -52,17 +52,20 @@ export class Program {
     return [...this.#values.keys()].filter((real) => real instanceof Scalar || real instanceof Place);
   }
 
-  /** Whether it has named an object without a prototype, which is read as a plain one. */
+  /** Whether the code has named an object without a prototype, which is read as a plain one. */
   get hasBareObject(): boolean {
     return [...this.#values].some(
       ([real, value]) => value instanceof Fields && Object.getPrototypeOf(real) === null,
     );
   }
 
-  /** The getter of a module's export. Test runners catch the error of a variable that is not yet set, and all are set by now. */
+  /**
+   * The getter of a module's export, without the `try` that test runners put around it. That catches the error of a variable that is not
+   * yet set, and all are set by now.
+   */
   exportOf(getter: RealFunction): Value {
     return new Closure(() => {
-      const { syntax, ...rest } = this.#open(getter);
+      const { syntax, ...rest } = this.#readFunction(getter);
       const [first, ...others] = syntax.body.type === "BlockStatement" ? syntax.body.body : [];
       const isGuarded = first?.type === "TryStatement" && others.length === 0 && isPlainExport(first);
       return { ...rest, syntax: isGuarded ? { ...syntax, body: first.block } : syntax };
@@ -74,7 +77,7 @@ export class Program {
     if (Symbol.isConcatSpreadable in real)
       refuse("a proof cannot follow an object with Symbol.isConcatSpreadable");
     if (types.isBoxedPrimitive(real)) return new Opaque("a boxed value");
-    if (typeof real === "function") return new Closure(() => this.#open(real as RealFunction));
+    if (typeof real === "function") return new Closure(() => this.#readFunction(real as RealFunction));
     const fields = Object.getOwnPropertyDescriptors(real);
     const names = Reflect.ownKeys(fields).filter((name) => !(Array.isArray(real) && name === "length"));
     const isData = names.every(
@@ -99,7 +102,8 @@ export class Program {
     return new Fields(Object.entries(real).map(([name, field]) => [name, this.valueOf(field)])).frozen();
   }
 
-  #open(real: RealFunction): Definition {
+  /** Reads the syntax and the closure of a real function.  @throws Unprovable if the interpreter cannot follow it */
+  #readFunction(real: RealFunction): Definition {
     const reflection =
       reflect(real) ??
       refuse(`a proof cannot follow ${real.name || "this function"}, which has no source in JavaScript`);
@@ -148,13 +152,13 @@ class Instance extends Opaque {
     const getter = getterOf(this.#real, name);
     if (getter === undefined || isBuiltIn(getter, name))
       return this.#program.valueOf(Reflect.get(this.#real, name));
-    // One real call would stand for all, although a getter can count or read a clock.
+    // The getter is interpreted, since it may count or read a clock, and one real call would then stand for all.
     const code = isModule(this.#real) ? this.#program.exportOf(getter) : this.#program.valueOf(getter);
     return callWith(code, this, List.of([]));
   }
 }
 
-/** The name of the built-in class whose prototype it has. A test runner has its own `Array` and `Object`, so identity would not do. */
+/** The name of the built-in class whose prototype `real` has. A test runner has its own `Array` and `Object`, so identity would not do. */
 function builtInClassOf(real: object): string | undefined {
   const prototype: object = Object.getPrototypeOf(real) ?? Object.prototype;
   const owner: unknown = Object.getOwnPropertyDescriptor(prototype, "constructor")?.value;
@@ -168,14 +172,14 @@ const hasProxy = (real: object | null): boolean =>
 const isModule = (real: object): boolean =>
   Reflect.get(real, Symbol.toStringTag) === "Module" || "__esModule" in real;
 
-/** `try { return name; } catch {}`, or the same with `other.name`. */
+/** Whether a statement is `try { return name; } catch {}`, or the same with `other.name`. */
 function isPlainExport({ block, handler, finalizer }: TryStatement): boolean {
   const isSimple = ({ type }: AnyNode): boolean =>
     /^(BlockStatement|ReturnStatement|MemberExpression|Identifier|Literal)$/.test(type);
   return !finalizer && handler?.body.body.length === 0 && nodesIn(block).every(isSimple);
 }
 
-/** Such as the `length` of a typed array. A bound function has no source either, but another name. */
+/** Whether a getter is built in, such as the `length` of a typed array. A bound function has no source either, but another name. */
 const isBuiltIn = (getter: RealFunction, name: string): boolean =>
   !types.isProxy(getter) && getter.name === `get ${name}` && reflect(getter) === undefined;
 
@@ -235,9 +239,9 @@ class Closure extends Callable {
       refuse("a proof cannot follow recursion of unknown depth: write a loop over an array");
     if (execution.entered.length < MAX_NOTED_CALLS)
       execution.entered.push(scope.surroundings.placeOf(syntax));
-    // Another caller may have taken the branch of the helper that calls it.
+    // A conditional call counts as a branch of its own. If shared code makes the call, another caller may have covered that code's branch.
     if (execution.path !== TRUE)
-      probe("this function is called", () => TRUE, scope.surroundings.placeOf(syntax), "value");
+      noteBranch("this function is called", () => TRUE, scope.surroundings.placeOf(syntax), "value");
     if (syntax.type === "FunctionExpression" && syntax.id && !isAmbiguous)
       scope.declare(syntax.id.name, this, new Cell(this, ANCIENT));
     for (const parameter of syntax.params) scope.reserve(parameter);

@@ -34,7 +34,7 @@ const MAX_PARSED_TEXTS = 2000;
 
 /** `undefined` for a class, and for a function without source. */
 export function reflect(code: RealFunction): Reflection | undefined {
-  // Blanks in place of the audit's probes keep the columns.
+  // The code that the audit has inserted is replaced by blanks, so that columns stay the same.
   const text = sourceOf(code, (length) => " ".repeat(length));
   if (parsedTexts.size > MAX_PARSED_TEXTS) parsedTexts.clear();
   const parsed = entry(parsedTexts, text, () => parse(`(${text})`, 1) ?? parse(`({${text}})`, 2) ?? null);

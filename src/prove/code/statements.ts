@@ -20,7 +20,15 @@ import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { iterateAsWritten } from "../loops/iterate.ts";
 import type { Exit } from "../loops/pass.ts";
 import { identical } from "../values/equality.ts";
-import { execution, forked, hazard, probe, probeLoop, refuse, where } from "../values/execution.ts";
+import {
+  execution,
+  hazard,
+  noteBranch,
+  noteCondition,
+  noteLoopCounts,
+  refuse,
+  where,
+} from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { interval } from "../values/segment.ts";
@@ -171,7 +179,7 @@ function run(node: Statement, scope: Scope, jumps: Jumps): void {
 
 function runIf(node: IfStatement, scope: Scope, jumps: Jumps): void {
   const { path } = execution;
-  const test = forked(truth(tested(node, node.test, scope)));
+  const test = noteCondition(truth(tested(node, node.test, scope)));
   const sides = [[test, node.consequent] as const, [not(test), node.alternate] as const].map(
     ([condition, side]) => {
       const start = and(path, condition);
@@ -198,10 +206,10 @@ function runSwitch(node: SwitchStatement, scope: Scope, jumps: Jumps): void {
       where(isUnmatched, () => identical(value, evaluate(test, scope)), FALSE),
     );
     isUnmatched = and(isUnmatched, not(matches));
-    probe("this case applies", () => matches, scope.surroundings.placeOf(test));
+    noteBranch("this case applies", () => matches, scope.surroundings.placeOf(test));
     return matches;
   });
-  probe("no case applies", () => isUnmatched, scope.surroundings.placeOf(discriminant));
+  noteBranch("no case applies", () => isUnmatched, scope.surroundings.placeOf(discriminant));
   execution.path = FALSE;
   for (const [i, { consequent }] of cases.entries()) {
     rejoin(path, [execution.path, entries[i] ?? isUnmatched]);
@@ -273,7 +281,11 @@ function runFor(node: ForStatement, scope: Scope, jumps: Jumps): void {
 
 function leaveUnless(test: Expression, scope: Scope, breaks: Term[]): void {
   if (execution.path === FALSE) return;
-  const holds = forked(truth(evaluate(test, scope)), "the condition", scope.surroundings.placeOf(test));
+  const holds = noteCondition(
+    truth(evaluate(test, scope)),
+    "the condition",
+    scope.surroundings.placeOf(test),
+  );
   breaks.push(and(execution.path, not(holds)));
   execution.path = and(execution.path, holds);
 }
@@ -320,7 +332,7 @@ function unroll(node: LoopStatement, first: Scope, jumps: Jumps): void {
   execution.path = path;
   const [once = FALSE, twice = FALSE] = starts;
   if (!isMeasured)
-    probeLoop({ none: () => not(once), one: () => and(once, not(twice)), several: () => twice });
+    noteLoopCounts({ none: () => not(once), one: () => and(once, not(twice)), several: () => twice });
   execution.path = and(path, ...jumps.returns.slice(returned).map(({ when }) => not(given(when, path))));
 }
 

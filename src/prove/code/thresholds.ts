@@ -7,7 +7,7 @@ import { and, atMost, not } from "../logic/formulas.ts";
 import { dependsOnState } from "../logic/smt-lib.ts";
 import { ifExact } from "../logic/sums.ts";
 import { FALSE, ONE, Term } from "../logic/term.ts";
-import { execution, probe } from "../values/execution.ts";
+import { execution, noteBranch } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { existsFor, type Segment, variablesOf } from "../values/segment.ts";
 import { casesOf, type Value } from "../values/value.ts";
@@ -26,14 +26,14 @@ export function notingThresholds(value: Value): Value {
   const all = casesOf(value).flatMap(({ when, value: one }) => [
     ...thresholdsIn(when),
     ...(one instanceof Term ? thresholdsIn(one) : []),
-    ...(one instanceof List ? one.probed.flatMap(thresholdsOfSegment) : []),
+    ...(one instanceof List ? one.segmentsWithoutUse.flatMap(thresholdsOfSegment) : []),
   ]);
   for (const [i, { term, test }] of all.entries()) {
     // A helper may get a field of the state from one caller, and a bound from another.
     const isOfBounds = term.free.length === 0 && !dependsOnState([term]);
     const name = `threshold ${isOfBounds ? term.hash : i} near ${term.magnitude}`;
     const note = (outcome: string, side: () => Term): void =>
-      probe(`${name} ${outcome}`, () => ifExact(side) ?? FALSE, execution.place, "threshold");
+      noteBranch(`${name} ${outcome}`, () => ifExact(side) ?? FALSE, execution.place, "threshold");
     note("holds", test);
     note("fails", () => not(test()));
   }

@@ -59,7 +59,7 @@ interface Usual {
 /** The candidates for one variable, whatever values the other open variables get. */
 class Candidates {
   readonly #evaluator: Evaluator;
-  /** It may also be a function of an open variable. */
+  /** The variable whose values are sought. It may also be a function of an open variable. */
   readonly #variable: Node;
 
   constructor(evaluator: Evaluator, variable: Node) {

@@ -38,7 +38,7 @@ export function intersection(a: Range, b: Range): Range {
   return a.filter((one) => keys.has(keyFor(one)));
 }
 
-/** It may have more values than the two. */
+/** A range that contains both ranges, and perhaps further values. */
 export function union(a: Range, b: Range): Range {
   if (a === ANY || sizeOf(b) === 0) return a;
   if (b === ANY || sizeOf(a) === 0) return b;

@@ -2,7 +2,7 @@
 
 import { blankDatum } from "./data.ts";
 import { and, conjunctsOf, implies, not, or } from "./formulas.ts";
-import { opened, substitution } from "./quantifiers.ts";
+import { instantiateForall, substitution } from "./quantifiers.ts";
 import { constant, type Term, type TermValues } from "./term.ts";
 
 /** The body of a `forall`, with new constants that stand for a counterexample if it has one. */
@@ -13,7 +13,7 @@ function atWitness(quantifier: Term): Term {
     )[0];
   const witness = (sort: string, i: number): Term =>
     constant("some", sort, (world) => find(world)?.[i] ?? blankDatum(sort));
-  return opened(quantifier, witness).body;
+  return instantiateForall(quantifier, witness).body;
 }
 
 /** A formula with constants for its outer existential variables. It is satisfiable if and only if `formula` is. */

@@ -191,7 +191,7 @@ const canonical = (height: number, position: number, sort: Sort): Term =>
   make("variable", sort, [], { value: `x${height}_${position}` });
 
 /** The body of a `forall`, with `replacement(sort, position)` for each of its variables. */
-export function opened(
+export function instantiateForall(
   { details, operands }: Term,
   replacement: (sort: Sort, position: number) => Term,
 ): { readonly terms: readonly Term[]; readonly body: Term } {

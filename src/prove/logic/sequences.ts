@@ -28,7 +28,7 @@ const itemsIn = (sequence: Datum): Sequence["items"] => (sequence as Sequence).i
 
 export class Sequences {
   readonly sort: Sort;
-  /** Of an item. */
+  /** The sorts of the terms of one item. */
   readonly sorts: readonly Sort[];
   readonly empty: Term;
   readonly #length: FunctionSymbol;

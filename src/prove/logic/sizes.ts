@@ -11,7 +11,7 @@ import { type Datum, FiniteSet, type Literal } from "./data.ts";
 import { define } from "./definitions.ts";
 import { and, atMost, below, conjunctsOf, equals, greatest, implies, not, or } from "./formulas.ts";
 import { membersIn } from "./loop.ts";
-import { exists, forall, opened } from "./quantifiers.ts";
+import { exists, forall, instantiateForall } from "./quantifiers.ts";
 import { linear, minus, plus } from "./sums.ts";
 import {
   FunctionSymbol,
@@ -249,7 +249,7 @@ export function existsSubset(set: Term, condition: Term): Term | undefined {
 /** What a formula demands of an `element` of `set`. The result still mentions `set` unless it only demands such things. */
 function testOfMembers(formula: Term, set: Term, element: Term): Term {
   const { terms, body } =
-    formula.operator === "forall" ? opened(formula, variable) : { terms: [], body: formula };
+    formula.operator === "forall" ? instantiateForall(formula, variable) : { terms: [], body: formula };
   const parts = conjunctsOf(not(body));
   const has = parts.find(({ details, operands }) => details.symbol === MEMBER && operands[1] === set);
   if (has === undefined) return formula;

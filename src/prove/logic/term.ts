@@ -105,10 +105,10 @@ export class FunctionSymbol {
 
 /** What a term has besides its operands. */
 interface Details {
-  /** Of a literal; of a variable, its name; of a sum, its constant. */
+  /** The value of a literal, the name of a variable, or the constant of a sum. */
   readonly value?: Literal;
   readonly symbol?: FunctionSymbol;
-  /** Of a sum, one for each operand. */
+  /** The factors of a sum, one for each operand. */
   readonly factors?: readonly number[];
   /** Of `forall`. */
   readonly bound?: readonly Term[];

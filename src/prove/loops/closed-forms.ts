@@ -87,7 +87,7 @@ function steady({ before, after, initial }: Handed, { segment, exit }: Context):
   return undefined;
 }
 
-/** It ends as the size of a set. */
+/** The closed form of a counter, which ends as the size of a set. */
 function counted({ before, after, initial }: Handed, { segment, exit, open }: Context): Course | undefined {
   const change = changeOf(goingOn(after, exit), before);
   const steps = change.mentions(open) ? undefined : valuesOf(change)?.filter((value) => value !== ZERO);

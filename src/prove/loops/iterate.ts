@@ -16,7 +16,7 @@ import { dependsOnState } from "../logic/smt-lib.ts";
 import { plus } from "../logic/sums.ts";
 import { FALSE, freeIn, literal, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { tick } from "../logic/work.ts";
-import { execution, type Hazard, probeLoop, refuse, where } from "../values/execution.ts";
+import { execution, type Hazard, noteLoopCounts, refuse, where } from "../values/execution.ts";
 import { Journal, type StateTable } from "../values/journal.ts";
 import type { List } from "../values/list.ts";
 import { existsFor, firstIn, renamed, replacedIn, type Segment, variablesOf } from "../values/segment.ts";
@@ -29,11 +29,11 @@ import { Trace } from "./trace.ts";
 
 /** Runs `body` for the items of `list` in order, until it exits. */
 export function iterate(list: List, body: Body): Exit {
-  const { length } = execution.probes;
+  const { length } = execution.watchpoints;
   const { exit } = loopOver(list, body);
-  // The prover also loops while it builds formulas, where variables have no value that a probe could be asked for.
-  if (execution.probes.slice(length).every((one) => one.kind === "loop" && one.probes.length === 0))
-    execution.probes.length = length;
+  // The prover also loops while it builds formulas, where variables have no value that a watchpoint could be asked for.
+  if (execution.watchpoints.slice(length).every((one) => one.kind === "loop" && one.watchpoints.length === 0))
+    execution.watchpoints.length = length;
   return exit;
 }
 
@@ -44,14 +44,17 @@ export function iterateAsWritten(list: List, body: Body): Exit {
   return exit;
 }
 
-/** Only the bounds decide how often a loop over all nodes runs, and the check tries the least and larger ones anyway. */
+/**
+ * Notes the branches of a loop with no iteration, one and several. The first two are left out where only the bounds decide the count, as in
+ * a loop over all nodes, since the check tries the least bounds and larger ones anyway.
+ */
 export function noteIterations(list: List, count: () => Term): void {
   const { segments } = list;
   const isOfState = (): boolean => {
     const terms = segments.flatMap(({ when, guard }) => [when, guard]);
     return freeIn(terms).some((one) => !segments.flatMap(variablesOf).includes(one)) || dependsOnState(terms);
   };
-  probeLoop({
+  noteLoopCounts({
     none: () => (isOfState() ? equals(count(), ZERO) : FALSE),
     one: () => (isOfState() ? equals(count(), ONE) : FALSE),
     several: () => atMost(literal(2), count()),
@@ -77,7 +80,7 @@ function loopOver(list: List, body: Body): { readonly exit: Exit; readonly count
   return { exit: { when: or(...exits.map(({ when }) => when)), value: firstOf(exits) }, counts };
 }
 
-/** The solver only knows whether there are any. */
+/** The number of iterations of a summarized loop. The solver only knows whether there are any. */
 function iterationsOf(loop: Loop): Term {
   const count = loop.unknown("iterations", "Int", ({ iterations }) => iterations.length);
   return ite(exists(loop.family.binders, loop.family.guard), greatest(count, ONE), ZERO);
@@ -93,7 +96,7 @@ const MAX_ATTEMPTS = 24;
 /** What earlier attempts to summarize a loop have found. */
 interface Findings {
   readonly attempts: number;
-  /** Those that need a trace, and the variables on which the traces depend. */
+  /** The parts of the state that need a trace, and the variables on which the traces depend. */
   readonly tables: readonly StateTable[];
   readonly parameters: readonly Term[];
 }
@@ -131,7 +134,12 @@ function summarize(
   const isOverflow = ({ overflows }: Hazard): number => Number(overflows !== undefined);
   for (const hazard of general.hazards.toSorted((a, b) => isOverflow(a) - isOverflow(b)))
     repeatHazard(hazard, segment, folded, ending);
-  execution.probes.push({ kind: "loop", when: execution.path, loop: folded.loop, probes: pass.probes });
+  execution.watchpoints.push({
+    kind: "loop",
+    when: execution.path,
+    loop: folded.loop,
+    watchpoints: pass.watchpoints,
+  });
   Journal.current?.reads.push(...pass.reads);
   repeatEffects(segment, pass, ending, tables);
   const atExit: Substitution = (term) => ending.at(folded.atExit(term));
@@ -146,7 +154,7 @@ function summarize(
 /** Notes the hazard of one iteration for all of them. */
 function repeatHazard(hazard: Hazard, segment: Segment, { loop, during }: Fold, ending: LoopExit): void {
   const binders = variablesOf(segment);
-  // What a variable would be after the exit is of no use to the solver.
+  // An iteration after the exit is left out, since the values that carried variables would have there are of no use to the solver.
   const isLate = (): Term => and(ending.when, precedes(segment.order.map(ending.at), segment.order));
   const isCarried = during(hazard.when) !== hazard.when;
   const when = existsFor(binders, and(during(hazard.when), isCarried ? not(isLate()) : TRUE));
@@ -174,7 +182,7 @@ function search(segment: Segment, pass: Pass): LoopExit {
   return { when: first(condition), at: (term) => first(replace(term)) };
 }
 
-/** Does what the iteration does that exits. */
+/** Applies the assignments, writes and pushes of the iteration that exits the loop. */
 function leave({ exit, cells, writes, pushes }: Pass, at: Substitution): void {
   const onExit = (when: Term): Term => at(given(when, exit.when));
   for (const [cell, { value }] of cells) cell.assign(replaced(value, at));

@@ -4,7 +4,7 @@ import { and, given, ite, not, or } from "../logic/formulas.ts";
 import type { Substitution } from "../logic/quantifiers.ts";
 import { FALSE, type Term, variable } from "../logic/term.ts";
 import type { End } from "../values/changing-items.ts";
-import { apart, execution, type Hazard, type Probe, refuse, where } from "../values/execution.ts";
+import { captureNotes, execution, type Hazard, refuse, type Watchpoint, where } from "../values/execution.ts";
 import {
   type Cell,
   type Holdable,
@@ -17,7 +17,7 @@ import { replacedIn, type Segment } from "../values/segment.ts";
 import { type Shape, shapeOf } from "../values/shapes.ts";
 import { NEVER, replaced, type Value } from "../values/value.ts";
 
-/** Under which condition a loop ends early, and with what. */
+/** The condition under which a loop ends early, and the value with which it does. */
 export interface Exit {
   readonly when: Term;
   readonly value: Value;
@@ -35,7 +35,7 @@ export interface Carried {
   readonly variables: readonly Term[];
 }
 
-/** Its conditions hold given the path at the loop and the guard of the item; those of hazards and probes stand alone. */
+/** Its conditions hold given the path at the loop and the guard of the item; those of hazards and watchpoints stand alone. */
 export interface Pass {
   readonly exit: Exit;
   readonly carried: readonly Carried[];
@@ -47,7 +47,7 @@ export interface Pass {
   readonly writes: readonly Write[];
   readonly pushes: ReadonlyMap<End, readonly Segment[]>;
   readonly hazards: readonly Hazard[];
-  readonly probes: readonly Probe[];
+  readonly watchpoints: readonly Watchpoint[];
 }
 
 const MAX_PASSES = 8;
@@ -90,7 +90,7 @@ function onePass({ guard, item }: Segment, body: Body, carried: readonly Carried
       );
   const whenOf = (assignments: readonly Exit[]): Term => or(...assignments.map(({ when }) => when));
   try {
-    const { result: exit, hazards, probes } = apart(() => journal.record(run));
+    const { result: exit, hazards, watchpoints } = captureNotes(() => journal.record(run));
     return {
       exit: inLoop(exit),
       carried,
@@ -107,7 +107,7 @@ function onePass({ guard, item }: Segment, body: Body, carried: readonly Carried
         [...journal.pushes].map(([end, segments]) => [end as End, (segments as Segment[]).map(inLoop)]),
       ),
       hazards,
-      probes,
+      watchpoints,
     };
   } catch (error) {
     if (error instanceof Shared && error.journal === journal) return error.thing;

@@ -67,7 +67,7 @@ export function reduceSequence(
     const happens = when === surely ? when : and(execution.path, loop.ever(hazard.happens));
     execution.hazards.push({ ...hazard, happens, when, surely });
   }
-  execution.probes.push({ kind: "loop", when: execution.path, loop, probes: pass.probes });
+  execution.watchpoints.push({ kind: "loop", when: execution.path, loop, watchpoints: pass.watchpoints });
   noteIterations(list, () => theory.length(whole));
   const replay = (world: TermValues, sequence: Datum): Datum[] => {
     const valuesOf = (terms: readonly Term[]): Datum[] => terms.map((term) => world.value(term));

@@ -38,7 +38,7 @@ export async function discharge(
   return { isProved: true, replies };
 }
 
-/** The strategy that won last time comes first. That saves time, and changes no verdict. */
+/** Tries strategies until one proves the goal. The one that won last time comes first, which saves time and changes no verdict. */
 async function tryEach(
   obligation: Goal,
   strategies: readonly Strategy[],
@@ -63,7 +63,7 @@ async function tryEach(
 const isOffered = ({ isAhead, isAside }: Hypothesis, { adds }: Strategy): boolean =>
   (!isAhead || adds === "isAhead") && (!isAside || adds === "isAside");
 
-/** What cannot all hold if the obligation does. */
+/** The formulas for the solver: the premise, the hypotheses that the strategy uses, and the negated goal. `unsat` proves the goal. */
 export function assertionsFor({ claim, goal, premise, hypotheses }: Goal, strategy: Strategy): Term[] {
   const { symbols } = theoryFor([goal], 0);
   const used = hypotheses

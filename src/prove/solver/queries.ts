@@ -22,7 +22,7 @@ export interface Effort extends QueryOptions {
 
 export interface Reply {
   readonly outcome: "sat" | "unsat" | "unknown";
-  /** Those of the watched terms, if it is `sat`. */
+  /** The values of the watched terms, if the outcome is `sat`. */
   readonly values: readonly Literal[];
   readonly script: string;
   /** Whether an earlier proof has asked the same. */
@@ -31,7 +31,7 @@ export interface Reply {
 
 /** What the solver has done with a query. */
 export interface Profile {
-  /** By the hash of each quantifier. */
+  /** How often the solver has instantiated each quantifier, by the quantifier's hash. */
   readonly instances: ReadonlyMap<number, number>;
   /** Whether it has used all its steps. */
   readonly isExhausted: boolean;
@@ -64,12 +64,12 @@ export class Queries {
 
   /** @throws Error if the solver breaks or rejects the script */
   ask(assertions: readonly Term[], effort: Effort, watched: readonly Term[] = []): Promise<Reply> {
-    return this.#inTurn(() => this.#ask(assertions, effort, watched));
+    return this.#whenThreadIsFree(() => this.#ask(assertions, effort, watched));
   }
 
-  /** No verdict rests on this.  @throws Error if the solver breaks */
+  /** Runs a query to count the instances of its quantifiers. No verdict rests on this.  @throws Error if the solver breaks */
   profile(assertions: readonly Term[], effort: Effort): Promise<Profile> {
-    return this.#inTurn(async () => {
+    return this.#whenThreadIsFree(async () => {
       const { text } = writeQuery(assertions, { ...effort, hasNames: true });
       const script = scriptOf(text, { ...effort, options: { ...effort.options, "smt.qi.profile": true } });
       // The solver tells its counts when it drops the quantifiers.
@@ -83,7 +83,7 @@ export class Queries {
     });
   }
 
-  async #inTurn<T>(work: () => Promise<T>): Promise<T> {
+  async #whenThreadIsFree<T>(work: () => Promise<T>): Promise<T> {
     if (this.#idle-- <= 0) await new Promise<void>((resolve) => this.#waiting.push(resolve));
     try {
       this.#signal.throwIfAborted();
@@ -104,7 +104,7 @@ export class Queries {
     if (known === "unsat" || known === "unknown")
       return { outcome: known, values: [], script, isRecalled: !this.#asked.has(key) };
     this.#asked.add(key);
-    // Options last beyond a script, and reading values takes steps too.
+    // The limit on steps is lifted before values are read, since it lasts beyond the script, and reading takes steps too.
     const request = query.request && `(set-option :rlimit 0)\n${query.request}\n`;
     const printed = await this.#solver.run(script + QUESTIONS + request, this.#signal);
     // Ctrl-C reaches a solver's process too, and this thread may hear of it later.

@@ -14,12 +14,12 @@ import type { StatePart } from "../state/layout.ts";
 import { claimsOf, type StateClaim } from "../system/claims.ts";
 import { type Obligation, Obligations } from "../system/obligations.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
-import { type Hazard, isDefined, NOWHERE, placed, Unprovable } from "../values/execution.ts";
+import { type Hazard, isDefined, messageAt, NOWHERE, Unprovable } from "../values/execution.ts";
 import type { Pace } from "./pace.ts";
 import { requireReadable } from "./refusals.ts";
 
 /** The steps that the solver gets to find the hypotheses contradictory. */
-const PROBE_STEPS = 50_000;
+const CONTRADICTION_STEPS = 50_000;
 
 /** What is to be proved, as plain data. */
 export interface ProofRequest {
@@ -96,7 +96,7 @@ export class AllSizes implements Translation {
   }
 
   /** States all obligations. A property or corollary that the conjuncts do not readily imply must be inductive itself. */
-  async state(): Promise<void> {
+  async stateObligations(): Promise<void> {
     const { obligations } = this;
     const implications = obligations.derivable.map(
       (claim) => [claim, obligations.ofImplication(claim)] as const,
@@ -150,7 +150,7 @@ export class AllSizes implements Translation {
       premise,
       hypotheses: this.obligations.hypotheses([]),
     };
-    const strategy = { ...PLAIN, steps: PROBE_STEPS };
+    const strategy = { ...PLAIN, steps: CONTRADICTION_STEPS };
     return (await this.#queries.ask(assertionsFor(obligation, strategy), strategy)).outcome === "unsat";
   }
 
@@ -167,7 +167,7 @@ export class AllSizes implements Translation {
       if (!(await isNew(some))) break;
       if (await isNew(one.when)) found.push(one);
     }
-    return found.map(({ when, place }) => placed(place, termText(when)));
+    return found.map(({ when, place }) => messageAt(place, termText(when)));
   }
 
   /** The lines at which an open obligation may fail. */
@@ -182,7 +182,7 @@ export class AllSizes implements Translation {
       if (!(await isOpen(hazards))) continue;
       for (const hazard of hazards) {
         if (hazard !== hazards.at(-1) && !(await isOpen([hazard]))) continue;
-        errors.add(placed(hazard.place, message));
+        errors.add(messageAt(hazard.place, message));
         break;
       }
     }

@@ -14,17 +14,17 @@ import { forSome, skolemized } from "../logic/goals.ts";
 import { LEVELS } from "../logic/sizes.ts";
 import { literal, type Term } from "../logic/term.ts";
 import { describes } from "../values/concrete.ts";
-import { placed } from "../values/execution.ts";
+import { messageAt } from "../values/execution.ts";
 import type { AllSizes, Setting } from "./all-sizes.ts";
 import type { Found, SmallSize } from "./small-size.ts";
 
 /** The solver's steps to find a size, and a state there. */
 const STEPS = { size: 150_000, state: 1_000_000 };
-/** For how many branches and thresholds it looks for a size, how many sizes are tried, and in how many actions each branch. */
+/** The most branches and thresholds for which a size is sought, the most sizes tried, and the most actions tried for a branch. */
 const MAX = { branches: 48, thresholds: 256, sizes: 12, origins: 3 };
 
-/** The order in which they are sought. */
-const TURNS = { condition: 0, loop: 0, error: 1, value: 2, threshold: 3 };
+/** The order in which the kinds of branches are sought, the lowest first. */
+const PRIORITY = { condition: 0, loop: 0, error: 1, value: 2, threshold: 3 };
 
 /** Uses a small size, unless the model is too large to be written out there. */
 export type AtSmallSize = <T>(
@@ -54,7 +54,7 @@ export class MissedBranches {
     const [check, { pace }] = [this.#check, this.#setting];
     const ways = check.missed
       .filter((way) => !way.isTakenInError || originsOf(way).length > 0)
-      .sort((one, other) => TURNS[one.of] - TURNS[other.of]);
+      .sort((one, other) => PRIORITY[one.of] - PRIORITY[other.of]);
     // Mostly these are loops that cannot be empty and errors that cannot happen, and one question settles all of a kind.
     for (const kind of ["loop", "error", "threshold"]) {
       const alike = ways.filter(({ of }) => of === kind);
@@ -89,13 +89,15 @@ export class MissedBranches {
       if (way.of === "threshold") thresholds.add(way.place.locate() ?? "a function without a file");
       else
         branches.push(
-          assume("large-branch", { sizes: assignmentsText(size!), place: placed(way.place, way.outcome) }),
+          assume("large-branch", { sizes: assignmentsText(size!), place: messageAt(way.place, way.outcome) }),
         );
     }
     return [...branches, ...assumeOf("large-number", [...thresholds])];
   }
 
-  /** Whether the check has had sizes and lists beyond all numbers of a way. If it is missed, that is then not for its numbers. */
+  /**
+   * Whether the check has tried sizes and lists beyond all numbers in a way's conditions. If so, large numbers are not why it is missed.
+   */
   #hasTriedAbove({ visits }: Way): boolean {
     const most = Math.max(...visits.map(({ when }) => when.magnitude));
     const isAbove = (size: Assignments): boolean =>
@@ -164,7 +166,7 @@ const isSought = (way: Way): boolean => isMissed(way) && !way.isImpossible;
 
 const isUnpassed = (way: Way): boolean => way.of === "threshold" && isSought(way) && !way.isTakenInError;
 
-/** Where a state for a branch is sought. The tests of a state also run after each action, which adds nothing. */
+/** The code in which a state for a branch is sought. Claims about a state also run after each action, but seeking there adds nothing. */
 function originsOf({ visits }: Way): InState[] {
   const all = distinct(visits.flatMap(({ origin }) => (origin === "system" ? [] : [origin])));
   return all.includes("state") ? ["state"] : all.slice(0, MAX.origins);

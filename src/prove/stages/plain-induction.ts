@@ -218,7 +218,7 @@ export class PlainInduction {
       if (property.kind === "always")
         for (let part = 0; part < property.parts; part++) property.test(now, part);
     } catch {
-      // It has read as far as it came.
+      // A property that throws has still read some paths before its error.
     }
     return [...paths];
   }

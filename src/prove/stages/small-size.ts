@@ -1,4 +1,4 @@
-/** One small size. Formulas have no quantifiers here, so the solver can find states. */
+/** Induction at one small size, where every array is written out. Formulas have no quantifiers here, so the solver can find states. */
 
 import { setImmediate } from "node:timers/promises";
 import { entry } from "../../base/entry.ts";
@@ -15,7 +15,14 @@ import { assertionsFor } from "../solver/discharge.ts";
 import { claimsOf } from "../system/claims.ts";
 import { type Obligation, Obligations } from "../system/obligations.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
-import { type Branch, execute, type Hazard, isDefined, type Probe, Unprovable } from "../values/execution.ts";
+import {
+  type Branch,
+  execute,
+  type Hazard,
+  isDefined,
+  Unprovable,
+  type Watchpoint,
+} from "../values/execution.ts";
 import type { Value } from "../values/value.ts";
 import type { Setting } from "./all-sizes.ts";
 import { PlainInduction } from "./plain-induction.ts";
@@ -26,7 +33,7 @@ const MIN_SLOTS = 4;
 
 const MAX_TERMS = 10_000;
 const MAX_TERMS_WITH_INTEGERS = 300;
-/** How often a branch is sought where it recurs. */
+/** A branch may occur many times in the formulas, as in a loop. Only so many of its occurrences are sought. */
 const MAX_VISITS = 200;
 
 const EFFORT = { mayUseBits: true, options: { auto_config: true } };
@@ -71,21 +78,21 @@ export class SmallSize {
     const [{ model, bounds }, { scope }] = [instance, setting];
     const slots = Math.max(MIN_SLOTS, ...scope.free.map((name) => Math.min(bounds[name]!, 9) + 1));
     this.#setting = setting;
-    const system = this.#writtenOut(
+    const system = this.#writeOut(
       () => new SymbolicSystem(model, { fixed: { ...scope.fixed, ...bounds }, slots }),
     );
     this.#plain = new PlainInduction(instance, scope, setting.unlimited);
     this.#root = instance.root;
     this.#system = system;
-    this.#obligations = this.#writtenOut(
+    this.#obligations = this.#writeOut(
       () => new Obligations(system, claimsOf(system, scope.properties), scope),
     );
-    this.#contents = this.#writtenOut(
+    this.#contents = this.#writeOut(
       () => execute(true, () => system.draft(system.arbitrary).contents()).result,
     );
   }
 
-  #writtenOut<T>(code: () => T): T {
+  #writeOut<T>(code: () => T): T {
     try {
       const result = withinSteps(this.#setting.maxSteps, code);
       if (result !== undefined) return result;
@@ -98,13 +105,13 @@ export class SmallSize {
   /** Whether its formulas are so large that those of a larger size would take too long. */
   get isLarge(): boolean {
     return (
-      subterms(this.#writtenOut(() => this.#obligations.hypotheses([])).map(({ term }) => term)).length >
+      subterms(this.#writeOut(() => this.#obligations.hypotheses([])).map(({ term }) => term)).length >
       MAX_TERMS
     );
   }
 
   #ofStep(action: string | undefined): readonly Obligation[] {
-    return entry(this.#steps, action, () => this.#writtenOut(() => this.#obligations.ofStep(action, [])));
+    return entry(this.#steps, action, () => this.#writeOut(() => this.#obligations.ofStep(action, [])));
   }
 
   /** A counterexample to induction with a step of one of `actions`, if the solver finds one within `steps` for each. */
@@ -112,7 +119,7 @@ export class SmallSize {
     return firstFound(distinct(actions), (action) => this.#refute(action, steps));
   }
 
-  /** The same for some obligations, which may also be about the first states. */
+  /** Like {@link refuteActions}, for some obligations, which may also be about the first states. */
   refuteObligations(
     some: readonly Obligation[],
     steps: number,
@@ -145,8 +152,11 @@ export class SmallSize {
     return this.#find(and(fails, isDefined(limits)), steps, (state) => this.#plain.from(state, action));
   }
 
-  /** Claims that `restsOn` hides from an obligation. It fails in a state that satisfies all others, so it needs one of these. */
-  async lackedBy({ name, action }: Obligation, steps: number): Promise<string[]> {
+  /**
+   * The claims that an obligation needs, but that `restsOn` hides from it. Without one of them, it fails in a state that satisfies all
+   * other claims.
+   */
+  async missingHypotheses({ name, action }: Obligation, steps: number): Promise<string[]> {
     const { queries, pace } = this.#setting;
     const own = (await pace.run(() => this.#ofStep(action))).find((one) => one.name === name);
     if (own === undefined) return [];
@@ -166,7 +176,7 @@ export class SmallSize {
   /** Whether some state satisfies the hypotheses and enables `action`. */
   async enables(action: string, steps: number): Promise<boolean> {
     const { term, hazards } = await this.#setting.pace.run(() =>
-      this.#writtenOut(() => this.#obligations.step(action)),
+      this.#writeOut(() => this.#obligations.step(action)),
     );
     const confirm = (state: object) => this.#plain.enables(state, action) || undefined;
     return (await this.#find(and(term, isDefined(hazards)), steps, confirm)) ?? false;
@@ -179,7 +189,7 @@ export class SmallSize {
     confirm: (state: object) => T | undefined,
   ): Promise<T | undefined> {
     const { queries, pace } = this.#setting;
-    const [all, reader] = this.#writtenOut(
+    const [all, reader] = this.#writeOut(
       () => [this.#obligations.hypotheses([]), readerOf([this.#contents])] as const,
     );
     for (const hypotheses of condition === FALSE ? [] : [all.filter(({ isMinor }) => !isMinor), all]) {
@@ -196,9 +206,9 @@ export class SmallSize {
   /** Finds any state of the model's types in which the code takes one of some branches. */
   async seek(origin: InState, sought: Sought): Promise<Found | undefined> {
     const { queries, pace } = this.#setting;
-    const taken = await pace.run(() => this.#writtenOut(() => this.#taken(origin, sought)));
+    const taken = await pace.run(() => this.#writeOut(() => this.#branchConditions(origin, sought)));
     const parameters = origin === "state" ? [] : this.#obligations.step(origin.action).parameters;
-    const reader = this.#writtenOut(() =>
+    const reader = this.#writeOut(() =>
       readerOf([this.#contents, ...parameters.map(({ value }) => value), ...taken]),
     );
     const assertions = [this.#system.setup.term, or(...taken)];
@@ -219,36 +229,36 @@ export class SmallSize {
   }
 
   /** For each key, the condition that the code takes that branch. */
-  #taken(origin: InState, { keys, mayFail }: Sought): Term[] {
+  #branchConditions(origin: InState, { keys, mayFail }: Sought): Term[] {
     const visits = new Map(keys.map((key) => [key, [] as Term[]]));
-    const look = (premise: Term, probes: readonly Probe[], hazards: readonly Hazard[]): void => {
-      for (const branch of branchesIn(probes)) {
+    const look = (premise: Term, watchpoints: readonly Watchpoint[], hazards: readonly Hazard[]): void => {
+      for (const branch of branchesIn(watchpoints)) {
         const own = visits.get(keyOfWay(branch));
         const when = own !== undefined && own.length < MAX_VISITS ? forSome(branch.when()) : FALSE;
         if (when !== FALSE) own!.push(and(premise, when, mayFail ? TRUE : isDefined(hazards)));
       }
     };
     if (origin === "state") {
-      for (const [, { probes, hazards, presumed = [] }] of this.#obligations.before)
-        look(TRUE, probes, [...hazards, ...presumed]);
+      for (const [, { watchpoints, hazards, presumed = [] }] of this.#obligations.before)
+        look(TRUE, watchpoints, [...hazards, ...presumed]);
     } else {
       const step = this.#obligations.step(origin.action);
-      for (const { probes, hazards } of [...step.parameters, step]) look(TRUE, probes, hazards);
+      for (const { watchpoints, hazards } of [...step.parameters, step]) look(TRUE, watchpoints, hazards);
       const isInBody = [...visits.values()].every((own) => own.length > 0);
-      for (const { probes, hazards, presumed = [] } of new Set(
+      for (const { watchpoints, hazards, presumed = [] } of new Set(
         isInBody
           ? []
           : this.#ofStep(origin.action)
               .slice(2)
               .map(({ formula }) => formula),
       ))
-        look(step.term, probes, [...step.hazards, ...hazards, ...presumed]);
+        look(step.term, watchpoints, [...step.hazards, ...hazards, ...presumed]);
     }
     return [...visits.values()].map((own) => or(...own));
   }
 }
 
-/** The first result in the order of `items`, whichever comes sooner. */
+/** Starts `attempt` for all items.  @returns the result for the earliest item that has one, in whatever order they finish */
 async function firstFound<I, T>(
   items: readonly I[],
   attempt: (item: I) => Promise<T | undefined>,
@@ -265,9 +275,13 @@ async function firstFound<I, T>(
   return undefined;
 }
 
-const branchesIn = (probes: readonly Probe[]): Branch[] =>
-  probes.flatMap((probe) =>
-    probe.kind === "loop" ? branchesIn(probe.probes) : probe.kind === "branch" ? [probe] : [],
+const branchesIn = (watchpoints: readonly Watchpoint[]): Branch[] =>
+  watchpoints.flatMap((watchpoint) =>
+    watchpoint.kind === "loop"
+      ? branchesIn(watchpoint.watchpoints)
+      : watchpoint.kind === "branch"
+        ? [watchpoint]
+        : [],
   );
 
 /** Sizes at which to look for a state, small ones first: that of `instance` with those next to it, or else larger ones. */
@@ -295,5 +309,5 @@ export function* smallSizes(
   }
 }
 
-/** By how much each bound is raised. */
+/** By how much each bound is raised for the far sizes of {@link smallSizes}. */
 export const FAR = [2, 3, 4, 5, 6];

@@ -11,7 +11,10 @@ import { fixedText } from "../values/value.ts";
 
 const MAX_STEPS = 300_000;
 
-/** Those whose code cannot be followed to its end.  @throws Unprovable if one changes something outside the state */
+/**
+ * The properties outside the proof whose code cannot be followed to its end.
+ * @throws Unprovable if one changes something outside the state
+ */
 export function unreadProperties(model: Model, { fixed, uncovered }: ProofScope): string[] {
   if (uncovered.length === 0) return [];
   const system = new SymbolicSystem(model, { fixed });

@@ -15,7 +15,7 @@ export interface StatePart {
   readonly type: Type;
   /** `nodes[*].promised` */
   readonly path: string;
-  /** Those of the arrays around it, and variables for them. */
+  /** The indices of the arrays around this part; `keys` has a variable for each. */
   readonly indices: readonly Index[];
   readonly keys: Tuple;
   /** Its fields, or its element as `*`. */

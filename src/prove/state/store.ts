@@ -52,7 +52,7 @@ export class Store {
   /** The terms of a leaf, in which its keys are free. The array stays the same until the leaf is written. */
   terms(leaf: Leaf): Tuple {
     this.#used.add(leaf);
-    // They must be right on every path, and not only on the one that asks first.
+    // The terms are kept, so they must be right on every path, and not only on the one that asks first.
     if (!this.#changed.has(leaf))
       this.#changed.set(
         leaf,

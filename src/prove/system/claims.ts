@@ -20,7 +20,7 @@ import type { Store } from "../state/store.ts";
 import { call, callWith } from "../values/callable.ts";
 import { dataOf } from "../values/data.ts";
 import { sameViews } from "../values/equality.ts";
-import { execute, hazard, type Remains, refuse, where } from "../values/execution.ts";
+import { type ExecutionNotes, execute, hazard, refuse, where } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { interval, renamed, variablesOf } from "../values/segment.ts";
@@ -119,7 +119,7 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
       };
     default: {
       const specification = field(property, "specification");
-      const views = new Map<Store, { readonly result: Value } & Remains>();
+      const views = new Map<Store, { readonly result: Value } & ExecutionNotes>();
       const view = (state: Store) =>
         entry(views, state, () =>
           execute(system.isFinite, () =>
@@ -137,7 +137,7 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<Claims>
           const used = states.flatMap((state) => (state ? [view(state)] : []));
           const own = system.formula(code);
           const presumed = used.flatMap(({ hazards }) => hazards);
-          return { ...own, presumed, probes: [own, ...used].flatMap(({ probes }) => probes) };
+          return { ...own, presumed, watchpoints: [own, ...used].flatMap(({ watchpoints }) => watchpoints) };
         },
       };
       const claims =

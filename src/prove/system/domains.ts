@@ -13,7 +13,7 @@ import type { StatePart } from "../state/layout.ts";
 import { rangeScalar, type Scalar, symbolsFor } from "../state/scalars.ts";
 import { asType, type Type } from "../state/types.ts";
 import { call } from "../values/callable.ts";
-import { execution, forked, hazard, refuse, seal, where as within } from "../values/execution.ts";
+import { execution, hazard, noteCondition, refuse, seal, where as within } from "../values/execution.ts";
 import { Unique } from "../values/journal.ts";
 import type { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
@@ -96,7 +96,7 @@ export const where = (domain: Value, test: Value): Value =>
       const answer = call(test, state, choice.value);
       const isBoolean = holdsOf(answer, (one) => literal(kindOf(one) === "Bool"));
       hazard("throws", not(isBoolean), "the test of where answers neither true nor false");
-      return forked(truth(answer), "the test of where");
+      return noteCondition(truth(answer), "the test of where");
     };
     return { ...choice, when: and(choice.when, truth(within(choice.when, ask, NEVER))) };
   });

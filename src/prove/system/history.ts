@@ -11,7 +11,7 @@ import type { StatePart } from "../state/layout.ts";
 import type { Leaf, Store } from "../state/store.ts";
 import { asType, type Form, recordType, Type } from "../state/types.ts";
 import { Callable, call, native } from "../values/callable.ts";
-import { apart, execution, hazard, refuse, sealed, Unprovable } from "../values/execution.ts";
+import { captureNotes, execution, hazard, refuse, sealed, Unprovable } from "../values/execution.ts";
 import { Fields } from "../values/record.ts";
 import type { Value } from "../values/value.ts";
 
@@ -95,10 +95,10 @@ export const withoutHistory = (root: StatePart): StatePart => ({
 /** Runs the update of the history.  @param own the state without it.  @throws Unprovable if it may write there */
 export function updateApart(own: StatePart, store: Store, update: () => void): void {
   const earlier = new Map(store.written);
-  const { hazards, probes } = apart(update);
+  const { hazards, watchpoints } = captureNotes(update);
   // To assume that history never overflows would leave out runs of the model.
   execution.hazards.push(...hazards.map((one) => ({ ...one, overflows: undefined })));
-  execution.probes.push(...probes);
+  execution.watchpoints.push(...watchpoints);
   const wroteTo = (leaf: Leaf): boolean => store.written.get(leaf) !== earlier.get(leaf);
   const requireKept = ({ leaf, generation, path, children }: StatePart): void => {
     const stray = [leaf, generation].find(wroteTo);

@@ -11,7 +11,7 @@ import { THEOREMS } from "../ado/theorems.ts";
 import { and } from "../logic/formulas.ts";
 import { constant, FALSE, FunctionSymbol, ONE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import type { Store } from "../state/store.ts";
-import { type Hazard, isDefined, seemsDefined } from "../values/execution.ts";
+import { type Hazard, isDefined, noHazardHypothesis } from "../values/execution.ts";
 import { List } from "../values/list.ts";
 import { Fields } from "../values/record.ts";
 import { family } from "../values/segment.ts";
@@ -46,16 +46,16 @@ export interface Obligation {
   readonly name: string;
   /** The name of the claim. */
   readonly claim: string;
-  /** `undefined` for the first states, and where there is no step. */
+  /** The action whose step it is about; `undefined` for the first states, and where there is no step. */
   readonly action: string | undefined;
   readonly goal: Term;
-  /** The bounds and the step. */
+  /** The condition that the bounds are valid and, for a claim about a step, that the step is enabled. */
   readonly premise: Term;
-  /** The solver may do without any of them. */
+  /** What the proof may assume besides the premise. A strategy may leave out any of these. */
   readonly hypotheses: readonly Hypothesis[];
   /** The hazards that it excludes, if that is its goal. */
   readonly hazards: readonly Hazard[];
-  /** What it is about. Each formula has two obligations: that it is defined, and that it is true. */
+  /** The formula that it is about. Each formula has two obligations: that it is defined, and that it is true. */
   readonly formula: Formula;
   /** Whether the solver is not needed, since the goal is true by itself or a hypothesis. */
   readonly isEvident: boolean;
@@ -79,20 +79,20 @@ function obligationsFor(name: string, claim: string, formula: Formula, setting: 
 
 const hypothesesOf = (claim: StateClaim, { term, hazards }: Formula, name = claim.name): Hypothesis[] => [
   { name, claim, term, isCostly: claim.isCostly === true },
-  { name, claim, term: seemsDefined(hazards), isMinor: true },
+  { name, claim, term: noHazardHypothesis(hazards), isMinor: true },
 ];
 
 const isNamed = ({ claim }: Hypothesis, names: readonly string[] = []): boolean =>
   names.some((name) => name === claim?.name || name === claim?.owner);
 
-/** The errors of a theorem are those of its view, which has an obligation of its own. */
+/** Translates a claim about a state. A theorem's hazards are only presumed: they come from its view, which has its own obligation. */
 function formulaOf(claim: StateClaim, state: Store): Formula {
   const formula = claim.of(state);
   if (claim.kind !== "theorem") return formula;
   return { ...formula, hazards: [], presumed: [...(formula.presumed ?? []), ...formula.hazards] };
 }
 
-/** Each claim has read a copy of the state before a step. */
+/** The formula of each claim about the state before a step, with the copy of that state that the claim has read. */
 type Before = ReadonlyMap<StateClaim, { readonly state: Store; readonly formula: Formula }>;
 
 export class Obligations {
@@ -166,14 +166,14 @@ export class Obligations {
     return entry(this.#steps, action, () => this.#system.step(action));
   }
 
-  /** That the system is defined at all its bounds. */
+  /** The obligations that the system is defined at all its bounds. */
   ofSetup(): Obligation[] {
     const { setup, limits } = this.#system;
     const setting = { action: undefined, premise: limits, hypotheses: [] };
     return obligationsFor("the system is built", "", { ...setup, term: TRUE }, setting);
   }
 
-  /** That a property follows from the conjuncts, or a corollary from its premises, in any state. */
+  /** The obligations that a property follows from the conjuncts, or a corollary from its premises, in any state. */
   ofImplication(claim: StateClaim): Obligation[] {
     const premises = this.#premisesOf(claim)?.flatMap((one) =>
       hypothesesOf(one, this.#before.get(one)!.formula),
@@ -191,7 +191,10 @@ export class Obligations {
     );
   }
 
-  /** For an action, or for the first states.  @param implied those of {@link derivable} that follow from the conjuncts */
+  /**
+   * The chain of obligations for an action, or for the first states if `action` is `undefined`.
+   * @param implied the claims among {@link derivable} that follow from the conjuncts
+   */
   ofStep(action: string | undefined, implied: readonly StateClaim[]): Obligation[] {
     const { setup, arbitrary } = this.#system;
     const step = this.step(action);
@@ -228,18 +231,21 @@ export class Obligations {
       );
     const demandOfStep = (claim: StepClaim): void => {
       const { ofState } = claim;
-      const formula = ofState ? this.#assumable(ofState, ofState(arbitrary), after) : claim.of(before, after);
+      const formula = ofState
+        ? this.#translateAfterStep(ofState, ofState(arbitrary), after)
+        : claim.of(before, after);
       if (formula !== undefined) demand(claim, formula);
     };
     const establish = (claim: StateClaim): void => {
-      const formula = this.#after(claim, after);
+      const formula = this.#formulaAfter(claim, after);
       const premises = this.#premisesOf(claim)?.map((own) =>
         hypotheses.find((one) => one.claim === own && one.name !== own.name),
       );
       // A corollary that the ADO's rules assume comes before their theorems.
       const follows = implied.includes(claim) && premises?.every((one) => one !== undefined);
       if (!follows) demand(claim, formula);
-      // Its implication has excluded only the limits of the translation for an arbitrary state.
+      // The proof of the implication has excluded the limits of the translation only for an arbitrary state. So a claim with such limits is
+      // assumed in the form that it has there; see `disguise.ts`.
       const isOwnReading = follows && formula.hazards.some(isOfReading);
       assume(claim, isOwnReading ? claim.of(disguised(after)) : formula, follows ? { premises } : {});
     };
@@ -249,7 +255,7 @@ export class Obligations {
     const early = this.#layers.inOrder(rules, conjuncts, action);
     early.forEach(establish);
     rules.forEach(demandOfStep);
-    for (const claim of theorems) assume(claim, this.#after(claim, after));
+    for (const claim of theorems) assume(claim, this.#formulaAfter(claim, after));
     for (const consequence of this.#claims.consequences) {
       const known = before && consequence(before, after);
       if (known) hypotheses.push({ name: "", ...known });
@@ -258,7 +264,7 @@ export class Obligations {
       if (!early.includes(claim)) establish(claim);
     for (const claim of this.#claims.steps) if (!rules.includes(claim)) demandOfStep(claim);
     for (const claim of this.properties)
-      if (!implied.includes(claim)) demand(claim, this.#after(claim, after));
+      if (!implied.includes(claim)) demand(claim, this.#formulaAfter(claim, after));
     return all;
   }
 
@@ -278,15 +284,19 @@ export class Obligations {
     return this.#claims.states.filter((claim) => claim.kind === kind);
   }
 
-  #after(claim: StateClaim, after: Store): Formula {
+  /** The formula of a claim after a step. If the step has changed nothing that the claim reads, it is the same object as before. */
+  #formulaAfter(claim: StateClaim, after: Store): Formula {
     const { state, formula } = this.#before.get(claim)!;
     return state.agreesWith(after)
       ? formula
-      : this.#assumable((own) => formulaOf(claim, own), formula, after);
+      : this.#translateAfterStep((own) => formulaOf(claim, own), formula, after);
   }
 
-  /** What to show of the state after a step, so that the next step may take it for `assumed`; see `disguise.ts`. */
-  #assumable(translate: (state: Store) => Formula, assumed: Formula, after: Store): Formula {
+  /**
+   * Translates a claim for the state after a step. The next step assumes the claim as `assumed`, its translation for an arbitrary state,
+   * which may have other limits. So the result must exclude those limits too; see `disguise.ts`.
+   */
+  #translateAfterStep(translate: (state: Store) => Formula, assumed: Formula, after: Store): Formula {
     const formula = translate(after);
     if (this.#system.isFinite || !assumed.hazards.some(isOfReading)) return formula;
     const limits = translate(disguised(after)).hazards.filter(isOfReading);

@@ -6,15 +6,15 @@ import { CellsPlace, RowsPlace } from "../../schema/types/array.ts";
 import { RecordPlace } from "../../schema/types/record.ts";
 import { and } from "../logic/formulas.ts";
 import { type Term, TRUE } from "../logic/term.ts";
-import { changed, type Hazard, seemsDefined } from "../values/execution.ts";
+import { type Hazard, mapHazard, noHazardHypothesis } from "../values/execution.ts";
 
 /** That a step does not overflow, and its other hazards. Each of those still counts unless an overflow comes before it. */
 export function withoutOverflows(all: readonly Hazard[]): { assumed: Term; hazards: Hazard[] } {
   let assumed = TRUE;
   const hazards: Hazard[] = [];
   for (const one of all) {
-    if (one.overflows !== undefined) assumed = and(assumed, seemsDefined([one]));
-    else hazards.push(changed(one, (when) => and(assumed, when)));
+    if (one.overflows !== undefined) assumed = and(assumed, noHazardHypothesis([one]));
+    else hazards.push(mapHazard(one, (when) => and(assumed, when)));
   }
   return { assumed, hazards };
 }

@@ -18,14 +18,14 @@ import { Store } from "../state/store.ts";
 import { asStateType } from "../state/types.ts";
 import { Callable, call, callWith } from "../values/callable.ts";
 import {
-  apart,
-  changed,
+  captureNotes,
+  type ExecutionNotes,
   execute,
   executeSafely,
   execution,
   type Hazard,
   hazard,
-  type Remains,
+  mapHazard,
   refuse,
   seal,
   where,
@@ -57,21 +57,21 @@ export interface Size {
 }
 
 /** A formula, and what its code may do while it runs. */
-export interface Formula extends Remains {
+export interface Formula extends ExecutionNotes {
   readonly term: Term;
   /** Further hazards after which it means nothing, and that another obligation excludes. */
   readonly presumed?: readonly Hazard[];
 }
 
-/** Its hazards and probes are those of choosing it, and its value has the contents of drafts in their place. */
-export interface Parameter extends GuardedValue, Pick<Remains, "hazards" | "probes"> {
+/** A parameter of a step. Its hazards and watchpoints come from choosing it, and in its value each draft is replaced by its contents. */
+export interface Parameter extends GuardedValue, Pick<ExecutionNotes, "hazards" | "watchpoints"> {
   readonly name: string;
 }
 
-/** Any step of an action. Its term says that the action is enabled, and only there is the state after it right. */
+/** An arbitrary step of an action. Its term says that the action is enabled, and `after` is right only where that term holds. */
 export interface Step extends Formula {
   readonly after: Store;
-  /** Those that some state reaches: nothing is chosen after a parameter without a value. */
+  /** The parameters that some state gets as far as choosing: nothing is chosen after a parameter without a value. */
   readonly parameters: readonly Parameter[];
 }
 
@@ -84,11 +84,11 @@ const HOOKS = ["cost", "dead", "objects", "account"];
 export class SymbolicSystem {
   readonly isFinite: boolean;
   readonly bounds: ReadonlyMap<string, Term>;
-  /** That each bound is at least its `min`. */
+  /** The condition that each bound is at least its `min`. */
   readonly limits: Term;
   /** Its term says that the model is defined at these bounds. Its hazards must not happen within the {@link limits}. */
   readonly setup: Formula;
-  /** Where `system` throws. A model says nothing about such bounds. */
+  /** The conditions on the bounds under which `system` throws. A model says nothing about such bounds. */
   readonly refusals: Hazard[] = [];
   readonly root: StatePart;
   /** Any state of the model's types. */
@@ -116,7 +116,7 @@ export class SymbolicSystem {
     );
     this.limits = and(...declared.map(([name, { min }]) => atMost(literal(min), this.bounds.get(name)!)));
     ({ program: this.#program, branches: this.branches } = openProgram());
-    const { result, ...remains } = execute(this.isFinite, () => {
+    const { result, ...notes } = execute(this.isFinite, () => {
       const given = List.of([
         new Fields(this.bounds),
         new Opaque("the budgets of faults, which it does not limit"),
@@ -129,13 +129,13 @@ export class SymbolicSystem {
     [this.#parts, this.root] = [result.parts, result.root];
     this.#rootOfModel = withoutHistory(this.root);
     let [isBuilt, hazards] = [TRUE, [] as Hazard[]];
-    for (const one of remains.hazards) {
+    for (const one of notes.hazards) {
       if (isRefusal(one)) {
         this.refusals.push(one);
         isBuilt = and(isBuilt, not(one.when));
-      } else hazards.push(changed(one, (when) => and(isBuilt, when)));
+      } else hazards.push(mapHazard(one, (when) => and(isBuilt, when)));
     }
-    this.setup = { ...remains, term: and(this.limits, isBuilt), hazards };
+    this.setup = { ...notes, term: and(this.limits, isBuilt), hazards };
   }
 
   get namedTypes(): AnyType[] {
@@ -179,7 +179,7 @@ export class SymbolicSystem {
   get hooks(): string[] {
     return executeSafely(this.isFinite, () => {
       const steps = this.names("actions", "faults").map((name) => this.find(name, "actions", "faults"));
-      // An instance of a class may inherit one.
+      // An action that is an instance of a class may inherit `tells`, so each action that is no plain object counts as having it.
       const tells = [this.#parts.get("init"), ...steps]
         .flatMap(casesOf)
         .some(({ value }) => (value instanceof Fields ? value.get("tells") : value));
@@ -212,8 +212,8 @@ export class SymbolicSystem {
   }
 
   formula(code: () => Term): Formula {
-    const { result, ...remains } = execute(this.isFinite, code);
-    return { term: result, ...remains };
+    const { result, ...notes } = execute(this.isFinite, code);
+    return { term: result, ...notes };
   }
 
   /** Any step of an action or fault from {@link arbitrary}; for `undefined`, any first state. */
@@ -225,26 +225,26 @@ export class SymbolicSystem {
       if (action === undefined) return TRUE;
       const values: [string, Value][] = [];
       const [domains, { body, update }] = [entriesIn(field(action, "parameters")), codeOfAction(action)];
-      // A search reads these once, so what a getter has made outlives the step.
+      // A search reads an action's parameters and code only once. What a getter has made for them outlives the step, so it must not change.
       seal();
       for (const [parameter, domain] of domains) {
         if (execution.path === FALSE) return FALSE;
         const {
           result: choice,
           hazards,
-          probes,
-        } = apart(() => choose(domain, parameter, this.draftOfModel(after)));
+          watchpoints,
+        } = captureNotes(() => choose(domain, parameter, this.draftOfModel(after)));
         execution.hazards.push(...hazards);
         execution.path = and(execution.path, choice.when);
-        const value = apart(() => where(TRUE, () => contentsOf(choice.value), NEVER)).result;
-        parameters.push({ ...choice, name: parameter, value, hazards, probes });
+        const value = captureNotes(() => where(TRUE, () => contentsOf(choice.value), NEVER)).result;
+        parameters.push({ ...choice, name: parameter, value, hazards, watchpoints });
         // The next choice may share what `chosen` has made, so the body gets a copy that it cannot change.
         values.push([parameter, replaced(choice.value, (term) => term)]);
         if (hasFunction(choice.value)) execution.doubts.add("chosen function");
         // A function cannot be copied, so nobody may change what it closes over.
         seal();
       }
-      // A search uses one object for all choices.
+      // A search passes the same object of parameters for all choices, so the body must not change it.
       const given = chosenValues(values, (other) => this.#isParameterOf(body, other)).frozen();
       after.isWritable = true;
       const answer = where(TRUE, () => call(body, this.draftOfModel(after), given), NEVER);
@@ -260,7 +260,7 @@ export class SymbolicSystem {
     return { ...formula, after, parameters };
   }
 
-  /** Actions that share a body may differ in their parameters. */
+  /** Whether some action with this body has the parameter `name`. Actions that share a body may differ in their parameters. */
   #isParameterOf(body: Value, name: string): boolean {
     const keyOf = (code: Value): unknown => (code instanceof Callable && code.source?.key) || code;
     return this.names("actions", "faults")
@@ -288,7 +288,7 @@ function requirePlain(name: string, part: Value): void {
   if (part !== undefined && !(part instanceof Fields)) refuse(dependsOnBound(name));
 }
 
-/** Only an exact condition on the bounds may exclude some of them. */
+/** Whether a hazard of `system` is the model's way to reject some bounds. Only an exact condition on the bounds may exclude any. */
 const isRefusal = ({ kind, when, surely }: Hazard): boolean =>
   kind === "throws" &&
   when === surely &&
@@ -322,7 +322,7 @@ const hasOwnRecord = (value: Value): boolean =>
       : one instanceof Opaque || (one instanceof Fields && !one.isStored),
   );
 
-/** A search fails on a body that changes the state and then returns `false`, or that returns its work as a function. */
+/** Notes the hazards of a body that a search would fail on: it changes the state and then returns `false`, or returns a function. */
 function requireContract(answer: Value, before: Store, after: Store): void {
   const isFunction = holdsOf(answer, (one) => literal(one instanceof Callable));
   hazard("limit", isFunction, "the body returns a function, which nobody calls");

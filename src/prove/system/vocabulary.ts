@@ -51,7 +51,7 @@ const property = (kind: string, fields: { readonly [name: string]: Value }): Fie
 const always = (parts: Value, test: Value, options?: Value): Fields =>
   property("always", { parts, isStable: optionIn(options, "isStable", FALSE), test });
 
-/** They make what the real ones do, as far as a proof reads it. */
+/** Symbolic versions of the functions that declare a system. They make what the real ones do, as far as a proof reads it. */
 const WORDS = declarations("system", {
   action: [
     "parameters callback options?",

@@ -74,7 +74,7 @@ describe("an open obligation", () => {
     );
     const lacking = await withQueries((queries) => {
       const setting = { ...settingOf(instance, queries), unlimited: [], maxSteps: Infinity };
-      return new SmallSize(instance, setting).lackedBy(obligation, PLAIN.steps);
+      return new SmallSize(instance, setting).missingHypotheses(obligation, PLAIN.steps);
     });
     expect(lacking).toEqual(["b"]);
   });

@@ -38,7 +38,7 @@ test.for([
   withQueries(async (queries) => {
     const instance = instanceWith(state, body);
     const all = new AllSizes(instance.model, settingOf(instance, queries));
-    await all.state();
+    await all.stateObligations();
     expect(() => new TranslationCheck(all, instance, 4).sampleAt(instance.bounds)).not.toThrow();
   }),
 );

@@ -14,7 +14,7 @@ const openIn = (parts: Parameters<typeof sourceOf>[0]): Promise<string[]> =>
   withQueries(async (queries) => {
     const instance = instantiate(modelFrom(sourceOf(parts)));
     const all = new AllSizes(instance.model, settingOf(instance, queries));
-    await all.state();
+    await all.stateObligations();
     const check = new TranslationCheck(all, instance, 0.1);
     check.sampleAt(instance.bounds);
     expect(check.uncompared).toEqual([]);

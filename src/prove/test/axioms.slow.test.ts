@@ -90,7 +90,7 @@ function counterexample(world: Interpretation, fact: Term): string | undefined {
 test("every kind of fact is true on small universes, whichever range is longer", () =>
   withQueries(async (queries) => {
     const all = new AllSizes(model, settingOf(instantiate(model), queries));
-    await all.state();
+    await all.stateObligations();
     const formulas = all.open.flatMap(({ goal, hypotheses }) => [
       goal,
       ...hypotheses.map(({ term }) => term),

@@ -20,7 +20,7 @@ function outcomeOf(second: string, third = "true") {
   );
   return withQueries(async (queries) => {
     const all = new AllSizes(model, settingOf(instantiate(model), queries));
-    await all.state();
+    await all.stateObligations();
     await all.tryOpen(QUICK);
     const own = [...all.attempts.keys()].filter(({ claim }) => claim === "second");
     return {

@@ -203,6 +203,6 @@ test("the check finds a false hypothesis about the errors of a property", () => 
     parts: `properties: { same: always((s) => s.owner === s.copy) }, actions: {
       move: action({ to: id }, (s, { to }) => void (s.owner = s.copy = to)) }`,
   });
-  const defect = ["system/obligations.js", "seemsDefined(hazards)", "FALSE"] as const;
+  const defect = ["system/obligations.js", "noHazardHypothesis(hazards)", "FALSE"] as const;
   expect(provedWith(defect, source).failure?.message).toMatch(/a hypothesis about same does not/);
 });

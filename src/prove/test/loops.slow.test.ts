@@ -185,7 +185,7 @@ test.for(sliceOf(Object.entries(LOOPS)))("%s", ([, [code, claim]]) =>
       modelFrom(sourceOf({ before: "const log = sequence(id, nodes + 2);", state: STATE, parts })),
     );
     const all = new AllSizes(instance.model, settingOf(instance, queries));
-    await all.state();
+    await all.stateObligations();
     const check = new TranslationCheck(all, instance, 0.1);
     for (const bounds of check.sizes.slice(0, 3)) check.sampleAt(bounds);
     await all.tryOpen(QUICK);

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { type Instance, instantiate } from "../../model/instance.ts";
-import { assumedOf } from "../check/mistakes.ts";
+import { assumptionsAboutCode } from "../check/mistakes.ts";
 import { worldAt } from "../check/translation.ts";
 import { AllSizes } from "../stages/all-sizes.ts";
 import { unreadProperties } from "../stages/uncovered.ts";
@@ -93,7 +93,7 @@ const assumedWith = (body: string): Promise<string[]> => assumedFor(instanceWith
 async function assumedFor(instance: Instance): Promise<string[]> {
   const all = new AllSizes(instance.model, settingOf(instance));
   await all.stateSteps();
-  return assumedOf(all, instance);
+  return assumptionsAboutCode(all, instance);
 }
 
 test.for([

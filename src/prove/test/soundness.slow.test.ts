@@ -56,7 +56,7 @@ test("no random program is misread, and no false one is proved", { timeout: 0 },
 async function isProved(instance: Instance, queries: Queries): Promise<boolean> {
   try {
     const all = new AllSizes(instance.model, settingOf(instance, queries));
-    await all.state();
+    await all.stateObligations();
     for (const obligation of all.open)
       if (!(await discharge(obligation, QUICK, queries)).isProved) return false;
     return true;

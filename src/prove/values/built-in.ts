@@ -74,7 +74,7 @@ export class BuiltIn extends Callable {
 const isSometimesUndefined = (value: Value): boolean =>
   value instanceof Union && value.cases.some((one) => one.value === undefined);
 
-/** It is an error even if there is nothing to call it for. */
+/** A callback that is no function is an error, even if there is no item to call it for. */
 function requireFunction(name: string, callback: Value): void {
   distribute(callback, (one) => {
     if (!(one instanceof Thing && one.type === "function"))

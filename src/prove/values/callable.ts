@@ -1,14 +1,14 @@
 /** Functions as symbolic values. */
 
 import { TRUE } from "../logic/term.ts";
-import { execution, hazard, probe, refuse } from "./execution.ts";
+import { execution, hazard, noteBranch, refuse } from "./execution.ts";
 import { Unique } from "./journal.ts";
 import { List } from "./list.ts";
 import { casesOf, distribute, NEVER, nounOf, Thing, Union, type Value } from "./value.ts";
 
 /** What is known of a function that the model has written. */
 export interface Source {
-  /** That of its place. */
+  /** The key of the function's place in the code. */
   readonly key: string;
   readonly hasStatements: boolean;
   /** How many parameters come before the first that has a default. */
@@ -50,7 +50,7 @@ export const native = (code: (...given: Value[]) => Value): Callable => new Nati
 
 export function callWith(callee: Value, self: Value, given: List): Value {
   const { place } = execution;
-  if (callee instanceof Union) probeChoiceOf(callee);
+  if (callee instanceof Union) noteChoiceOf(callee);
   return distribute(callee, (one) => {
     execution.place = place;
     if (one instanceof Thing && !(one instanceof Callable) && one.type === "function")
@@ -66,11 +66,11 @@ export function callWith(callee: Value, self: Value, given: List): Value {
 }
 
 /** An index can choose a function as a condition chooses a branch. */
-function probeChoiceOf(callee: Union): void {
+function noteChoiceOf(callee: Union): void {
   const functions = casesOf(callee).filter(({ value }) => value instanceof Callable);
   if (functions.length < 2) return;
   for (const [i, { when }] of functions.entries())
-    probe(`function ${i + 1} of ${functions.length} is called`, () => when);
+    noteBranch(`function ${i + 1} of ${functions.length} is called`, () => when);
 }
 
 export const call = (callee: Value, ...given: readonly Value[]): Value =>

@@ -53,17 +53,17 @@ export abstract class ChangingItems extends Compound implements Holdable {
     return this.#holder === undefined ? this.#own : (this.#holder.value as ChangingItems).#own;
   }
 
-  /** For probes, which must not count as a use. An array that a loop holds shows none. */
-  get probed(): readonly Segment[] {
+  /** The segments for watchpoints, whose reading must not count as a use. An array that a loop holds shows none. */
+  get segmentsWithoutUse(): readonly Segment[] {
     return this.#holder === undefined ? this.#own : [];
   }
 
-  /** That of the loop around the current line, if the array is older and no variable holds it. */
+  /** The journal of the loop around the current line, if the array is older than that loop and no variable holds it. */
   get journal(): Journal | undefined {
     return this.#holder === undefined ? Journal.around(this.birth) : undefined;
   }
 
-  /** Those that the current path allows. */
+  /** The segments that the current path allows. */
   get segments(): readonly Segment[] {
     return this.readAt(TRUE);
   }

@@ -10,7 +10,7 @@ export abstract class Compound extends Thing {
   /** Whether it comes from the state, where equal values are one object. */
   readonly isStored: boolean;
   protected readonly birth: Birth = birth();
-  /** Those that may be the same object, and itself. They all have this array. */
+  /** The values that may be the same object as this one, which is among them. They all share this array. */
   #aliases: Compound[] | undefined;
   #isFrozen = false;
   #isStale = false;

@@ -4,7 +4,7 @@ import { elementsOf } from "../../schema/drafts/collection.ts";
 import { itemsIn } from "../logic/loop.ts";
 import { Term, type TermValues } from "../logic/term.ts";
 import { Collection } from "./collection.ts";
-import { type CodeLocation, execution, type Probe } from "./execution.ts";
+import { type CodeLocation, execution, type Watchpoint } from "./execution.ts";
 import { List } from "./list.ts";
 import { Fields } from "./record.ts";
 import { asFamily, variablesOf } from "./segment.ts";
@@ -30,22 +30,22 @@ export function plainOf(world: TermValues, value: Value): unknown {
     );
 }
 
-/** Tells the check of the translation of some operands. They have no drafts in them, and nobody changes them. */
-export function probeOperands(values: readonly Value[], { isWhole = false } = {}): void {
+/** Notes some operands for the check of the translation. They must have no drafts in them, and must not change later. */
+export function noteOperands(values: readonly Value[], { isWhole = false } = {}): void {
   const { path: when, place } = execution;
   const valuesIn = (world: TermValues): unknown[] => values.map((value) => plainOf(world, value));
   if (values.length > 0 && !execution.isFinite)
-    execution.probes.push({ kind: "operands", place, when, isWhole, valuesIn });
+    execution.watchpoints.push({ kind: "operands", place, when, isWhole, valuesIn });
 }
 
 export function noteUnwatched(places: readonly CodeLocation[]): void {
-  execution.probes.push({ kind: "unwatched", places });
+  execution.watchpoints.push({ kind: "unwatched", places });
 }
 
-/** The places of the operations among some probes. */
-export const operationsIn = (probes: readonly Probe[]): CodeLocation[] =>
-  probes.flatMap((one) => {
-    if (one.kind === "loop") return operationsIn(one.probes);
+/** The places of the operations among some watchpoints. */
+export const operationsIn = (watchpoints: readonly Watchpoint[]): CodeLocation[] =>
+  watchpoints.flatMap((one) => {
+    if (one.kind === "loop") return operationsIn(one.watchpoints);
     if (one.kind === "unwatched") return one.places;
     return one.kind === "operands" ? [one.place] : [];
   });

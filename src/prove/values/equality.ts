@@ -7,7 +7,7 @@ import { FALSE, literal, Term, TRUE, variable, ZERO } from "../logic/term.ts";
 import { Callable } from "./callable.ts";
 import { Collection } from "./collection.ts";
 import { Compound } from "./compound.ts";
-import { probeOperands } from "./concrete.ts";
+import { noteOperands } from "./concrete.ts";
 import { dataOf } from "./data.ts";
 import { execution, refuse } from "./execution.ts";
 import { List } from "./list.ts";
@@ -70,7 +70,7 @@ const AS_OBJECTS: Comparing = { isLenient: false, isOfObjects: true };
 /** `equal(a, b)` */
 export function equal(a: Value, b: Value): Term {
   const [ours, theirs] = [contentsOf(a), contentsOf(b)];
-  probeOperands([ours, theirs], { isWhole: true });
+  noteOperands([ours, theirs], { isWhole: true });
   return same(ours, theirs, STRICTLY);
 }
 

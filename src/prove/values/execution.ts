@@ -28,7 +28,7 @@ export const NOWHERE: CodeLocation = {
 };
 
 /** A message that begins with its place. */
-export const placed = (place: CodeLocation, message: string): string =>
+export const messageAt = (place: CodeLocation, message: string): string =>
   [place.locate(), message].filter(Boolean).join(": ");
 
 /** Code outside the subset that can be proved. The message begins with its place. */
@@ -37,7 +37,7 @@ export class Unprovable extends Error {
   readonly hasPlace: boolean;
 
   constructor(place: CodeLocation, message: string) {
-    super(placed(place, message));
+    super(messageAt(place, message));
     this.hasPlace = this.message !== message;
   }
 }
@@ -48,9 +48,9 @@ export class Unprovable extends Error {
  */
 export interface Hazard {
   readonly kind: "throws" | "room" | "limit";
-  /** Exactly where it happens. After a loop, the solver knows nothing of this term. */
+  /** The exact condition under which it happens. After a loop, the solver knows nothing of this term. */
   readonly happens: Term;
-  /** Holds there, and after a loop perhaps in more states. So a proof may show its negation, but not assume it. */
+  /** Holds wherever it happens, and after a loop perhaps in more states. So a proof may show its negation, but not assume it. */
   readonly when: Term;
   /** Holds only where it happens. */
   readonly surely: Term;
@@ -58,14 +58,14 @@ export interface Hazard {
   readonly place: CodeLocation;
   /** Whether the real code may never return after it. */
   readonly mayBeEndless?: boolean;
-  /** Of a limit: whether the real values alone decide it, so that every translation of the code has it. */
+  /** Set for a limit that the real values alone decide, so that every translation of the code has it. */
   readonly isOfValues?: boolean;
   /** The part of the state, if it gets a value of the right kind outside its type. The user may assume that it never does. */
   readonly overflows?: string | undefined;
 }
 
 /** The same hazard, with `change` of each of its conditions. */
-export const changed = (one: Hazard, change: (condition: Term) => Term): Hazard => ({
+export const mapHazard = (one: Hazard, change: (condition: Term) => Term): Hazard => ({
   ...one,
   happens: change(one.happens),
   when: change(one.when),
@@ -76,11 +76,14 @@ export const changed = (one: Hazard, change: (condition: Term) => Term): Hazard 
 export const isDefined = (hazards: readonly Hazard[]): Term => not(or(...hazards.map(({ when }) => when)));
 
 /** What follows if no hazard happens, as a hypothesis. */
-export const seemsDefined = (hazards: readonly Hazard[]): Term =>
+export const noHazardHypothesis = (hazards: readonly Hazard[]): Term =>
   not(or(...hazards.map(({ surely }) => surely)));
 
-/** Tells the check of the translation which way the code goes in a state, and with what. No obligation depends on it. */
-export type Probe = Branch | Operands | Unwatched | InLoop | Extent;
+/**
+ * A note that tells the check of the translation which way the code goes in a state, and with which values. No obligation depends on a
+ * watchpoint.
+ */
+export type Watchpoint = Branch | Operands | Unwatched | InLoop | Extent;
 
 /** One side of a condition, a threshold or a truth value that is used as data, one number of iterations, or an error. */
 export interface Branch {
@@ -99,7 +102,7 @@ export interface Operands {
   readonly when: Term;
   /** Whether they are the contents that `equal` compares. */
   readonly isWhole: boolean;
-  /** As plain data. */
+  /** The operands in one concrete state, as plain data. */
   valuesIn(world: TermValues): unknown[];
 }
 
@@ -109,20 +112,20 @@ export interface Unwatched {
   readonly places: readonly CodeLocation[];
 }
 
-/** The probes of a loop's body, which have the variables of the loop. */
+/** The watchpoints of a loop's body, which have the variables of the loop. */
 export interface InLoop {
   readonly kind: "loop";
   readonly when: Term;
   readonly loop: Loop;
-  readonly probes: readonly Probe[];
+  readonly watchpoints: readonly Watchpoint[];
 }
 
-/** A number that says how long the real code takes for a type or an array, and the most that is quick. */
+/** A number that measures how long the real code takes for a type or an array. The check leaves out states in which it exceeds `most`. */
 export interface Extent {
   readonly kind: "extent";
   readonly amount: Term;
   readonly most: number;
-  /** If it is no matter of time, but the formulas are wrong beyond `most`: the error for a state that gets there. */
+  /** Set if the formulas are wrong beyond `most`, and the code is not just slow: the error for a state that gets there. */
   readonly refusal?: () => Unprovable;
 }
 
@@ -158,22 +161,22 @@ export interface Absence {
 }
 
 /** What an execution leaves besides its result. */
-export interface Remains {
+export interface ExecutionNotes {
   readonly hazards: readonly Hazard[];
-  readonly probes: readonly Probe[];
+  readonly watchpoints: readonly Watchpoint[];
   /** The numbers that the code has mentioned, and its arrays of several. */
   readonly constants: ReadonlySet<number | readonly number[]>;
   /** The first few functions that it has entered. */
   readonly entered: readonly CodeLocation[];
-  /** Where it depends on the order of an object's fields. */
+  /** The places where the code depends on the order of an object's fields. */
   readonly listings: readonly CodeLocation[];
   readonly doubts: ReadonlySet<Doubt>;
   readonly absences: readonly Absence[];
 }
 
-const noRemains = () => ({
+const noNotes = () => ({
   hazards: [] as Hazard[],
-  probes: [] as Probe[],
+  watchpoints: [] as Watchpoint[],
   constants: new Set<number | readonly number[]>(),
   entered: [] as CodeLocation[],
   listings: [] as CodeLocation[],
@@ -190,19 +193,19 @@ export const execution = {
   start: 0,
   /** Whether all bounds are fixed and small, so that formulas need no quantifiers. */
   isFinite: false,
-  ...noRemains(),
+  ...noNotes(),
 };
 
 export const birth = (): Birth => ({ time: ++clock, path: execution.path });
 
 /** Runs a body, a property or another entry into the code of a model. */
-export function execute<T>(isSmall: boolean, code: () => T): { readonly result: T } & Remains {
+export function execute<T>(isSmall: boolean, code: () => T): { readonly result: T } & ExecutionNotes {
   const before = { ...execution };
-  Object.assign(execution, { path: TRUE, start: ++clock, isFinite: isSmall }, noRemains());
+  Object.assign(execution, { path: TRUE, start: ++clock, isFinite: isSmall }, noNotes());
   try {
     const result = code();
-    const { hazards, probes, constants, entered, listings, doubts, absences } = execution;
-    return { result, hazards, probes, constants, entered, listings, doubts, absences };
+    const { hazards, watchpoints, constants, entered, listings, doubts, absences } = execution;
+    return { result, hazards, watchpoints, constants, entered, listings, doubts, absences };
   } catch (error) {
     if (error instanceof InexactNumber) refuse(INEXACT);
     if (error instanceof RangeError && error.message.includes("call stack"))
@@ -236,12 +239,18 @@ export function sealed<T>(code: () => T): T {
   }
 }
 
-/** Runs `code`, and returns its hazards and probes instead of noting them. */
-export function apart<T>(code: () => T): { readonly result: T } & Pick<Remains, "hazards" | "probes"> {
-  const outer = { hazards: execution.hazards, probes: execution.probes, scanned: execution.scanned };
-  Object.assign(execution, { hazards: [], probes: [], scanned: new Set(outer.scanned) });
+/** Runs `code`, and returns its hazards and watchpoints instead of noting them. */
+export function captureNotes<T>(
+  code: () => T,
+): { readonly result: T } & Pick<ExecutionNotes, "hazards" | "watchpoints"> {
+  const outer = {
+    hazards: execution.hazards,
+    watchpoints: execution.watchpoints,
+    scanned: execution.scanned,
+  };
+  Object.assign(execution, { hazards: [], watchpoints: [], scanned: new Set(outer.scanned) });
   try {
-    return { result: code(), hazards: execution.hazards, probes: execution.probes };
+    return { result: code(), hazards: execution.hazards, watchpoints: execution.watchpoints };
   } finally {
     Object.assign(execution, outer);
   }
@@ -263,54 +272,57 @@ export function hazard(
   if (execution.start === 0) refuse(message);
   const { place } = execution;
   execution.hazards.push({ kind, happens: when, when, surely: when, message, place, ...more });
-  if (kind === "throws") probe(message, () => condition, place, "error");
+  if (kind === "throws") noteBranch(message, () => condition, place, "error");
 }
 
-export function probe(
+/** Notes a branch that the check of the translation should cover. The code takes it where the path and `condition` hold. */
+export function noteBranch(
   outcome: string,
   condition: () => Term,
   place = execution.place,
   of: Branch["of"] = "condition",
 ): void {
   const { path } = execution;
-  execution.probes.push({ kind: "branch", place, outcome, of, when: () => and(path, condition()) });
+  execution.watchpoints.push({ kind: "branch", place, outcome, of, when: () => and(path, condition()) });
 }
 
 /** Notes under which conditions a loop has no iteration, one, and several. */
-export function probeLoop(conditions: { readonly [count in "none" | "one" | "several"]: () => Term }): void {
+export function noteLoopCounts(
+  conditions: { readonly [count in "none" | "one" | "several"]: () => Term },
+): void {
   const { place } = execution;
-  probe("the loop does not run", conditions.none, place, "loop");
-  probe("the loop runs once", conditions.one, place, "loop");
-  probe("the loop runs several times", conditions.several, place, "loop");
+  noteBranch("the loop does not run", conditions.none, place, "loop");
+  noteBranch("the loop runs once", conditions.one, place, "loop");
+  noteBranch("the loop runs several times", conditions.several, place, "loop");
 }
 
 /** The check of the translation leaves out sizes and states with longer arrays. */
 const MAX_ITEMS_TRIED = 30_000;
 
 export function noteExtent(amount: Term, most = MAX_ITEMS_TRIED): void {
-  // The search has got past what every size does.
+  // A constant amount on every path is the same at all sizes, and the search has already coped with it.
   if (amount.literal !== undefined && execution.path === TRUE) return;
-  execution.probes.push({ kind: "extent", amount, most });
+  execution.watchpoints.push({ kind: "extent", amount, most });
 }
 
 /** Has the check of the translation refuse the model if it meets a state in which `amount` is above `most`. */
 export function noteLimit(amount: Term, most: number, message: string): void {
   const { path, place } = execution;
   const refusal = () => new Unprovable(place, message);
-  execution.probes.push({ kind: "extent", amount: ite(path, amount, ZERO), most, refusal });
+  execution.watchpoints.push({ kind: "extent", amount: ite(path, amount, ZERO), most, refusal });
 }
 
 /** Notes both sides of a condition.  @returns the condition */
-export function forked(condition: Term, what = "the condition", place = execution.place): Term {
-  probe(`${what} is true`, () => condition, place);
-  probe(`${what} is false`, () => not(condition), place);
+export function noteCondition(condition: Term, what = "the condition", place = execution.place): Term {
+  noteBranch(`${what} is true`, () => condition, place);
+  noteBranch(`${what} is false`, () => not(condition), place);
   return condition;
 }
 
 /** Notes both sides of a truth value on which the code does not branch, as in `Number(a === b)`. Either may be as rare as a branch. */
 export function noteTruthValue(value: Term, place: CodeLocation): void {
-  probe("the value is true", () => value, place, "value");
-  probe("the value is false", () => not(value), place, "value");
+  noteBranch("the value is true", () => value, place, "value");
+  noteBranch("the value is false", () => not(value), place, "value");
 }
 
 /** Runs `code` where `condition` holds too.  @returns `otherwise` if that is nowhere */
@@ -333,7 +345,10 @@ export function along<T>(path: Term, code: () => T): T {
 export const CHANGES_OUTSIDE =
   "this changes a variable or an object outside the state: keep what changes in the state";
 
-/** The condition under which the current line runs, given that something was made.  @throws Unprovable if that cannot change */
+/**
+ * The condition under which the current line runs, given the path on which some object was made.
+ * @throws Unprovable if the object lies outside the state, and so must not change
+ */
 export function pathSince({ time, path }: Birth): Term {
   if (time < execution.start) refuse(CHANGES_OUTSIDE);
   return given(execution.path, path);

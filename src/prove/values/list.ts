@@ -7,7 +7,7 @@ import { isIn, type Span } from "../logic/sizes.ts";
 import { minus, plus } from "../logic/sums.ts";
 import { FALSE, literal, Term, TRUE, ZERO } from "../logic/term.ts";
 import { ChangingItems, guarded, POSITION } from "./changing-items.ts";
-import { apart, changed, execution, refuse, where } from "./execution.ts";
+import { captureNotes, execution, mapHazard, refuse, where } from "./execution.ts";
 import {
   countOf,
   denseSpan,
@@ -137,11 +137,11 @@ export class List extends ChangingItems implements Listed {
   changed(change: (item: Value) => Value): List {
     // Two arrays that one loop has filled have the same binders, and one may be an item of the other.
     const segments = this.segments.map(renamed).map((segment) => {
-      const { result, hazards } = apart(() =>
+      const { result, hazards } = captureNotes(() =>
         where(and(segment.when, segment.guard), () => change(segment.item), NEVER),
       );
       const forSome = (term: Term): Term => existsFor(variablesOf(segment), term);
-      execution.hazards.push(...hazards.map((one) => changed(one, forSome)));
+      execution.hazards.push(...hazards.map((one) => mapHazard(one, forSome)));
       return result === NEVER ? single(NEVER, FALSE) : { ...segment, item: result };
     });
     return new List(segments);

@@ -13,7 +13,7 @@ import { casesOf, contentsOf, kindOf, merge, replaced, Thing, termsOf, type Valu
 export class Printed extends Message {
   /** Nobody changes it. */
   readonly data: Value;
-  /** That of `join`; `undefined` for JSON. */
+  /** The separator of `join`; `undefined` for JSON. */
   readonly separator: string | undefined;
 
   constructor(data: Value, separator?: string) {

@@ -5,7 +5,7 @@ import { SingleUse } from "../../values/single-use.ts";
 import { Thing } from "../../values/value.ts";
 import { joined } from "../lists.ts";
 
-/** It reads its source only when it is used, and is empty after that. */
+/** An iterator, which reads its source only when it is used, and is empty after that. */
 export class ItemIterator extends Thing implements Listed {
   readonly noun = "an iterator";
   readonly #source: Listed;

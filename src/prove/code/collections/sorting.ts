@@ -7,7 +7,7 @@ import { FALSE, literal, ONE, type Term, ZERO } from "../../logic/term.ts";
 import { asOne } from "../../loops/effects.ts";
 import { call } from "../../values/callable.ts";
 import { noteUnwatched, operationsIn } from "../../values/concrete.ts";
-import { apart, execution, hazard, refuse, where } from "../../values/execution.ts";
+import { captureNotes, execution, hazard, refuse, where } from "../../values/execution.ts";
 import { withoutEffects } from "../../values/journal.ts";
 import { List } from "../../values/list.ts";
 import { existsFor, renamed, type Segment, single, variablesOf } from "../../values/segment.ts";
@@ -33,14 +33,14 @@ export function sorted(list: List, compare: Value): List {
 function compared(compare: Value, [a, b]: readonly [Segment, Segment], are: Term): Term {
   const { place } = execution;
   const ask = (): Term => integer(call(compare, a.item, b.item));
-  const { result, hazards, probes } = apart(() =>
+  const { result, hazards, watchpoints } = captureNotes(() =>
     where(are, () => withoutEffects(ask, "a proof needs a comparison that changes nothing"), ZERO),
   );
   const forSomePair = (condition: Term): Term => existsFor([a, b].flatMap(variablesOf), condition);
-  noteUnwatched(operationsIn(probes));
-  for (const one of probes)
+  noteUnwatched(operationsIn(watchpoints));
+  for (const one of watchpoints)
     if (one.kind === "branch" && one.of !== "error")
-      execution.probes.push({ ...one, when: () => forSomePair(one.when()) });
+      execution.watchpoints.push({ ...one, when: () => forSomePair(one.when()) });
   for (const one of hazards) {
     const when = forSomePair(one.when);
     execution.hazards.push({ ...one, kind: "limit", isOfValues: false, happens: when, when, surely: when });
