@@ -9,7 +9,7 @@ import type { Guard, Plan } from "./plan/plan-model.ts";
 import { planModel } from "./plan/plan-model.ts";
 import type { CheckOptions, Proving } from "./plan/request.ts";
 import { settingsOf } from "./plan/request.ts";
-import { nextTurn } from "./process/next-turn.ts";
+import { yieldToEventLoop } from "./process/event-loop.ts";
 import { releaseReservations } from "./process/release-memory.ts";
 import { UsageError } from "./process/usage-error.ts";
 import { carryOut } from "./run/carry-out.ts";
@@ -22,7 +22,7 @@ let latest: Promise<unknown> = Promise.resolve();
 
 /** @throws BoundsError, RangeError, NoSymmetry or NoOrder for options that the model cannot have */
 export function checkInHand(model: Model, options: CheckOptions & Proving): Promise<Run> {
-  const run = latest.then(nextTurn).then(() => checkNow(model, options));
+  const run = latest.then(yieldToEventLoop).then(() => checkNow(model, options));
   latest = run.then(
     () => {},
     () => {},

@@ -3,7 +3,7 @@
  * 0) leads. Neither the compiler nor a state reveals this, so this file searches the model's source.
  */
 
-import { sourceOf } from "../model/audit/probes.ts";
+import { sourceOf } from "../model/audit/sensors.ts";
 import type { Instance } from "../model/instance.ts";
 import type { AnyType } from "../schema/drafts/type.ts";
 import { partsOf } from "../schema/parts.ts";

@@ -1,6 +1,6 @@
 /** Generates calls of action bodies that a watcher follows, and can repeat. */
 
-import { sourceOf } from "../../model/audit/probes.ts";
+import { sourceOf } from "../../model/audit/sensors.ts";
 import type { ParameterValues } from "../../model/choice.ts";
 import { bodyCall, type PlainReruns } from "../steps/body-call.ts";
 

@@ -3,7 +3,7 @@
  */
 
 import { BROKEN } from "../../model/audit/breach.ts";
-import { sourceOf } from "../../model/audit/probes.ts";
+import { sourceOf } from "../../model/audit/sensors.ts";
 import type { Instance } from "../../model/instance.ts";
 import { type PackedSteps, packedStepsOf } from "../../model/packed-steps.ts";
 import type { Unit } from "../../schema/drafts/unit.ts";

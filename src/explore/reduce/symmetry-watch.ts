@@ -7,7 +7,7 @@
  * everything where a branch runs that has seldom run. Work is counted and not timed, so a verdict does not depend on the machine.
  */
 
-import { seen, watchBranches } from "../../model/audit/probes.ts";
+import { seen, watchBranches } from "../../model/audit/sensors.ts";
 import { type Instance, propertiesNamed } from "../../model/instance.ts";
 import { isProgram } from "../../model/packed-steps.ts";
 import { muted } from "../../schema/drafts/alarm.ts";

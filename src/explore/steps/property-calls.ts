@@ -1,6 +1,6 @@
 /** Calls the code of properties, and remembers the current call in case it throws or never returns. */
 
-import { seen } from "../../model/audit/probes.ts";
+import { seen } from "../../model/audit/sensors.ts";
 import { alarm } from "../../schema/drafts/alarm.ts";
 import type { Activity } from "./activity.ts";
 

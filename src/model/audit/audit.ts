@@ -11,7 +11,7 @@ import { type Instance, pack, propertiesNamed } from "../instance.ts";
 import type { PlainStep } from "../plain.ts";
 import { watching } from "./built-ins/guards.ts";
 import { now } from "./built-ins/impure-calls.ts";
-import { comparedConstants, hasSensors, resetSensors, seen } from "./probes.ts";
+import { comparedConstants, hasSensors, resetSensors, seen } from "./sensors.ts";
 import { StateAudit } from "./state-audit.ts";
 
 export { guarded, prepareLibraries, watching } from "./built-ins/guards.ts";

@@ -1,13 +1,13 @@
 /**
  * Inserts sensors into the bundle of a model file: at each branch, and at each comparison or assignment of an element that may be of
- * objects. See `probes.ts` for what they do. No line moves, and the columns of the source map are corrected.
+ * objects. See `sensors.ts` for what they do. No line moves, and the columns of the source map are corrected.
  */
 
 import { type AnyNode, parse, type WhileStatement } from "acorn";
 import { childrenOf, marked } from "../../schema/plain/function-source.ts";
 import { type Insertion, insert, type MappedCode } from "../bundling/insertions.ts";
 
-const SENSOR_RUNTIME = new URL("./probes.js", import.meta.url);
+const SENSOR_RUNTIME = new URL("./sensors.js", import.meta.url);
 
 /** The module with sensors. */
 export function instrument({ code, mappings }: MappedCode): MappedCode {

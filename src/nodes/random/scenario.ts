@@ -3,7 +3,7 @@
  * partition lets it. The other messages are held back, and some of them come late. Steps that are drawn one by one would rarely get
  * through three elections with work between them.
  *
- * `style.ts` draws the style of a run, `turns.ts` draws its episodes in that style, and this file plays them as steps.
+ * `style.ts` draws the style of a run, `episodes.ts` draws its episodes in that style, and this file plays them as steps.
  * `cluster-stepper.ts` takes these steps on packed states.
  */
 
@@ -14,8 +14,8 @@ import type { RememberedCall } from "../calls/calls.ts";
 import { choiceOf, crashPointOf } from "../steps/actions.ts";
 import { type Cluster, kindsOf, type NetworkFault, RECEIVE, RESTART } from "../steps/cluster.ts";
 import type { NodeMove } from "../steps/moves.ts";
+import { ELECTION, type Episode, Episodes, type Offer, type Partition } from "./episodes.ts";
 import { drawStyle, type Style } from "./style.ts";
-import { ELECTION, type Episode, Episodes, type Offer, type Partition } from "./turns.ts";
 
 type Step = Pick<StepLabel, "action" | "choice">;
 type Steps = Generator<Step, void>;

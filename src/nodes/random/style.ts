@@ -19,7 +19,7 @@ export interface Reign {
   /** How many episodes the former leader gets afterwards, if it still leads. */
   readonly staleEpisodes?: number;
   /** The episode whose success the leader keeps to itself: it neither sends nor stores anything after it. */
-  readonly silentAfter?: "election" | "last turn";
+  readonly silentAfter?: "election" | "last episode";
   readonly endsInCrash?: boolean;
 }
 
@@ -85,7 +85,7 @@ const split: Plot = (random) => ({
 /** A leader fails right after a commit, and the next one may get work before it has caught up. */
 const failover: Plot = (random) => ({
   reigns: [
-    { ...reign("all", random.pick([1, 1, 2])), silentAfter: "last turn", endsInCrash: random.oneIn(2) },
+    { ...reign("all", random.pick([1, 1, 2])), silentAfter: "last episode", endsInCrash: random.oneIn(2) },
     { ...reign("all", random.pick([1, 2])), ...(!random.oneIn(3) && { silentAfter: "election" }) },
   ],
   lateness: random.pick([0, 0, 0.5]),

@@ -5,7 +5,7 @@ import { type Function as FunctionNode, type Node, type Property, parseExpressio
 import { entry } from "../../base/entry.ts";
 import { hashText } from "../../base/hash-text.ts";
 import { type FunctionFacts, factsOf, scriptAt } from "../../explore/calls/own-inspector.ts";
-import { sourceOf } from "../../model/audit/probes.ts";
+import { sourceOf } from "../../model/audit/sensors.ts";
 import { isEngineFile, nearest } from "../../model/stack.ts";
 import type { CodeLocation } from "../values/execution.ts";
 import { isWithin, namesOfScript } from "./hidden-names.ts";

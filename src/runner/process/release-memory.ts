@@ -2,13 +2,13 @@
 
 import { totalmem } from "node:os";
 import { collectGarbage } from "../../explore/search/collect-garbage.ts";
-import { nextTurn } from "./next-turn.ts";
+import { yieldToEventLoop } from "./event-loop.ts";
 
 /** Shared buffers do not count towards the heap, so the collector sees no reason to run until memory is full of them. */
 export async function releaseMemory(): Promise<void> {
   // The first pass frees unreachable memory in the background.
   collectGarbage();
-  await nextTurn();
+  await yieldToEventLoop();
   collectGarbage();
 }
 

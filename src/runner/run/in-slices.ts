@@ -3,7 +3,7 @@
 import type { Interruptible } from "../../explore/paths/interruptible.ts";
 import { realNow, SLICE_MILLISECONDS } from "../../explore/search/slices.ts";
 import type { CheckLimits } from "../plan/settings.ts";
-import { nextTurn } from "../process/next-turn.ts";
+import { yieldToEventLoop } from "../process/event-loop.ts";
 import { unlessOverdue } from "./overdue.ts";
 
 /** @throws Overdue */
@@ -15,7 +15,7 @@ export async function finishInSlices<T>(
   for (;;) {
     const { done, value } = unlessOverdue(limits, spentSeconds(), () => nextSlice(work));
     if (done) return value;
-    await nextTurn();
+    await yieldToEventLoop();
   }
 }
 

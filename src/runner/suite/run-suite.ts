@@ -73,7 +73,8 @@ export async function runSuite(
     const { run, digest } = recalled[i]!;
     const one = await gateSearch(entry, { run: run ?? (await next()), digest }, settings, listener);
     add(one, await sourceOf(entry.plan, one.run, ending));
-    if (one.run.expected === "holds") isKept ||= await keepViolation(entry.plan.instance, one.run, signal);
+    if (!isKept && one.run.expected === "holds")
+      isKept = await keepViolation(entry.plan.instance, one.run, signal);
   }
   for (const log of suite.logs) {
     const { run, place } = await runLog(log, { signal: ending, display });

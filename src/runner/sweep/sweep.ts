@@ -21,7 +21,7 @@ import { brokenRun } from "../../verdict/broken-run.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { Departure, PlannedRun, SweepPlan } from "../plan/plan.ts";
 import { fixedValues } from "../plan/sweep-plan.ts";
-import { nextTurn } from "../process/next-turn.ts";
+import { yieldToEventLoop } from "../process/event-loop.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { startClock } from "../run/clock.ts";
 import type { Resources, RunSettings } from "../run/run-context.ts";
@@ -140,7 +140,7 @@ class Sweeper {
         if (running.size === 0) return this.#result();
         await Promise.race(running);
         // Short searches must not keep timers and signals waiting.
-        await nextTurn();
+        await yieldToEventLoop();
       }
     } finally {
       verdicts.close();

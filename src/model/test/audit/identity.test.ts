@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { equal } from "../../../schema/equal.ts";
 import { array, flag, list, option, range, record, sequence, set, subset } from "../../../schema/schema.ts";
 import { auditStates } from "../../audit/audit.ts";
-import { probesOfFile } from "../../audit/probes.ts";
+import { probesOfFile } from "../../audit/sensors.ts";
 import { instantiate } from "../../instance.ts";
 import { model, type State, system } from "../../model.ts";
 import { steps } from "../../plain.ts";

@@ -4,7 +4,7 @@ import { parse } from "acorn";
 import { expect, test } from "vitest";
 import { alarm } from "../../../schema/drafts/alarm.ts";
 import { instrument } from "../../audit/instrument.ts";
-import { probesOfFile, resetSensors, sourceOf } from "../../audit/probes.ts";
+import { probesOfFile, resetSensors, sourceOf } from "../../audit/sensors.ts";
 
 /** The value of an expression with sensors. */
 function probed<T>(expression: string): T {

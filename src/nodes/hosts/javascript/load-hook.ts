@@ -3,7 +3,7 @@
 import type { LoadHook } from "node:module";
 import { fileURLToPath } from "node:url";
 import { isEngineFile } from "../../../model/stack.ts";
-import { GLOBAL_NAME } from "./graph/probe.ts";
+import { GLOBAL_NAME } from "./graph/introspection.ts";
 import { portableName, type RevealedFiles, revealFile } from "./reveal-file.ts";
 import { bundleOf } from "./setup.ts";
 

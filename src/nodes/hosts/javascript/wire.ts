@@ -5,9 +5,9 @@ import { entry } from "../../../base/entry.ts";
 import { OBSERVED } from "../../../refine/observation.ts";
 import type { Json } from "../host.ts";
 import { sourceOf } from "./graph/constants.ts";
+import { stampsOn } from "./graph/introspection.ts";
 import { hidesPrivates } from "./graph/kinds.ts";
 import { holdersOf } from "./graph/notes.ts";
-import { stampsOn } from "./graph/probe.ts";
 
 type Class = { readonly name: string; readonly prototype: object };
 

@@ -1,7 +1,7 @@
 import { runInNewContext } from "node:vm";
 import { parse } from "acorn";
 import { expect, test } from "vitest";
-import { withoutInsertions } from "../../hosts/javascript/graph/probe.ts";
+import { withoutInsertions } from "../../hosts/javascript/graph/introspection.ts";
 import { reveal } from "../../hosts/javascript/graph/reveal.ts";
 import { variablesIn } from "../../hosts/javascript/graph/scopes.ts";
 

@@ -6,8 +6,8 @@ import { types } from "node:util";
 import { entry } from "../../../../base/entry.ts";
 import { Clock, Timer } from "../world/clock.ts";
 import { allFunctions } from "./inspect.ts";
+import { siteIn } from "./introspection.ts";
 import { numberOfWeak, partsOfBound } from "./notes.ts";
-import { siteIn } from "./probe.ts";
 
 /** Tells apart the objects and symbols of modules, which code can compare even if their contents are equal. */
 export type Origins = ReadonlyMap<unknown, number | string>;

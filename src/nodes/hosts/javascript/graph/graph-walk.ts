@@ -5,8 +5,6 @@ import { types } from "node:util";
 import { isContext } from "node:vm";
 import { type Constants, isNative, nameOf, type Origins, sourceOf } from "./constants.ts";
 import { innerValues } from "./inspect.ts";
-import type { Kinds } from "./kinds.ts";
-import { holdersOf, isRenamed, lastingKeysOf, partsOfBound } from "./notes.ts";
 import {
   type Accessor,
   capturedBy,
@@ -16,7 +14,9 @@ import {
   siteIn,
   stampsOn,
   UNREADABLE,
-} from "./probe.ts";
+} from "./introspection.ts";
+import type { Kinds } from "./kinds.ts";
+import { holdersOf, isRenamed, lastingKeysOf, partsOfBound } from "./notes.ts";
 
 /** Something in the graph whose state cannot be read. The message says what and where. */
 export class Hidden extends Error {}

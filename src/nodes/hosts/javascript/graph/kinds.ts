@@ -5,7 +5,7 @@ import { entry } from "../../../../base/entry.ts";
 import { factsOf, scriptAt } from "../../../../explore/calls/own-inspector.ts";
 import { originalOf } from "../world/world.ts";
 import { type Constants, isNative, nameOf, sourceOf, textName } from "./constants.ts";
-import { hasInsertions } from "./probe.ts";
+import { hasInsertions } from "./introspection.ts";
 
 export interface Kind {
   /** The name of the prototype, if that is the same object for all nodes. */

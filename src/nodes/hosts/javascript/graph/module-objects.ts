@@ -1,8 +1,8 @@
 /** Notices when a node changes a module-level object, which all nodes of the process share. */
 
 import { HARNESS_FILE } from "../setup.ts";
+import { modules } from "./introspection.ts";
 import { COMPUTED, contentsOf, type Held, heldBy, ModuleWalk } from "./module-walk.ts";
-import { modules } from "./probe.ts";
 
 /** So many values are compared per call, on average. */
 const VALUES_PER_CALL = 500;

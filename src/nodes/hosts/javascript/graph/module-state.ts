@@ -2,10 +2,10 @@
 
 import { types } from "node:util";
 import type { Origins } from "./constants.ts";
+import { type Accessor, modules, readSafely } from "./introspection.ts";
 import { type Held, heldBy, ModuleWalk, partsOfClosed } from "./module-walk.ts";
 import { NodeObjects } from "./node-objects.ts";
 import { holdersOf } from "./notes.ts";
-import { type Accessor, modules, readSafely } from "./probe.ts";
 
 interface Variable {
   /** The same in every process. */

@@ -5,9 +5,9 @@ import { factsOf } from "../../../../explore/calls/own-inspector.ts";
 import { Timer } from "../world/clock.ts";
 import { sourceOf } from "./constants.ts";
 import { innerValues } from "./inspect.ts";
+import { type Accessor, capturedBy, privateFields, readSafely, siteIn } from "./introspection.ts";
 import { PRIVATE_FIELD } from "./kinds.ts";
 import { partsOfBound } from "./notes.ts";
-import { type Accessor, capturedBy, privateFields, readSafely, siteIn } from "./probe.ts";
 
 /** A value, and the last variable on the way to it. */
 export type Held<Value = unknown> = readonly [variable: string, value: Value];

@@ -2,7 +2,7 @@
 
 import Module, { builtinModules, createRequire } from "node:module";
 import { types } from "node:util";
-import { readSafely } from "./probe.ts";
+import { readSafely } from "./introspection.ts";
 
 const load = createRequire(import.meta.url);
 

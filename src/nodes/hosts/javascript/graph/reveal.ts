@@ -1,6 +1,6 @@
 /**
  * Inserts the code by which functions and classes tell what reflection cannot see: captured variables and private fields.
- * `probe.ts` asks them. In `function add(n) { total += n; }`, the body becomes:
+ * `introspection.ts` asks them. In `function add(n) { total += n; }`, the body becomes:
  *
  *     { if ($muchado.isAsking) return $muchado.tell([() => total, ($value) => total = $value]); total += n; }
  *
@@ -10,7 +10,7 @@
 import { type AnyNode, type Class, type Function as FunctionNode, type Program, parse } from "acorn";
 import { type Insertion, insert, type MappedCode } from "../../../../model/bundling/insertions.ts";
 import { childrenOf } from "../../../../schema/plain/function-source.ts";
-import { GLOBAL_NAME, siteComment } from "./probe.ts";
+import { GLOBAL_NAME, siteComment } from "./introspection.ts";
 import { type ScopeVariable, type Variables, variablesIn } from "./scopes.ts";
 
 /**

@@ -3,7 +3,7 @@
 import { AsyncResource, createHook } from "node:async_hooks";
 import { createRequire } from "node:module";
 import { Readable, Writable } from "node:stream";
-import { imports } from "../graph/probe.ts";
+import { imports } from "../graph/introspection.ts";
 import { replace } from "./world.ts";
 
 type Members = { [name: string]: unknown };

@@ -89,7 +89,7 @@ export class Episodes {
     this.#former = former;
     if (this.#style.isWild) this.#waits = this.#drawWaits();
     const partition = yield* this.#elect(reign);
-    const last = { endsInCrash, ...(silentAfter === "last turn" && { afterSuccess: SILENCE }) };
+    const last = { endsInCrash, ...(silentAfter === "last episode" && { afterSuccess: SILENCE }) };
     yield* this.#work(this.#leader ?? 0, partition, episodes, last);
     if (former === undefined || !this.#cluster.leads(former)) return;
     const group = this.#nodes.filter((at) => at === former || !partition.group.includes(at));
