@@ -63,7 +63,9 @@ export function verdictOn(
   const account = accountOf(instance, exploration);
   const remarks = [...(account?.remarks ?? []), ...idsAskedAsTruth(instance)];
   const assumptions = assumptionsOf(instance, exploration, results, remarks);
-  const growing = verdict === "inconclusive" ? growingFields(instance, memory) : [];
+  // Without a bound on times, the objects of a program grow for long even in a search that ends.
+  const mayNameGrowth = verdict === "inconclusive" && instance.model.unbounded === undefined;
+  const growing = mayNameGrowth ? growingFields(instance, memory) : [];
   const isCut = !isComplete && ending !== "violation" && ending !== "fault";
   const blank = blankRun(instance, circumstances);
   const isUncompared = verdict === "holds" && !exploration.hasCompared;

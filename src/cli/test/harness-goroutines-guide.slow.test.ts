@@ -16,6 +16,6 @@ test.skipIf(lacksGo)(
     // Which of the shortest traces is shown may differ between builds.
     const verdict = /^violated voter.ts .* depth \d+/m;
     expect(verdict.exec(page)?.[0]).toBe(verdict.exec(readFileSync(path, "utf8"))![0]);
-    expect(page).toMatch(/one-leader: n\d and n\d both lead term 1\n/);
+    expect(page).toMatch(/one-leader: n\d and n\d both lead term 1\b/);
   },
 );

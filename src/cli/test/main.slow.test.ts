@@ -41,15 +41,11 @@ describe.concurrent("wrong usage ends with 64 and one line", () => {
       "--checkpoint-every needs --checkpoint",
     ],
     [
-      "a bound that is fixed",
-      ["check", "mutex", "--bound", "clients=3"],
-      /^mutex: clients can only be 2, not 3: change it in theorem `mutex`, lock\.ado:\d+:\d+$/,
+      "more clients than have calls",
+      ["check", "TM_linearizable", "--bound", "clients=3"],
+      /^TM_linearizable: with clients=3, client 3 has no calls$/,
     ],
-    [
-      "a mutant of one's own",
-      ["mutants", "model.ts"],
-      /^no mutant .* called "model\.ts"; those that come with Muchado/,
-    ],
+    ["a mutant of one's own", ["mutants", "model.ts"], /^no mutant .* called "model\.ts"; add --generate/],
     [
       "an unwritable folder",
       ["check", "model.ts", "--out", "notes.txt/runs"],

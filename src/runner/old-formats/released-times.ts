@@ -55,6 +55,8 @@ export function withReleasedTimes(origin: ModelReference): ModelReference {
   const declarations = argument.program.declarations.map((one) => {
     const released = RELEASED.get(one.name.text);
     if (one.kind !== "theorem" || released === undefined) return one;
+    // The mutants have theorems of the same names, which still state their times.
+    if (one.given.some((item) => item.kind === "setting" && item.name.text === "times")) return one;
     const { span } = one.name;
     const value = { kind: "integer", value: released.times, span } as const;
     const setting: Setting = { kind: "setting", name: { text: "times", span }, value, span };

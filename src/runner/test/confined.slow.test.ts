@@ -6,9 +6,9 @@ import { check, model, range, system } from "../../index.ts";
 import { packageFolder } from "../../model/stack.ts";
 
 test.runIf(process.platform === "linux").each([
-  [["paxos", "two-phase-commit", "--max-memory", "7G"], /2 runs in .*: 2 hold/],
+  [["paxos", "two-phase-commit", "--max-memory", "7G"], /^2 of 2 passed/m],
   [["paxos", "--disk", "states"], /^holds/],
-  [[`${packageFolder}models/applications/kv-lock.ado`], /8 hold, 2 refuted/],
+  [[`${packageFolder}models/applications/kv-lock.ado`], /^10 of 10 passed/m],
 ])("under ulimit -v, a check reserves what is allowed: %j", async (words, answer) => {
   const script = 'ulimit -v 8000000 && exec "$@"';
   const command = ["-c", script, "sh", process.execPath, launcher, "check", ...words];

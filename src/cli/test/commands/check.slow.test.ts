@@ -132,7 +132,7 @@ theorem few: always Counter count < 2 given clients = 1, each add(), times = 2;`
       },
     });
     expect(stdout.match(/^inconclusive .* with one worker/gm)).toHaveLength(2);
-    expect(stdout).toContain("2 runs");
+    expect(stdout).toContain("0 of 2 passed");
     expect(exitCode).toBe(130);
   });
 

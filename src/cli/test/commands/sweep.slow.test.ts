@@ -280,7 +280,7 @@ describe.concurrent("muchado sweep", () => {
     const merge = ["ci", "--merge", "muchado-parts", "--reporter", "markdown=summary.md"];
     const { stdout, exitCode } = await muchado(merge, { cwd });
     expect(readFileSync(join(cwd, "summary.md"), "utf8")).toMatch(/bounds that hold:\n.* states +top=2/);
-    expect([exitCode, stdout.match(/^(swept|violated) /gm)]).toEqual([1, ["swept ", "violated "]]);
+    expect([exitCode, stdout.match(/^ {2}[✓✗] .* (swept|violated)\b/gm)?.length]).toEqual([1, 2]);
   });
 
   test("is a function for test runners", async () => {

@@ -12,7 +12,7 @@ const command = fileURLToPath(new URL("../../../../../bin/muchado.js", import.me
 let printed: string[];
 beforeAll(async () => {
   const targets = Object.keys(cases).map((name) => `${fileURLToPath(file)}:${name}`);
-  const words = [command, "check", ...targets, "--workers", "1"];
+  const words = [command, "check", ...targets, "--workers", "1", "--verbose"];
   const all = await new Promise<string>((resolve) =>
     execFile(process.execPath, words, (_, stdout, stderr) => resolve(stdout + stderr)),
   );

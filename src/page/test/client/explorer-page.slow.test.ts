@@ -84,7 +84,9 @@ describeInBrowser("the explorer", () => {
     await expect.poll(() => page.locator(".step .rule").textContent()).toContain("PullPre");
     await page.keyboard.press("ArrowLeft");
     await expect.poll(() => page.locator(".move.bad .tag.bad").first().textContent()).toBe("violates");
-    expect(await page.locator(".step .tag.good").last().textContent()).toBe("refines-ado: holds here");
+    await expect
+      .poll(() => page.locator(".step .tag.good").last().textContent())
+      .toBe("refines-ado: holds here");
     await page.getByLabel("watch").selectOption("");
     await expect.poll(() => page.locator(".move.bad").count()).toBe(0);
     await page

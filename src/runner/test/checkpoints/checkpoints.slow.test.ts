@@ -69,7 +69,7 @@ describe("muchado check --checkpoint", () => {
     await muchado([...both, "--max-states", "100", "--checkpoint", "runs"], { cwd });
     expect(readdirSync(join(cwd, "runs"))).toEqual(["b.ts-top=50.checkpoint"]);
     const { stdout } = await muchado([...both, "--resume", "runs"], { cwd });
-    expect(stdout).toMatch(/2 runs in .*: 2 hold \(exit code 0\)/);
+    expect(stdout).toMatch(/^2 of 2 passed/m);
   });
 
   test("says that it cannot be written before it searches", async () => {

@@ -6,6 +6,7 @@ import { beforeAll, expect, test } from "vitest";
 import { loadCatalog } from "../../../../models/catalog.ts";
 import { folder, muchado } from "../../../cli/test/fixtures/command.ts";
 import { RELEASED } from "../../old-formats/old-digests.ts";
+import { withReleasedTimes } from "../../old-formats/released-times.ts";
 import { moduleDigest } from "../../targets/model-digest.ts";
 
 const cwd = folder();
@@ -73,7 +74,7 @@ test("every built-in target is known by the digest that it had", async () => {
   const digests: Record<string, string> = JSON.parse(readFileSync(join(cwd, "digests.json"), "utf8"));
   const now: Record<string, string> = {};
   for (const { model, reference } of await loadCatalog())
-    now[model.name] = await moduleDigest(reference, RELEASED);
+    now[model.name] = await moduleDigest(withReleasedTimes(reference), RELEASED);
   expect(now).toMatchObject(digests);
 });
 
