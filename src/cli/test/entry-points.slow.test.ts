@@ -128,7 +128,7 @@ function essence({ run, message }: Answer): object {
 /** A report without its time, its memory, and the lines that differ by design. */
 const plain = (text: string): string =>
   text
-    .replace(/, [\d.]+ s$/m, "")
+    .replace(/, [\d.]+ s\b/, "")
     .replace(/^(refused: failed .*): .*/, "$1")
     .replace(/ --max-seconds 45/, "")
     .replace(/ steps: .*\.trace\)/, " steps)")

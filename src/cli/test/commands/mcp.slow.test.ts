@@ -44,7 +44,7 @@ test("an assistant proves a model, and reads a counterexample to induction", asy
   expect(answer).toMatch(/^answered: not inductive part\.js \(nodes=any/);
   const [, trace] = /^ {2}trace: (.*)$/m.exec(answer)!;
   expect(await call("explain", { trace })).toContain("lead(at: ");
-  expect(await call("prove", { target: "whole.js", assumeInRange: true })).toMatch(
+  expect(await call("prove", { target: "whole.js", assumeInRange: true, verbose: true })).toMatch(
     /^answered: proved .*--assume-in-range/s,
   );
   await close();
