@@ -4,6 +4,12 @@ import { ASSUMED } from "../../model/foreign-code.ts";
 import type { Run } from "../../verdict/run.ts";
 import { plural } from "../text/figures.ts";
 
+const NAMES = { symmetry: "symmetry", roles: "roles", dead: "dead values", order: "partial order" };
+
+/** `reduced by roles and dead values` */
+export const reducedBy = ({ reductions }: Run): string =>
+  `reduced by ${reductions.map((reduction) => NAMES[reduction]).join(" and ")}`;
+
 export function reductionLines(run: Run): string[] {
   const { interchangeable, roles = [], reductions, reductionAdvice, assumptions = [] } = run;
   return [

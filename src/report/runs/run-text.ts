@@ -29,7 +29,7 @@ import { fileLines, violationLines } from "../traces/violation-text.ts";
 import { coverageLines } from "./coverage-lines.ts";
 import { inferredLines } from "./inference-text.ts";
 import { proofFigures, proofLines, scopeText } from "./proof-text.ts";
-import { reductionLines } from "./reduction-lines.ts";
+import { reducedBy, reductionLines } from "./reduction-lines.ts";
 import { sweepFigures, sweepLines, sweepWithoutViolation } from "./sweep-text.ts";
 
 /**
@@ -212,7 +212,7 @@ function figures(run: Run, isVerbose: boolean): string {
     time,
     ...(isVerbose && states >= MIN_STATES_FOR_RATE ? [`${rounded(states / seconds)} states/s`] : []),
     ...(isVerbose ? [bytes(used)] : []),
-    ...(!isVerbose && reductions.length > 0 ? [`reduced by ${reductions.join(" and ")}`] : []),
+    ...(!isVerbose && reductions.length > 0 ? [reducedBy(run)] : []),
   ].join(", ");
 }
 

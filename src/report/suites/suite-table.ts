@@ -2,6 +2,7 @@
 
 import { holdsFully, type Run } from "../../verdict/run.ts";
 import { caveatsOf } from "../caveats/caveats.ts";
+import { reducedBy } from "../runs/reduction-lines.ts";
 import { STATUS_COLOURS, statusOf } from "../runs/run-text.ts";
 import { count, plural } from "../text/figures.ts";
 import { cutBy } from "../text/limit-text.ts";
@@ -105,7 +106,7 @@ function notesOn(run: Run): string[] {
   return [
     ...(run.warnings === undefined ? [] : ["with a warning above"]),
     ...(run.isRecalled ? ["as certified"] : []),
-    ...(reductions.length === 0 ? [] : [`reduced by ${reductions.join(" and ")}`]),
+    ...(reductions.length === 0 ? [] : [reducedBy(run)]),
     ...caveatsOf(run),
   ];
 }

@@ -3,6 +3,7 @@
 import { exploring } from "../../explore/explore.ts";
 import type { Interruptible } from "../../explore/paths/interruptible.ts";
 import { TimedOut, withinTime } from "../../explore/steps/within-time.ts";
+import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { guarded } from "../../model/audit/audit.ts";
 import { instantiate } from "../../model/instance.ts";
@@ -55,7 +56,9 @@ export async function tryMutant(searches: readonly TrialSearch[], limits: TrialL
   return { isComplete };
 }
 
-async function outcomeOf(search: TrialSearch, { maxBytes, stepSeconds }: TrialLimits): Promise<Outcome> {
+async function outcomeOf(search: TrialSearch, limits: TrialLimits): Promise<Outcome> {
+  const { maxBytes, stepSeconds } = limits;
+  const usage = process.cpuUsage();
   // The evaluator of programs limits its own steps.
   const milliseconds = isTheorem(search.reference.argument) ? Infinity : 1000 * stepSeconds;
   try {
@@ -65,7 +68,12 @@ async function outcomeOf(search: TrialSearch, { maxBytes, stepSeconds }: TrialLi
       if (done) return value;
     }
   } catch (error) {
-    return { kind: "failed", by: error instanceof TimedOut ? "endless" : "error" };
+    if (!(error instanceof TimedOut)) return { kind: "failed", by: "error" };
+    // On a busy machine the time may pass while this process hardly runs. That must not count as a catch.
+    const hasRun = process.cpuUsage(usage).user / 1000 >= milliseconds / 2 || stepSeconds >= STEP_SECONDS;
+    return hasRun
+      ? { kind: "failed", by: "endless" }
+      : outcomeOf(search, { ...limits, stepSeconds: 2 * stepSeconds });
   }
 }
 
