@@ -87,9 +87,9 @@ theorem KV_retry_consistent: always KVLockRetry
     lk.owner == None ==> meta.data[hash("a")] == len(data.data[hash("a")])
   given clients = 2, each set("a", "x") | set("a", "yy"), N = 2, lost = 1;
 
-// Unless something fails, a call gives the lock back.
+// Unless an operation fails, a call gives the lock back. The second try makes up for a lost answer.
 theorem KV_retry_unlocks: always KVLockRetry forall c: c.idle ==> lk.owner == None
-  given clients = 1, each set("a", "x") | get("a"), N = 2, fails = 0;
+  given clients = 1, each set("a", "x") | get("a"), N = 2, fails = 0, lost = 1;
 
 theorem KV_retry_returns: KVLockRetry returns
   given clients = 2, each set("a", "x"), N = 1;

@@ -17,7 +17,7 @@ const holding = {
   KV_free_sets_once: { states: 6_037, steps: 21_165, depth: 27 },
   KV_free_appends_once: { states: 33, steps: 59, depth: 12 },
   KV_retry_consistent: { states: 17_987, steps: 52_980, depth: 30 },
-  KV_retry_unlocks: { states: 24, steps: 23, depth: 13 },
+  KV_retry_unlocks: { states: 62, steps: 66, depth: 16 },
   KV_correct: { states: 34_445, steps: 149_914, depth: 42 },
   KV_consistent: { states: 1_117, steps: 3_180, depth: 25 },
   KV_unlocks: { states: 1_965, steps: 5_742, depth: 25 },

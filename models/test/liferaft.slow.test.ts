@@ -11,7 +11,7 @@ test("liferaft commits two values at one index, as the README shows", async () =
       cwd: folder(),
     },
   );
-  expect(stdout).toContain("agreement: two values are committed at index 1");
+  expect(stdout).toContain("agreement: Two values are committed at index 1");
   expect(exitCode).toBe(1);
   const readme = readFileSync(new URL("../../../README.md", import.meta.url), "utf8");
   const [, shown] = /^\$ npx muchado check liferaft .*\n([^`]+)/m.exec(readme)!;

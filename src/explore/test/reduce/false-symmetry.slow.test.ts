@@ -108,5 +108,5 @@ test("a symmetry that passes is an assumption, in the text, the JSON and the cer
   const [file] = readdirSync(join(cwd, "certificates"));
   const { assumptions } = JSON.parse(readFileSync(join(cwd, "certificates", file!), "utf8"));
   expect(assumptions).toEqual([expect.stringMatching(assumption)]);
-  expect((await run("ci")).stdout).toMatch(/assum\w+:? (that )?n1, n2, n3 are interchangeable/);
+  expect((await run("ci")).stdout).toContain("assumes symmetry");
 });

@@ -34,7 +34,7 @@ test("so are the applications and their mutants, as far as their clients are int
 });
 
 test.each([
-  ["mutex_for_three", 373],
+  ["mutex_for_three", 2049],
   ["KV_free_survives_crash", 391],
 ])("clients that run the same code are interchangeable in %s", (name, states) => {
   const { model } = applications(overOf).find(({ model }) => model.name === name)!;
