@@ -31,7 +31,7 @@ async function row(words: string): Promise<string[]> {
   for (let round = 0; round < ROUNDS; round++) ours.push(await check(words));
   const { runs } = JSON.parse(ours[0]!.output) as { runs: { states: number }[] };
   const cells = [
-    words === "" ? "the pinned suite" : `\`${words}\``,
+    words === "" ? "the tour" : `\`${words}\``,
     count(runs.reduce((sum, { states }) => sum + states, 0)),
     median(ours.map(({ wallSeconds }) => wallSeconds)).toFixed(2),
     median(ours.map(({ cpuSeconds }) => cpuSeconds)).toFixed(2),
