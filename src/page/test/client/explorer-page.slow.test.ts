@@ -80,10 +80,10 @@ describeInBrowser("the explorer", () => {
     const trace = readdirSync(place).find((name) => name.endsWith("refines-ado.trace"))!;
     await page.locator("#file").setInputFiles(join(place, trace));
     await expect.poll(() => page.locator(".step h2").textContent()).toMatch(/^Step 11 of 11 becomeLeader/);
-    await page.getByLabel("watch").selectOption("refines-ado");
     await expect.poll(() => page.locator(".step .rule").textContent()).toContain("PullPre");
     await page.keyboard.press("ArrowLeft");
     await expect.poll(() => page.locator(".move.bad .tag.bad").first().textContent()).toBe("violates");
+    await page.getByLabel("watch").selectOption("refines-ado");
     await expect
       .poll(() => page.locator(".step .tag.good").last().textContent())
       .toBe("refines-ado: holds here");
