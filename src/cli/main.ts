@@ -18,7 +18,7 @@ import { helpAsked, helpText } from "./options/help.ts";
 import { seconds } from "./options/option-values.ts";
 import { optionWords } from "./options/option-words.ts";
 import { showNotices } from "./output/notices.ts";
-import { flush, guardStreams, print, terminalWidth } from "./output/streams.ts";
+import { flush, guardStreams, print, proseWidth } from "./output/streams.ts";
 
 /** Runs the command in `words`, and ends the process. */
 export async function main(words: readonly string[], loadCatalog: LoadCatalog): Promise<never> {
@@ -77,14 +77,12 @@ async function dispatch(words: readonly string[], loadCatalog: LoadCatalog): Pro
   }
   const asked = helpAsked(words);
   if (asked !== undefined) {
-    print(helpText(asked, Math.min(WIDEST_HELP, terminalWidth() ?? WIDEST_HELP)));
+    print(helpText(asked, proseWidth()));
     return 0;
   }
   const carryOut = await preparing(() => loadCommand(words, loadCatalog));
   return carryOut();
 }
-
-const WIDEST_HELP = 100;
 
 /** Parses `words` and loads their command.  @returns a function that runs it.  @throws UsageError */
 async function loadCommand(

@@ -1,7 +1,7 @@
 /** `muchado ci`: runs the suite of a configuration through its gates, and writes the reports that a pipeline wants. */
 
 import type { LoadCatalog } from "../../model/catalog.ts";
-import { gatesText, outcomeText } from "../../report/pipeline/ci-text.ts";
+import { outcomeText } from "../../report/pipeline/ci-text.ts";
 import { generatedText } from "../../report/runs/generated-mutants-text.ts";
 import { matrixText } from "../../report/runs/kill-matrix.ts";
 import { runText } from "../../report/runs/run-text.ts";
@@ -40,11 +40,9 @@ export async function ci(typed: Typed, loadCatalog: LoadCatalog): Promise<number
   const listener: SuiteListener = {
     display: new TerminalProgress(process.stderr, options.isQuiet),
     signal: watchForInterrupts().signal,
-    onRun(run, failures) {
-      // A shard has no table and no result: those come with `--merge`.
-      const gates = failures.map((failure) => ({ ...failure, run: null }));
-      if (part !== undefined) say(runText(run, text()) + gatesText({ runs: [], failures: gates }, text()));
-      else if (typed.has("verbose") || !isToldByRow(run)) say(runText(run, text()));
+    onRun(run) {
+      // A shard has no table: that comes with `--merge`.
+      if (part !== undefined || typed.has("verbose") || !isToldByRow(run)) say(runText(run, text()));
     },
     onGenerated: (generated) => say(generatedText(generated, text())),
     onMutant: (tried) => say(matrixText(tried, paint)),

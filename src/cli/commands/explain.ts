@@ -5,10 +5,7 @@ import { topicNamed } from "../../report/explanations/topics.ts";
 import { painter } from "../../report/text/paint.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import type { Typed } from "../options/command-line.ts";
-import { hasColor, print, terminalWidth } from "../output/streams.ts";
-
-/** Longer lines of prose are hard to read. */
-const MAX_WIDTH = 100;
+import { hasColor, print, proseWidth } from "../output/streams.ts";
 
 /** @returns the exit code.  @throws UsageError */
 export function explain(typed: Typed): number {
@@ -17,8 +14,7 @@ export function explain(typed: Typed): number {
     if (topic === undefined) throw new UsageError(unknownTopicText(word));
     return topic;
   });
-  const width = Math.min(MAX_WIDTH, terminalWidth() ?? MAX_WIDTH);
-  const layout = { width, paint: painter(hasColor(typed.has("no-color"))) };
+  const layout = { width: proseWidth(), paint: painter(hasColor(typed.has("no-color"))) };
   print(topics.length === 0 ? topicsText(layout) : explainText([...new Set(topics)], layout));
   return 0;
 }

@@ -4,13 +4,11 @@ import type { LoadCatalog } from "../../model/catalog.ts";
 import * as listing from "../../report/runs/listing.ts";
 import { jsonText } from "../../schema/plain/json-text.ts";
 import type { Typed } from "../options/command-line.ts";
-import { print, terminalWidth } from "../output/streams.ts";
-
-const WIDEST = 100;
+import { print, proseWidth } from "../output/streams.ts";
 
 /** @returns the exit code.  @throws UsageError */
 export async function list(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
-  const width = Math.min(WIDEST, terminalWidth() ?? WIDEST);
+  const width = proseWidth();
   if (typed.targets.length > 0) {
     const targets = await (await import("../../runner/list.ts")).listTargets(typed.targets, loadCatalog);
     const text = targets.map((target) => listing.targetText(target, width)).join("\n");

@@ -70,3 +70,9 @@ export function hasColor(isRefused: boolean): boolean {
   if (FORCE_COLOR !== undefined) return FORCE_COLOR !== "0" && FORCE_COLOR !== "false";
   return process.stdout.isTTY === true && TERM !== "dumb";
 }
+
+/** Longer lines of prose are hard to read. */
+const WIDEST_PROSE = 100;
+
+/** The width for help, lists and explanations, which are wrapped in a pipe too. */
+export const proseWidth = (): number => Math.min(WIDEST_PROSE, terminalWidth() ?? WIDEST_PROSE);

@@ -32,10 +32,7 @@ export function outcomeText(outcome: SuiteOutcome, seconds: number, options: Tex
 }
 
 /** The failures, gate by gate. The remedy of a gate follows its last failure. */
-export function gatesText(
-  { runs, failures }: Pick<SuiteOutcome, "runs" | "failures">,
-  options: TextOptions,
-): string {
+function gatesText({ runs, failures }: SuiteOutcome, options: TextOptions): string {
   const { width = Infinity, paint } = options;
   const cause = ({ gate, run, message }: GateFailure): string[] => {
     const where = run === null ? "" : ` (in ${`${runs[run]!.target} ${boundsOf(runs[run]!)}`.trim()})`;

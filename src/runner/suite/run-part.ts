@@ -28,7 +28,7 @@ export async function runPart(
   const runs: Run[] = [];
   for await (const run of runWithinBudget(inShard(all, part), budgetOptions(settings, listener))) {
     runs.push(run);
-    listener.onRun(run, []);
+    listener.onRun(run);
   }
   if (listener.signal.aborted) return INTERRUPTED;
   remark(

@@ -66,7 +66,7 @@ export async function runSuite(
     gated.push(one);
     sources.push(source);
     failures.push(...own);
-    listener.onRun(one.run, own);
+    listener.onRun(one.run);
   };
   let isKept = false;
   for (const [i, entry] of suite.runs.entries()) {

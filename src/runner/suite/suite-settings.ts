@@ -1,6 +1,5 @@
 /** The settings of a suite's run, and how a caller follows it. */
 
-import type { GateFailure } from "../../gate/gates.ts";
 import type { GeneratedMutants } from "../../gate/generated-mutants.ts";
 import type { TriedMutant } from "../../gate/mutants.ts";
 import type { Run } from "../../verdict/run.ts";
@@ -27,8 +26,7 @@ export interface SuiteListener {
   readonly display: ProgressDisplay;
   /** Aborted by an interrupt. */
   readonly signal: AbortSignal;
-  /** Hears of each run, with the gates that it fails. */
-  onRun(run: Run, failures: readonly GateFailure[]): void;
+  onRun(run: Run): void;
   onMutant(tried: TriedMutant): void;
   onGenerated(generated: GeneratedMutants): void;
 }
