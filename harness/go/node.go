@@ -83,7 +83,7 @@ func EntryOf(term uint64, data []byte) Entry {
 var entryValues = map[string]bool{}
 
 // Host is the world of one node. A crash can come between any two of its effects: Send,
-// TrySend, Store, Later and Answer.
+// TrySend, Store, StoreUnsynced, Sync, Later and Answer.
 type Host struct {
 	// ID is the number of this node, from 0 to Nodes-1.
 	ID, Nodes int
@@ -100,6 +100,7 @@ type Host struct {
 	isLast  bool
 	effects []effect
 	lost    losses
+	points  points
 }
 
 // Values are what a node stores, by key.
@@ -119,11 +120,29 @@ func (h *Host) Send(to int, message any) {
 
 // Store writes all the values at once, durably. A nil value deletes its key.
 func (h *Host) Store(values Values) {
+	h.store("Store", values, effect{"kind": "store"})
+}
+
+// StoreUnsynced writes like Store, without a sync. A crash loses any number of the latest such
+// writes, until Sync or Store is called.
+func (h *Host) StoreUnsynced(values Values) {
+	h.store("StoreUnsynced", values, effect{"kind": "store", "unsynced": true})
+}
+
+// Sync makes all writes so far durable.
+func (h *Host) Sync() {
+	if h.records("Sync") {
+		h.effects = append(h.effects, effect{"kind": "sync"})
+	}
+}
+
+func (h *Host) store(method string, values Values, made effect) {
 	if !h.hasStarted {
 		h.remember(withEscapedKeys(values))
 	}
-	if h.records("Store") && len(values) > 0 {
-		h.effects = append(h.effects, effect{"kind": "store", "values": encode(withEscapedKeys(values))})
+	if h.records(method) && len(values) > 0 {
+		made["values"] = encode(withEscapedKeys(values))
+		h.effects = append(h.effects, made)
 		for _, value := range values {
 			h.lost.find(value, "a stored value", readBack)
 		}

@@ -6,10 +6,11 @@ import { ASSUMED } from "../model/foreign-code.ts";
 import type { Account } from "../model/model.ts";
 import { isOfProgress } from "../model/property.ts";
 import { majorityOf, membersOf } from "../refine/members.ts";
-import type { Nodes } from "./calls/calls.ts";
+import type { Calls, RememberedCall } from "./calls/calls.ts";
 import type { Local } from "./calls/values.ts";
 import { ANY_FIELD } from "./fields-read.ts";
 import { lostInPrinting, misprintedIntegers } from "./hosts/exact-json.ts";
+import type { PointFault } from "./hosts/host.ts";
 import { misspeltFields } from "./misspelt-fields.ts";
 import type { Plan } from "./recovery/plan.ts";
 import type { RunningNodes } from "./running-nodes.ts";
@@ -50,8 +51,10 @@ export interface RunFacts {
 const assumptionsIf = (applies: boolean | undefined, ...assumptions: string[]): string[] =>
   applies ? assumptions : [];
 
-/** What the search assumes whatever its host, and whatever the nodes do. */
-function assumptionsOf({ host, count, settings }: Nodes, rules: ClusterRules, given: RunFacts): string[] {
+/** What the search assumes whatever its host. */
+function assumptionsOf(calls: Calls, rules: ClusterRules, given: RunFacts): string[] {
+  const { host, count, settings } = calls.nodes;
+  const hasUnsynced = [...calls.all()].some(({ effects }) => effects.some(isUnsyncedWrite));
   const { canSendsFail, recovery, read, own, hasUntoldBounds } = given;
   const seesSteps = Object.values(own).some(({ kind }) => kind === "step" || kind === "refines");
   const seesProgress = Object.values(own).some(isOfProgress);
@@ -60,7 +63,9 @@ function assumptionsOf({ host, count, settings }: Nodes, rules: ClusterRules, gi
     ...assumptionsIf(!host.isDeterministic, assume("same-inputs")),
     assume("observing"),
     ...OF_NETWORK[rules.network],
-    ...assumptionsIf(rules.canCrash, assume("atomic-stores")),
+    ...assumptionsIf(rules.canCrash, assume(hasUnsynced ? "ordered-writes" : "atomic-stores")),
+    ...assumptionsIf(rules.pointFaults.includes("pause"), assume("pause-points")),
+    ...assumptionsIf(rules.pointFaults.includes("fail"), assume("fail-points")),
     ...assumptionsIf(rules.script.length > 0 && rules.network === "messages", assume("script-repeats")),
     ...assumptionsIf(seesSteps, assume("own-steps")),
     ...assumptionsIf(rules.queues.length > 0, assume("jobs-in-order")),
@@ -82,6 +87,20 @@ function assumptionsOf({ host, count, settings }: Nodes, rules: ClusterRules, gi
     ...assumptionsIf(read.has(ANY_FIELD) && !rules.isEveryMessageDue, assume("own-network")),
     ...assumptionsIf(read.has(ANY_FIELD) && !rules.isEveryStepCounted, assume("own-counts")),
   ];
+}
+
+const isUnsyncedWrite = (effect: RememberedCall["effects"][number]): boolean =>
+  typeof effect !== "number" && effect.kind === "store" && effect.unsynced === true;
+
+const NO_POINTS = {
+  pause: "no call has a point for the fault pause: call host.Point() where a goroutine may be held",
+  fail: "no call has a point for the fault fail: let the harness ask `fails` before a write",
+};
+
+/** Why faults with a budget cannot happen. */
+function missingPoints(calls: Calls): string[] {
+  const isMissing = (fault: PointFault): boolean => ![...calls.all()].some(({ points }) => points?.[fault]);
+  return calls.nodes.pointFaults.filter(isMissing).map((fault) => NO_POINTS[fault]);
 }
 
 /** The assumptions about settings. They matter because a feature stays off unnoticed if its setting is missing or misspelt. */
@@ -130,7 +149,7 @@ export function accountOf(nodes: RunningNodes, rules: ClusterRules, given: RunFa
   const hasSmallQuorum = (voters: number): boolean => rules.quorum(voters) < majorityOf(voters);
   const assumed = [
     ...ofHost.filter((one) => calls.hasDump || one !== assume("whole-dump")),
-    ...assumptionsOf(calls.nodes, rules, given),
+    ...assumptionsOf(calls, rules, given),
     ...assumeOf("lost-in-json", [...calls.lost].sort()),
     ...assumeOf("unobserved-fields", unobservedFields(calls, reached, kept)),
     ...(unread && !hasClients && showsOnlyNoOps(reached) ? [assume("only-no-ops")] : []),
@@ -151,6 +170,7 @@ export function accountOf(nodes: RunningNodes, rules: ClusterRules, given: RunFa
     vacuous: [
       ...(rules.script.length > 0 && !calls.isPrepared ? [NEVER_PREPARED] : []),
       ...(unseen === undefined ? [] : [unseen]),
+      ...missingPoints(calls),
       ...calls.timerNames.unmatched(),
     ],
     remarks: [

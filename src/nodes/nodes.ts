@@ -27,6 +27,8 @@ export {
   type Input,
   type Json,
   type Outcome,
+  type PointFault,
+  type Points,
   type Prepared,
   type Stored,
 } from "./hosts/host.ts";

@@ -14,7 +14,7 @@ import { draftOf, initialStates, type PlainStep, type StepLabel, stepsOf } from 
 import type { StepSummary } from "../model/step-summary.ts";
 import { isSame } from "../schema/plain/same.ts";
 import { RecordPlace } from "../schema/types/record.ts";
-import { Calls, type Nodes, numberIn } from "./calls/calls.ts";
+import { Calls, type Nodes, numberIn, type RememberedCall } from "./calls/calls.ts";
 import { sharedCalls } from "./calls/shared-calls.ts";
 import { asInput, type Local } from "./calls/values.ts";
 import { variedFields } from "./calls/varied-fields.ts";
@@ -24,7 +24,7 @@ import { Skim } from "./skim/skim.ts";
 import { Actions } from "./steps/actions.ts";
 import { Cluster, type ClusterRules, isRestricted } from "./steps/cluster.ts";
 import { DeviatingSteps } from "./steps/deviating-steps.ts";
-import { downAfter, type NodeMove } from "./steps/moves.ts";
+import { downAfter, type NodeMove, remainsAfter } from "./steps/moves.ts";
 import { generateSteps } from "./steps/packed-steps.ts";
 import { SiteSteps } from "./steps/site-steps.ts";
 import { type Draft, fieldsOf } from "./steps/state.ts";
@@ -109,7 +109,7 @@ export class RunningNodes implements BlackBox {
   }
 
   get setup(): string {
-    return JSON.stringify([this.#nodes.settings, this.#nodes.queues]);
+    return JSON.stringify([this.#nodes.settings, this.#nodes.queues, ...this.#nodes.pointFaults]);
   }
 
   shareCalls(): void {
@@ -199,12 +199,14 @@ export class RunningNodes implements BlackBox {
   #successorsOf(local: number): number[] {
     const { calls } = this;
     const known = [...(calls.known.get(local)?.values() ?? [])];
-    const cuts = known.flatMap((call) =>
-      this.cluster.moves.cutsOf(call).map((effects) => ({ call, effects })),
+    const between = remainsAfter(calls, local, undefined).map((_, lost) =>
+      downAfter(calls, local, undefined, lost),
     );
-    const downs = this.#rules.canCrash
-      ? [undefined, ...cuts].map((part) => downAfter(calls, local, part))
-      : [];
+    const within = (call: RememberedCall): number[] =>
+      this.cluster.moves
+        .cutsOf(call)
+        .map(({ effects, lostWrites }) => downAfter(calls, local, { call, effects }, lostWrites));
+    const downs = this.#rules.canCrash ? [...between, ...known.flatMap(within)] : [];
     return [...new Set([...known.map(({ next }) => next), ...downs])];
   }
 

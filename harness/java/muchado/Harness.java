@@ -90,6 +90,7 @@ public final class Harness<Message, Request> {
     statics.requireUnchanged(layouts);
     reply.put("describes", true);
     if (inputs.size() == 1 && !omissions.isEmpty()) reply.put("omits", omissions);
+    if (!link.points.isEmpty()) reply.put("points", Json.object("fail", List.copyOf(link.points)));
     if (!link.encoder.lost.isEmpty()) reply.put("lost", List.copyOf(link.encoder.lost));
     return reply;
   }

@@ -1,11 +1,10 @@
 package muchado;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Random;
 
 /**
- * The world of one node. A crash can come between any two of its effects: send, trySend, store, later and answer.
+ * The world of one node. A crash can come between any two of its effects: sends, stores, syncs, jobs and answers.
  * Objects travel as the JSON of their fields, so the receiver gets a copy.
  */
 public final class Host {
@@ -47,12 +46,27 @@ public final class Host {
 
   /** Writes all the values at once. */
   public void store(Map<String, ?> values) {
-    boolean records = link.records();
-    if (values.isEmpty() || (link.hasStarted && !records)) return;
-    Map<String, Object> encoded = new LinkedHashMap<>();
-    values.forEach((key, value) -> encoded.put(key, link.encoder.stored(value)));
-    if (!link.hasStarted) link.stored.putAll((Map<?, ?>) Json.parse(Json.print(encoded)));
-    if (records) link.add("kind", "store", "values", encoded);
+    link.store(values, false);
+  }
+
+  /** Writes like store, without a sync. A crash loses any number of the latest such writes, until sync or store is called. */
+  public void storeUnsynced(String key, Object value) {
+    storeUnsynced(Json.object(key, value));
+  }
+
+  /** Writes all the values at once, without a sync. */
+  public void storeUnsynced(Map<String, ?> values) {
+    link.store(values, true);
+  }
+
+  /** Makes all writes so far durable. */
+  public void sync() {
+    if (link.records()) link.add("kind", "sync");
+  }
+
+  /** Whether the write of this name must fail. Only the fault "fail" makes it true. */
+  public boolean fails(String name) {
+    return link.fails(name);
   }
 
   /** Hands a job to one of the model's queues. It comes back through {@link Node#work}, unless the node crashes. */

@@ -24,7 +24,7 @@ final class Replay<Message, Request> {
     for (int i = goesOn ? history.size() : 0; i < inputs.size() && !Failures.hasFailed(); i++) {
       Map<?, ?> input = (Map<?, ?>) inputs.get(i);
       if (input.get("kind").equals("start")) host = hostFor(input);
-      host.link.beginInput(i == inputs.size() - 1);
+      host.link.beginInput(input, i == inputs.size() - 1);
       // All nodes share this thread.
       Thread.interrupted();
       give(input);

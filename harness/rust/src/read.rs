@@ -69,6 +69,12 @@ pub(crate) fn event<Message: DeserializeOwned>(input: &Value) -> Result<Event<Me
     }
 }
 
+/// The point at which a write of this input fails, if any.
+pub(crate) fn failing_point(input: &Value) -> Option<String> {
+    let fault = &input["fault"];
+    fault["point"].as_str().filter(|_| fault["kind"] == "fail").map(str::to_owned)
+}
+
 fn step<Message: DeserializeOwned>(kind: &str, input: &Value) -> Result<Input<Message>> {
     match kind {
         "message" => Ok(Input::Message { from: field(input, "from")?, message: field(input, "message")? }),

@@ -32,7 +32,7 @@ impl<N: Node> Replay<N> {
         }
         // Until the call has succeeded, no node is kept: a panic may leave it half changed.
         let mut node = self.node.take();
-        let mut effects = Vec::new();
+        let (mut effects, mut points) = (Vec::new(), Vec::new());
         for (index, &input) in inputs.iter().enumerate().skip(self.history.len()) {
             let is_last = index + 1 == inputs.len();
             let mut world = World::new(is_last, self.disk.clone());
@@ -43,17 +43,26 @@ impl<N: Node> Replay<N> {
                     world = World::new(is_last, self.disk.clone());
                     node = Some(N::start(start, &mut world));
                 }
-                Some(node) => match parse(input, read::event)? {
-                    Event::Input(input) => node.step(input, &mut world),
-                    Event::Job { queue, job } => node.work(&queue, job, &mut world),
-                    Event::SendFailed { peer, message } => node.send_failed(peer, message, &mut world),
-                },
+                Some(node) => {
+                    let (event, failing) =
+                        parse(input, |json| Ok((read::event(json)?, read::failing_point(json))))?;
+                    world.fail_at(failing);
+                    match event {
+                        Event::Input(input) => node.step(input, &mut world),
+                        Event::Job { queue, job } => node.work(&queue, job, &mut world),
+                        Event::SendFailed { peer, message } => node.send_failed(peer, message, &mut world),
+                    }
+                }
             }
+            points = world.take_points();
             effects = world.into_effects()?;
             self.history.push(input.to_owned());
         }
         let node = node.ok_or("a call needs at least the input `start`")?;
         let mut outcome = json!({ "effects": effects, "observed": node.observe() });
+        if !points.is_empty() {
+            outcome["points"] = json!({ "fail": points });
+        }
         if let Some(dump) = node.dump() {
             outcome["dump"] = dump.to_string().into();
         }

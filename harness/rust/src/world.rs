@@ -18,6 +18,9 @@ pub struct World {
     lack: Option<String>,
     /// Gone once the node has dropped its [`Start`](crate::Start), through which alone it can read.
     disk: Weak<Disk>,
+    /// The points of the fault `fail` that this input has passed, and the one at which its write fails.
+    passed: Vec<String>,
+    failing: Option<String>,
 }
 
 impl World {
@@ -64,13 +67,38 @@ impl World {
 
     /// Writes all keys of a map or struct at once, so that no crash comes between them.
     pub fn store_all(&mut self, values: impl Serialize) {
-        self.record("values", &values, || json!({ "kind": "store" }));
-        let Some(disk) = self.disk.upgrade() else { return };
-        if let Ok(Value::Object(values)) = serde_json::to_value(values) {
-            let mut disk = disk.lock().unwrap();
-            disk.extend(values);
-            disk.retain(|_, value| !value.is_null());
+        self.write(values, || json!({ "kind": "store" }));
+    }
+
+    /// Writes like [`store`](Self::store), without a sync. A crash loses any number of the latest such writes, until
+    /// [`sync`](Self::sync) or `store` is called.
+    pub fn store_unsynced(&mut self, key: &str, value: impl Serialize) {
+        self.store_all_unsynced(BTreeMap::from([(key, value)]));
+    }
+
+    /// Like [`store_unsynced`](Self::store_unsynced), for all keys of a map or struct at once.
+    pub fn store_all_unsynced(&mut self, values: impl Serialize) {
+        self.write(values, || json!({ "kind": "store", "unsynced": true }));
+    }
+
+    /// Makes all writes so far durable.
+    pub fn sync(&mut self) {
+        if let Some(effects) = &mut self.effects {
+            effects.push(json!({ "kind": "sync" }));
         }
+    }
+
+    /// Whether the write of this name must return an error. Only the fault `fail` makes it true.
+    pub fn fails(&mut self, name: &str) -> bool {
+        let mut point = name.to_owned();
+        for visit in 2.. {
+            if !self.passed.contains(&point) {
+                break;
+            }
+            point = format!("{name} #{visit}");
+        }
+        self.passed.push(point);
+        self.failing.as_ref() == self.passed.last()
     }
 
     /// Answers the client of request `id`.
@@ -79,7 +107,15 @@ impl World {
     }
 
     pub(crate) fn new(is_recorded: bool, disk: Weak<Disk>) -> Self {
-        Self { effects: is_recorded.then(Vec::new), lack: None, disk }
+        Self { effects: is_recorded.then(Vec::new), lack: None, disk, passed: Vec::new(), failing: None }
+    }
+
+    pub(crate) fn fail_at(&mut self, point: Option<String>) {
+        self.failing = point;
+    }
+
+    pub(crate) fn take_points(&mut self) -> Vec<String> {
+        std::mem::take(&mut self.passed)
     }
 
     pub(crate) fn lack(&mut self, what: &str) {
@@ -88,6 +124,16 @@ impl World {
 
     pub(crate) fn into_effects(self) -> Result<Vec<Value>, String> {
         self.lack.map_or(Ok(self.effects.unwrap_or_default()), Err)
+    }
+
+    fn write(&mut self, values: impl Serialize, rest: impl FnOnce() -> Value) {
+        self.record("values", &values, rest);
+        let Some(disk) = self.disk.upgrade() else { return };
+        if let Ok(Value::Object(values)) = serde_json::to_value(values) {
+            let mut disk = disk.lock().unwrap();
+            disk.extend(values);
+            disk.retain(|_, value| !value.is_null());
+        }
     }
 
     /// Adds an effect with `value` under `key`.

@@ -141,7 +141,8 @@ export const GO = {
     sentence:
       "one order of goroutines, select cases and maps is explored within an input, without preemption, and other orders and random numbers lead to no other behaviour",
     example: "Two goroutines race for a field, and only the other order loses an update.",
-    remedy: "Try other orders with the setting `order`, and run Go's race detector on the library's tests.",
+    remedy:
+      "Try other orders with the setting `order`, add the fault `pause`, and run Go's race detector on the library's tests.",
   },
   "goroutine-timers": {
     contracts: ["goroutines"],

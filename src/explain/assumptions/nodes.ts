@@ -42,6 +42,31 @@ export const NODES = {
     example: "The term and the vote are two writes in production, and a crash comes between them.",
     remedy: "Make one call of `store` for each write that your storage really makes.",
   },
+  "ordered-writes": {
+    contracts: ["nodes"],
+    summary: "a crash loses only the latest unsynced writes",
+    sentence:
+      "each store is atomic, writes reach the disk in order, a sync or a synced store makes all earlier writes durable, and so is all that a node reads as it starts",
+    example: "The log and the term are in two files, and a sync of one leaves the other unsynced.",
+    remedy: "Keep a write in the harness, and store it only when your storage syncs its file.",
+  },
+  "pause-points": {
+    contracts: ["nodes"],
+    summary: "threads pause only at the harness's points",
+    sentence:
+      "a thread pauses only at a point that the harness has marked, and not during a start; an input has at most one fault, paused threads go on in order, and an input that leaves the dump of a paused node as it is changes nothing",
+    example: "A goroutine is preempted between two atomic loads, with no call of the harness between them.",
+    remedy:
+      "Mark a point in each function of the harness that the library calls: storage, transport and state machine.",
+  },
+  "fail-points": {
+    contracts: ["nodes"],
+    summary: "writes fail only where the harness asks",
+    sentence:
+      "a write fails only where the harness asks, and not during a start; an input has at most one fault",
+    example: "A write returns an error although it has reached the disk, or its retry fails too.",
+    remedy: "Ask before and after the write. Let the harness fail all retries of a write that has failed.",
+  },
   "requests-in-order": {
     contracts: ["nodes"],
     summary: "each request arrives once, and before the next is made",

@@ -8,10 +8,11 @@ const [MAX_CHARACTERS, SHOWN_AROUND] = [80, 20];
 
 /** `effects[0].message.id is "a1" one time and "a2" the other`; `undefined` if at most their dumps differ. */
 export function differenceOf(one: NumberedOutcome, other: NumberedOutcome): string | undefined {
-  const [a, b] = [one, other].map(({ effects, next: { _host, ...observed } }) => ({
+  const [a, b] = [one, other].map(({ effects, points, next: { _host, ...observed } }) => ({
     failure: _host.failure,
     effects,
     observed,
+    points,
   }));
   return isSame(a, b) ? undefined : firstDifference(a, b, "").slice(1);
 }

@@ -94,6 +94,7 @@ function shrunk(nodes: Runner, mismatch: Mismatch): Mismatch {
     effects: [],
     lost: [],
     timers: undefined,
+    points: undefined,
   });
   for (const histories of shorter(mismatch.histories)) {
     const [one, other] = [resultOf(histories[0]), resultOf(histories[1])];

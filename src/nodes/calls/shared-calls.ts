@@ -1,7 +1,7 @@
 /** Outcomes that the instances of one thread share, so that a search at other bounds need not repeat the calls of earlier ones. */
 
 import { entry } from "../../base/entry.ts";
-import type { Host, Json } from "../hosts/host.ts";
+import type { Host, Json, PointFault } from "../hosts/host.ts";
 import type { CallReport } from "./outcome.ts";
 import { asInput, type Delivery, type Local } from "./values.ts";
 
@@ -22,8 +22,9 @@ export function sharedCalls(nodes: {
   readonly host: Host;
   readonly count: number;
   readonly settings: Json;
+  readonly pointFaults: readonly PointFault[];
 }): Recall {
-  const setup = JSON.stringify([nodes.count, nodes.settings]);
+  const setup = JSON.stringify([nodes.count, nodes.settings, nodes.pointFaults]);
   return (local, input, run) => {
     if (size > MAX_OUTCOMES) {
       outcomes.clear();

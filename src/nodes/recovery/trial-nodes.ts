@@ -6,7 +6,7 @@
 import { showOwner } from "../../ado/ado-r.ts";
 import { entry } from "../../base/entry.ts";
 import { throwIfAbandoned } from "../../model/abandoned.ts";
-import type { Calls } from "../calls/calls.ts";
+import { type Calls, startInput } from "../calls/calls.ts";
 import { mismatchError, reportAfter } from "../calls/mismatch.ts";
 import { areAlike, type CallReport } from "../calls/outcome.ts";
 import { type Delivery, type Local, printDelivery } from "../calls/values.ts";
@@ -70,9 +70,7 @@ export class TrialNodes {
   }
 
   startOf({ local }: TrialNode): Delivery {
-    const { node, stored } = local._host;
-    const { count: nodes, settings } = this.#calls.nodes;
-    return this.inputOf({ kind: "start", node, nodes, stored, settings });
+    return this.inputOf(startInput(this.#calls.nodes, local._host));
   }
 
   /** @param input a result of {@link inputOf} */

@@ -14,7 +14,7 @@ import type { InternedType } from "../../schema/types/interned.ts";
 import { type Calls, numberIn } from "../calls/calls.ts";
 import { firstIn } from "../calls/open-inputs.ts";
 import type { Delivery } from "../calls/values.ts";
-import type { Json } from "../hosts/host.ts";
+import type { Json, PointFault } from "../hosts/host.ts";
 import { MemoTable } from "./memo-table.ts";
 import { Moves, NO_ANSWERS, type NodeMove } from "./moves.ts";
 import { Network, type NetworkKind } from "./network.ts";
@@ -37,6 +37,8 @@ export interface ClusterRules extends ObserverRules {
   readonly requests: readonly (readonly Json[])[];
   readonly isSymmetric: boolean;
   readonly canCrash: boolean;
+  /** Those whose budget is above 0. */
+  readonly pointFaults: readonly PointFault[];
   /** How often the faults `duplicate` and `resend` can repeat a message. */
   readonly copies: number;
   /** How often a run may depart from the calm schedule of `deviations.ts`; 0 if it need not keep to that. */
@@ -231,15 +233,16 @@ export class Cluster {
     return kind === RECEIVE && isEveryMessageDue ? whole : undefined;
   }
 
-  /** The move of a node that crashes between two calls; `undefined` if it is not up, or the crash would make no difference. */
-  crashFor(at: number): NodeMove | undefined {
+  /** The moves of a node that crashes between two calls; none if it is not up, or the crash would make no difference. */
+  crashesAt(at: number): readonly NodeMove[] {
     const local = this.state[LOCALS + at]!;
-    if (!this.moves.isUp(local)) return undefined;
-    const move = this.moves.crash(local);
+    if (!this.moves.isUp(local)) return [];
+    const moves = this.moves.crashes(local);
+    const move = moves[0]!;
     const isUnseen = move.local === local && move.sends.length === 0 && move.answers === NO_ANSWERS;
     // A restart that hands out a job again gives it another place in the schedule, so the crash makes a difference.
     const movesJob = this.rules.deviations > 0 && move.parts.some((part) => part?.effects);
-    return isUnseen && !movesJob && !this.rules.isEveryStepCounted ? undefined : move;
+    return isUnseen && !movesJob && !this.rules.isEveryStepCounted ? moves.slice(1) : moves;
   }
 
   /** A key for memoizing {@link offers}: states with equal keys have the same timers and requests left to offer. */

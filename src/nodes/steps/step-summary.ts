@@ -9,8 +9,8 @@ import { methodOf } from "../../refine/observed.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import type { Nodes, RememberedCall } from "../calls/calls.ts";
 import { printJson } from "../calls/print-json.ts";
-import type { Delivery, Local } from "../calls/values.ts";
-import type { Json } from "../hosts/host.ts";
+import { type Delivery, faultOf, type Local } from "../calls/values.ts";
+import { type Json, RESUME } from "../hosts/host.ts";
 import type { NodeMove } from "./moves.ts";
 
 /** A node before and after its move. */
@@ -27,17 +27,27 @@ export function summaryOfMove(
   canCrash: boolean,
 ): StepSummary {
   const [first] = move.parts;
-  const input = first && inputWords(nodes.inputs.decode(first.call.input));
+  const given = first && nodes.inputs.decode(first.call.input);
+  const isResumption = (one: { readonly kind: string }): boolean =>
+    nodes.pointFaults.includes("pause") && "queue" in one && one.queue === RESUME;
+  const input =
+    given?.kind === "job" && isResumption(given) ? `resume at ${given.job}` : given && inputWords(given);
+  const fault = given && faultOf(given);
   const hasCrashed = move.parts.includes(undefined);
-  const done = move.parts.flatMap((part) => part?.call.effects.slice(0, part.effects) ?? []);
+  const done = move.parts
+    .flatMap((part) => part?.call.effects.slice(0, part.effects) ?? [])
+    .filter((effect) => typeof effect === "number" || !isResumption(effect));
   const undone = outputWords(nodes, first?.call.effects.slice(first.effects) ?? [], true);
   const jobs = hasCrashed
     ? (before._host.open ?? []).flatMap((open) => (open.kind === "job" ? open.queue : []))
     : [];
   const effects = [
+    ...(fault?.kind === "fail" ? [`gets an error from ${fault.point}`] : []),
     ...changeWords(before, after),
     ...outputWords(nodes, done, canCrash),
+    ...(fault?.kind === "pause" ? [`pauses at ${fault.point}`] : []),
     ...(undone.length > 0 ? [`crashes before it ${undone.join(" and ")}`] : []),
+    ...(move.lostWrites > 0 ? [`loses ${lostWritesText(move.lostWrites)}`] : []),
     ...verbWithNames("loses its jobs for", new Set(jobs)),
   ];
   return {
@@ -47,6 +57,9 @@ export function summaryOfMove(
       effects.length > 0 ? effects : [hasCrashed ? "restarts from what it has stored" : "no visible effect"],
   };
 }
+
+export const lostWritesText = (count: number): string =>
+  count === 1 ? "its last unsynced write" : `its last ${count} unsynced writes`;
 
 const NETWORK_EFFECTS: { readonly [fault: string]: string } = {
   lose: "is lost",
@@ -156,6 +169,7 @@ function logWords(before: Local, after: Local): string[] {
 /** What leaves the node. Writes matter only where it can crash. */
 function outputWords({ inputs }: Nodes, effects: RememberedCall["effects"], hasWrites: boolean): string[] {
   const keys = new Set<string>();
+  const unsynced = new Set<string>();
   const sent = new Set<string>();
   const queues = new Set<string>();
   const answers: string[] = [];
@@ -163,10 +177,14 @@ function outputWords({ inputs }: Nodes, effects: RememberedCall["effects"], hasW
     if (typeof effect === "number") sent.add(nameOf(inputs.decode(effect)));
     else if (effect.kind === "job") queues.add(effect.queue);
     else if (effect.kind === "answer") answers.push(`answers ${printJson(effect.result)} to c${effect.id}`);
-    else if (hasWrites) for (const key of Object.keys(effect.values)) keys.add(key);
+    else if (hasWrites && effect.kind === "store")
+      for (const key of Object.keys(effect.values)) (effect.unsynced ? unsynced : keys).add(key);
   }
+  const syncs = hasWrites && effects.some((effect) => typeof effect !== "number" && effect.kind === "sync");
   return [
     ...verbWithNames("stores", keys),
+    ...verbWithNames("writes", unsynced).map((words) => (syncs ? words : `${words} without a sync`)),
+    ...(syncs ? ["syncs"] : []),
     ...verbWithNames("sends", sent),
     ...verbWithNames("queues a job for", queues),
     ...answers,

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { instantiate } from "../../model/instance.ts";
 import { scaled } from "../../test/fixtures/tiers.ts";
-import { type Effect, nodeModel } from "../nodes.ts";
+import { type Effect, type Input, nodeModel } from "../nodes.ts";
 import { type PlainNode, plainHost } from "./fixtures/plain-host.ts";
 import { ReferenceCluster, type Rules } from "./fixtures/reference-cluster.ts";
 import { searchDropping, sightsIn } from "./fixtures/searches.ts";
@@ -13,10 +13,15 @@ const [MAX_INPUTS, MAX_STATES] = [3, 5000];
 
 /** Messages and jobs are often equal. */
 const anyEffect: fc.Arbitrary<Effect> = fc.oneof(
-  { weight: 3, arbitrary: fc.record({ kind: fc.constant("send"), to: fc.nat(1), message: fc.nat(1) }) },
+  { weight: 4, arbitrary: fc.record({ kind: fc.constant("send"), to: fc.nat(1), message: fc.nat(1) }) },
   fc.constant({ kind: "job", queue: "disk", job: 0 } as const),
   fc.constantFrom("a", "b").map((mark) => ({ kind: "store", values: { mark } }) as const),
+  fc.constantFrom("a", "c").map((mark) => ({ kind: "store", values: { mark }, unsynced: true }) as const),
+  fc.constant({ kind: "sync" } as const),
 );
+
+const nameOf = (input: Input): string =>
+  input.kind === "message" ? `${input.message} from ${input.from}` : input.kind;
 
 /** A node that ignores some inputs, and remembers the order of the others. */
 const anyNode = fc.func(fc.option(fc.array(anyEffect, { maxLength: 3 }), { freq: 4 })).map(
@@ -27,12 +32,13 @@ const anyNode = fc.func(fc.option(fc.array(anyEffect, { maxLength: 3 }), { freq:
       return { got: [name] };
     },
     step({ got }, input, effects) {
-      const name = input.kind === "message" ? `${input.message} from ${input.from}` : input.kind;
+      const name = nameOf(input) + (input.fault ? " fails" : "");
       const own = got.length > MAX_INPUTS ? null : reaction(got.join(), name);
       if (own === null) return;
       got.push(name);
       effects.push(...own);
     },
+    points: ({ got }, input) => ({ fail: reaction(got.join(), nameOf(input), "writes") ? [] : ["write"] }),
     observe: (self) => self as object,
   }),
 );
@@ -47,6 +53,7 @@ const anyRules: fc.Arbitrary<Rules> = fc
       crash: fc.nat(1),
       duplicate: fc.nat(1),
       lose: fc.nat(1),
+      fail: fc.nat(1),
     }),
   })
   .filter(({ network, budgets }) => network !== "messages" || budgets.duplicate + budgets.lose === 0)

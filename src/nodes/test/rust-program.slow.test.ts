@@ -17,7 +17,7 @@ import { isLong, sampleOf } from "../../test/fixtures/tiers.ts";
 import type { Input } from "../hosts/host.ts";
 import { rustProgram } from "../hosts/rust/rust-program.ts";
 import { lacksCargo } from "./fixtures/cargo.ts";
-import { testHost } from "./fixtures/host-suite.ts";
+import { testHost, testWrites } from "./fixtures/host-suite.ts";
 
 const sum = fileURLToPath(new URL("../../../../src/nodes/test/fixtures/rust-sum", import.meta.url));
 const crate = fileURLToPath(new URL("../../../../harness/rust", import.meta.url));
@@ -56,6 +56,7 @@ test("a Rust program needs a Cargo.toml", () => {
 
 describe.skipIf(lacksCargo)("with Cargo", () => {
   const host = rustProgram({ folder: sum, callSeconds: 2 });
+  testWrites(() => host);
   testHost("a Rust program", () => host);
 
   describe("the crate muchado-node", () => {

@@ -6,6 +6,7 @@ import { committedCount, lengthOf } from "../../refine/observation.ts";
 import { NO_OP } from "../../refine/observed.ts";
 import { isSameData } from "../../schema/plain/same.ts";
 import type { Calls, RememberedCall } from "../calls/calls.ts";
+import { isOnDisk } from "../calls/disk.ts";
 import type { Local } from "../calls/values.ts";
 import type { ClusterRules } from "../steps/cluster.ts";
 import { unansweredMethods } from "./unanswered-methods.ts";
@@ -144,7 +145,7 @@ function tellsEarly({ before, after, effects }: Step, { isEveryMessageDue }: Clu
   const told = kinds.findIndex((kind) => kind === "answer" || (commits && kind === "send"));
   const later = told < 0 ? [] : kinds.slice(told + 1);
   // Where a message may stay undelivered, the whole call stands in for one that lacks its later sends.
-  return later.some((kind) => kind === "store" || (isEveryMessageDue && kind !== "answer"));
+  return later.some((kind) => isOnDisk({ kind }) || (isEveryMessageDue && kind !== "answer"));
 }
 
 /**

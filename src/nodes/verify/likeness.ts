@@ -4,6 +4,7 @@ import { showOwner } from "../../ado/ado-r.ts";
 import { membersOf } from "../../refine/members.ts";
 import { isSame, isSameData } from "../../schema/plain/same.ts";
 import type { Nodes, RememberedCall } from "../calls/calls.ts";
+import { syncs } from "../calls/disk.ts";
 import { printJson } from "../calls/print-json.ts";
 import { isDistinctive } from "../calls/unread-fields.ts";
 import { type Local, observationOf } from "../calls/values.ts";
@@ -99,7 +100,7 @@ export class Likeness {
       if (typeof effect === "number") return this.#receiverOf(effect) === to ? "send" : [];
       if (effect.kind === "answer") return effect.id;
       if (effect.kind === "job") return `job ${effect.queue}`;
-      return this.#options.canCrash ? "store" : [];
+      return this.#options.canCrash ? `${effect.kind} ${syncs(effect)}` : [];
     });
     // Only a crash can tell the order.
     return (this.#options.canCrash ? words : words.sort()).join();

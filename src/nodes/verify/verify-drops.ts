@@ -3,6 +3,7 @@
 import { withAncestors } from "../../base/ancestors.ts";
 import { entry } from "../../base/entry.ts";
 import { type Calls, isIgnored } from "../calls/calls.ts";
+import { faultOf } from "../calls/values.ts";
 
 /** The local states that a node can reach from one in a step, crashes included. */
 export type Successors = (local: number) => readonly number[];
@@ -45,7 +46,8 @@ function droppersByMessage(calls: Calls): Map<number, number[]> {
   const droppers = new Map<number, number[]>();
   for (const call of calls.all()) {
     const { local, input } = call;
-    const isMessage = calls.nodes.inputs.decode(input).to !== undefined;
+    const given = calls.nodes.inputs.decode(input);
+    const isMessage = given.to !== undefined && faultOf(given) === undefined;
     if (isMessage && isIgnored(call) && !calls.isKept(local, input))
       entry(droppers, input, () => []).push(local);
   }

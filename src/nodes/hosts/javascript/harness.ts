@@ -22,6 +22,12 @@ export interface Env {
   call<Reply = unknown>(to: number, request: unknown): Promise<Reply>;
   /** Writes all these keys at once, durably. `null` and `undefined` delete a key. */
   store(values: { readonly [key: string]: unknown }): void;
+  /** Writes like `store`, without a sync. A crash loses any number of the latest such writes, until `sync` or `store` is called. */
+  storeUnsynced(values: { readonly [key: string]: unknown }): void;
+  /** Makes all writes so far durable. */
+  sync(): void;
+  /** Whether the write of this name must return an error. Only the fault `fail` makes it true. */
+  fails(name: string): boolean;
   /** Stores as a later step of the queue `disk`, and resolves then. Other inputs can come first, and a crash loses the write. */
   storeLater(values: { readonly [key: string]: unknown }): Promise<void>;
   /** Has `work` called with a copy of the job, as a later step and in order within the queue. A crash loses the job. */

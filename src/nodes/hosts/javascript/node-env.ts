@@ -17,6 +17,8 @@ export interface NodeContext {
   readonly clock: Clock;
   /** Takes an effect. */
   readonly emit: (effect: Effect) => void;
+  /** Passes a point of the fault `fail`. */
+  readonly fails: (name: string) => boolean;
   /** Reports a mistake of the harness, and throws. */
   readonly refuse: (problem: string, origin?: unknown) => never;
 }
@@ -39,11 +41,22 @@ const STARTS = "$starts";
 
 export const startsIn = (stored: Stored): number => Number(stored[STARTS] ?? 0);
 
-const WITH_EFFECTS = ["send", "trySend", "call", "store", "storeLater", "later", "answer"] as const;
+const WITH_EFFECTS = [
+  "send",
+  "trySend",
+  "call",
+  "store",
+  "storeUnsynced",
+  "sync",
+  "storeLater",
+  "later",
+  "answer",
+] as const;
 
 type Member = readonly [name: string, value: object];
 
 type Deferring = Pick<Env, "trySend" | "storeLater" | "later">;
+type OfFaults = Pick<Env, "storeUnsynced" | "sync" | "fails">;
 
 export class NodeEnv {
   readonly env: Env;
@@ -57,6 +70,7 @@ export class NodeEnv {
   /** The objects and functions of `env`, which is frozen. */
   readonly #members: readonly Member[];
   #calls = 0;
+  #hasWrittenUnsynced = false;
 
   constructor({ node, nodes, stored, settings }: Start, around: NodeContext) {
     this.#around = around;
@@ -71,7 +85,7 @@ export class NodeEnv {
           .filter(([key]) => key !== STARTS)
           .map(([key, json]) => [key, wire.decode(json)]),
       );
-    const listed: Omit<Env, keyof Deferring> = {
+    const listed: Omit<Env, keyof Deferring | keyof OfFaults> = {
       id: node,
       nodes,
       peers: [...peers],
@@ -97,7 +111,7 @@ export class NodeEnv {
       },
     };
     // Were these enumerable, a node that keeps a copy of `env` would not have the dumps that its checkpoints know.
-    for (const [name, value] of Object.entries(this.#deferring()))
+    for (const [name, value] of Object.entries({ ...this.#deferring(), ...this.#ofFaults() }))
       Object.defineProperty(listed, name, { value, writable: true });
     for (const name of WITH_EFFECTS) Reflect.set(listed, name, this.#watched(name, (listed as Env)[name]));
     this.env = Object.freeze(listed as Env);
@@ -155,6 +169,22 @@ export class NodeEnv {
     };
   }
 
+  /** The members of `env` for writes that fail or are lost. */
+  #ofFaults(): OfFaults {
+    const { emit, fails, refuse } = this.#around;
+    return {
+      storeUnsynced: (values) => {
+        this.#hasWrittenUnsynced = true;
+        this.#store(this.#encodeValues(values, "storeUnsynced"), { unsynced: true });
+      },
+      sync: () => emit({ kind: "sync" }),
+      fails: (name) =>
+        typeof name === "string"
+          ? fails(name)
+          : refuse(`env.fails takes the name of a write, and got ${show(name)}`),
+    };
+  }
+
   /** Whether code may be waiting for `env.storeLater`. No dump can show what that code holds. */
   get isWriting(): boolean {
     return this.#writing.length > 0;
@@ -189,7 +219,9 @@ export class NodeEnv {
 
   /** The effect that counts this start, if that has become necessary. It must precede the other effects of the call. */
   countStart(hasUsedWorld: boolean): Effect[] {
-    if ((!hasUsedWorld && this.#calls === 0) || startsIn(this.#stored) > this.#earlierStarts) return [];
+    // This store syncs. After an unsynced write, it would save that write from a crash, so it comes before the first.
+    const isNeeded = hasUsedWorld || this.#calls > 0 || this.#hasWrittenUnsynced;
+    if (!isNeeded || startsIn(this.#stored) > this.#earlierStarts) return [];
     const values = { [STARTS]: this.#earlierStarts + 1 };
     Object.assign(this.#stored, values);
     return [{ kind: "store", values }];
@@ -254,8 +286,8 @@ export class NodeEnv {
     return Object.fromEntries(entries);
   }
 
-  #store(values: Stored): void {
-    this.#around.emit({ kind: "store", values });
+  #store(values: Stored, how: { readonly unsynced?: true } = {}): void {
+    this.#around.emit({ kind: "store", values, ...how });
     for (const [key, json] of Object.entries(values))
       if (json === null) delete this.#stored[key];
       else this.#stored[key] = json;

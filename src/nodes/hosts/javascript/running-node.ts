@@ -1,6 +1,7 @@
 /** One node, from its start to the end of a replay. */
 
 import { didYouMean } from "../../../base/suggestion.ts";
+import { FailPoints } from "../fail-points.ts";
 import type { Effect, Input, Outcome } from "../host.ts";
 import type { Blame } from "./blame.ts";
 import type { Dumps } from "./graph/dumps.ts";
@@ -46,6 +47,7 @@ export class RunningNode {
   #observed: unknown;
   #dumped: unknown;
   #effects: Effect[] = [];
+  #points = new FailPoints();
 
   constructor(start: Start, shared: ProcessContext) {
     this.#shared = shared;
@@ -60,7 +62,8 @@ export class RunningNode {
     };
     const refuse = (problem: string, origin?: unknown): never =>
       this.refuse(problem, origin instanceof Error ? origin : undefined);
-    this.#env = new NodeEnv(start, { ...shared, clock: this.#world.clock, emit, refuse });
+    const fails = (name: string): boolean => this.#points.fails(name);
+    this.#env = new NodeEnv(start, { ...shared, clock: this.#world.clock, emit, fails, refuse });
     RunningNode.latest = this;
   }
 
@@ -68,6 +71,7 @@ export class RunningNode {
   async take(input: Input): Promise<void> {
     const { harness, wire } = this.#shared;
     this.#effects = [];
+    this.#points = new FailPoints(input);
     wire.lost.clear();
     if (input.kind === "start") this.#node = await this.#result("start", () => harness.start(this.#env.env));
     else await this.#settle(() => this.#handle(input));
@@ -112,6 +116,7 @@ export class RunningNode {
         observed: this.#observed as object,
         ...(dump !== undefined && { dump: typeof dump === "string" ? dump : HIDDEN + dump.message }),
         ...(wire.lost.size > 0 && { lost: [...wire.lost] }),
+        ...this.#points.listed,
       }
     );
   }

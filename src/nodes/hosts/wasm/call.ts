@@ -1,6 +1,7 @@
 /** What the host keeps while a handler runs. */
 
 import { Halt } from "../../../compiled/trap.ts";
+import { FailPoints } from "../fail-points.ts";
 import type { Effect, Input, Json } from "../host.ts";
 import { Values } from "./values.ts";
 
@@ -20,6 +21,7 @@ interface Shared {
 export class WasmCall {
   readonly values: Values;
   readonly effects: Effect[] = [];
+  readonly points: FailPoints;
   readonly fields: { [name: string]: Json } = {};
   readonly log: Json[] = [];
   readonly node: number;
@@ -40,6 +42,7 @@ export class WasmCall {
     this.node = node;
     this.elapsedMilliseconds = elapsedMilliseconds;
     this.input = input;
+    this.points = new FailPoints(input);
   }
 
   /** A view of the code's memory. */

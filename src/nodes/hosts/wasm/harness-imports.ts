@@ -55,8 +55,9 @@ const EFFECTS: Imports = {
       ...(text !== 0 && { text: values.text(text) }),
     });
   },
-  store: (call, key, value) =>
-    cause(call, { kind: "store", values: { [call.values.text(key)]: call.values.get(value) } }),
+  store: (call, key, value) => cause(call, storeEffect(call, key, value)),
+  store_unsynced: (call, key, value) => cause(call, { ...storeEffect(call, key, value), unsynced: true }),
+  sync: (call) => cause(call, { kind: "sync" }),
   answer: (call, id, result) =>
     cause(call, { kind: "answer", id, result: call.values.readable(result, "an answer") }),
 };
@@ -77,6 +78,7 @@ export const HARNESS_IMPORTS: Imports = {
   ...VALUES,
   ...EFFECTS,
   ...OBSERVATIONS,
+  fails: ({ points, values }, name) => Number(points.fails(values.text(name))),
   load: (call, key) => lookUp(call, storedSoFar(call), key),
   setting(call, name) {
     const [{ settings }, key] = [startOf(call, "reads a setting"), call.values.text(name)];
@@ -106,6 +108,11 @@ function sendEffect(
     throw new HostError("the harness sends bytes without a text: give one that says what the message means");
   return { kind: "send", to, message, ...(text !== 0 && { text: values.text(text) }) };
 }
+
+const storeEffect = ({ values }: WasmCall, key: number, value: number): Effect & { kind: "store" } => ({
+  kind: "store",
+  values: { [values.text(key)]: values.get(value) },
+});
 
 /** A handler with more effects is taken to loop. */
 const MAX_EFFECTS = 10_000;

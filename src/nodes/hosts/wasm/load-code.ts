@@ -73,8 +73,8 @@ function readModule(path: string): LoadedCode {
 
 const FOLDER = "muchado-runtime";
 const UNITS = ["muchado", "muchado-allocator"];
-/** Only code that names this header gets it, since a digest covers the runtime, and checkpoints hold digests. */
-const LATER = "muchado-later.h";
+/** Only code that names one of these headers gets it, since a digest covers the runtime, and checkpoints hold digests. */
+const OPTIONAL_HEADERS = ["muchado-later.h", "muchado-faults.h"];
 const OPTIONS = [
   `-I${FOLDER}`,
   // Otherwise the padding of a local struct carries old bytes of the stack into messages and the heap.
@@ -93,7 +93,10 @@ function runtimeFor({ files }: Sources, texts: readonly string[]): Runtime {
   const read = (file: string): string =>
     readFileSync(new URL(`../../../../../harness/c/${file}`, import.meta.url), "utf8");
   const units = UNITS.map((name) => [`${FOLDER}/${name}.${ending}`, read(`${name}.c`)] as const);
-  const headers = ["muchado.h", ...(texts.some((text) => text.includes(LATER)) ? [LATER] : [])];
+  const headers = [
+    "muchado.h",
+    ...OPTIONAL_HEADERS.filter((name) => texts.some((text) => text.includes(name))),
+  ];
   return {
     texts: Object.fromEntries([...headers.map((name) => [`${FOLDER}/${name}`, read(name)]), ...units]),
     command: [

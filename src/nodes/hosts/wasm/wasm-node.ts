@@ -5,7 +5,7 @@ import { Halt } from "../../../compiled/trap.ts";
 import { EXPORTED } from "../../../compiled/wasm/instrument.ts";
 import { assume, assumeOf } from "../../../explain/assumptions.ts";
 import type { Observation } from "../../../refine/observation.ts";
-import { type Effect, HostError, type Input } from "../host.ts";
+import { HostError, type Input } from "../host.ts";
 import { linesOfDump } from "../process/dump-lines.ts";
 import { type ExternalState, type Imports, WasmCall } from "./call.ts";
 import { HARNESS_IMPORTS } from "./harness-imports.ts";
@@ -101,7 +101,10 @@ export class WasmNode {
    * @param before absent for the input `start`
    * @throws Trap if the node fails
    */
-  step(before: WasmState | undefined, input: Input): { after: WasmState; effects: readonly Effect[] } {
+  step(
+    before: WasmState | undefined,
+    input: Input,
+  ): { after: WasmState } & Pick<WasmCall, "effects" | "points"> {
     const handler = this.#require(input.kind);
     const from = input.kind === "start" ? this.#unstarted(input.node) : before;
     if (from === undefined) throw new HostError("the first input of a node must be start");
@@ -109,10 +112,10 @@ export class WasmNode {
     if (input.kind === "start") this.#initialize();
     this.#handle(handler, ...argumentsOf(input, call.values));
     this.#sandbox.call("muchado_after_input");
-    const { node, elapsedMilliseconds, effects } = call;
+    const { node, elapsedMilliseconds, effects, points } = call;
     const snapshot = this.#sandbox.snapshot();
     const after = { node, elapsedMilliseconds, snapshot, stale: this.#stale.among(snapshot.changes) };
-    return { after: { ...after, digest: digestOf(after) }, effects };
+    return { after: { ...after, digest: digestOf(after) }, effects, points };
   }
 
   /** @throws Trap if the node fails */

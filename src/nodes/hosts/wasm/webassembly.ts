@@ -100,8 +100,8 @@ function placeAfter(node: WasmNode, known: KnownStates, inputs: readonly Input[]
 function outcomeOf(node: WasmNode, known: KnownStates, inputs: readonly Input[]): Outcome {
   const place = placeAfter(node, known, inputs.slice(0, -1));
   const last = inputs.at(-1)!;
-  const { after, effects } = node.step(place.state, last);
+  const { after, effects, points } = node.step(place.state, last);
   known.add(place, last, after);
   const [observed, dump] = [node.observe(after), node.dump(after)];
-  return { effects, observed, dump, ...(node.lost.size > 0 && { lost: [...node.lost] }) };
+  return { effects, observed, dump, ...points.listed, ...(node.lost.size > 0 && { lost: [...node.lost] }) };
 }

@@ -1,12 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { type Json, javascript } from "../../nodes.ts";
-import { testHost } from "../fixtures/host-suite.ts";
+import { testHost, testWrites } from "../fixtures/host-suite.ts";
 import { hostOf } from "./fixtures/host-of.ts";
 import { message, start } from "./fixtures/inputs.ts";
 
-testHost("the JavaScript host", () =>
-  javascript(new URL("./fixtures/sum.js", import.meta.url), { callSeconds: 1 }),
-);
+const sum = () => javascript(new URL("./fixtures/sum.js", import.meta.url), { callSeconds: 1 });
+
+testHost("the JavaScript host", sum);
+testWrites(sum);
 
 describe("a harness of packages", () => {
   const files = (version: string) => ({

@@ -6,7 +6,7 @@ import { goProgram } from "../../hosts/go/go-program.ts";
 import type { Input } from "../../hosts/host.ts";
 import type { ProgramHost } from "../../hosts/process/program-host.ts";
 import { folderAt, runTool } from "../../hosts/process/toolchain.ts";
-import { testHost } from "../fixtures/host-suite.ts";
+import { testHost, testWrites } from "../fixtures/host-suite.ts";
 import { lacksGo } from "./fixtures/go.ts";
 import { firing, START } from "./fixtures/inputs.ts";
 
@@ -27,6 +27,7 @@ test("without Go, a harness tells where to get it", () => {
 });
 
 describe.skipIf(lacksGo)("with Go", () => {
+  testWrites(() => goProgram({ folder, callSeconds: 2 }));
   testHost("a harness", () => goProgram({ folder, callSeconds: 2 }));
   // Only calls that never return get a short limit: a busy machine takes seconds to fill a stack.
   const host = goProgram({ folder, callSeconds: 60 });

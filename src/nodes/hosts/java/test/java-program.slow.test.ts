@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
-import { testHost } from "../../../test/fixtures/host-suite.ts";
+import { testHost, testWrites } from "../../../test/fixtures/host-suite.ts";
 import { firing, START } from "../../../test/process/fixtures/inputs.ts";
 import type { Input } from "../../host.ts";
 import { folderAt } from "../../process/toolchain.ts";
@@ -26,6 +26,7 @@ test("without a JDK, a harness tells where to get one", () => {
 
 describe.skipIf(lacksJava)("with a JDK", () => {
   const host = javaProgram({ ...sum, callSeconds: 3 });
+  testWrites(() => host);
   testHost("a harness", () => host);
   const after = (...timers: string[]) => Object(host.run(firing(...timers)));
   const sentAfter = (...timers: string[]) => after(...timers).effects.map(({ message }: never) => message);

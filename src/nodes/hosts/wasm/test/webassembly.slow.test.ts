@@ -5,13 +5,14 @@ import { basename, join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { isSkippedUnless } from "../../../../test/fixtures/tools.ts";
 import { sourceAt } from "../../../../toolchain/sources.ts";
-import { testHost } from "../../../test/fixtures/host-suite.ts";
+import { testHost, testWrites } from "../../../test/fixtures/host-suite.ts";
 import { type Effect, HostError, type Input } from "../../host.ts";
 import { webassembly } from "../webassembly.ts";
 
 const fixture = (name: string): string => sourceAt(new URL(`fixtures/${name}`, import.meta.url));
 const cpp = webassembly({ code: { files: [fixture("sum.cpp")], options: ["-std=c++20"] } });
 
+testWrites(() => webassembly({ code: { files: [fixture("writes.c")] } }));
 testHost("a node in C", () => webassembly({ code: { files: [fixture("sum.c")] } }));
 testHost("a node in C++", () => cpp);
 
