@@ -9,6 +9,7 @@ import { OBSERVATIONS } from "./assumptions/observations.ts";
 import { OWN_PROPERTIES } from "./assumptions/own-properties.ts";
 import { PROGRAM } from "./assumptions/program.ts";
 import { PROOFS } from "./assumptions/proofs.ts";
+import { PYTHON } from "./assumptions/python.ts";
 import { REDUCTIONS } from "./assumptions/reductions.ts";
 import { RUST } from "./assumptions/rust.ts";
 import { WEBASSEMBLY } from "./assumptions/webassembly.ts";
@@ -21,6 +22,7 @@ const BY_ID = {
   ...PROGRAM,
   ...GO,
   ...JAVA,
+  ...PYTHON,
   ...RUST,
   ...WEBASSEMBLY,
   ...COMPILED,

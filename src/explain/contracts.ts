@@ -8,6 +8,7 @@ export const CONTRACTS = {
   go: "nodes of `goProgram` keep their state where the dump sees it",
   goroutines: "goroutines and timers of Go run in one order within an input",
   java: "nodes of `javaProgram` run on the kit's scheduler, and share nothing",
+  python: "nodes of `python` keep their state where the dump sees it",
   rust: "nodes of `rustProgram` show their state by `Debug`, and send JSON",
   program: "nodes of `program` share a process, and show their state in a dump",
   webassembly: "nodes of `webassembly` do the same as your native build",

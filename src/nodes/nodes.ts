@@ -36,6 +36,7 @@ export { type JavaProgramOptions, javaProgram } from "./hosts/java/java-program.
 export { defineNode, type Env, type Harness, type Observed } from "./hosts/javascript/harness.ts";
 export { type JavaScriptOptions, javascript } from "./hosts/javascript/javascript.ts";
 export { type ProgramOptions, program } from "./hosts/process/program.ts";
+export { type PythonOptions, python } from "./hosts/python/python.ts";
 export { type RustProgramOptions, rustProgram } from "./hosts/rust/rust-program.ts";
 export { type WebAssemblyOptions, webassembly } from "./hosts/wasm/webassembly.ts";
 export { nodeModel } from "./node-model.ts";

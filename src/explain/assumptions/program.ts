@@ -4,7 +4,7 @@ import type { Assumptions } from "../entries.ts";
 
 export const PROGRAM = {
   "whole-dump": {
-    contracts: ["program", "java", "rust"],
+    contracts: ["program", "java", "python", "rust"],
     summary: "the dump shows all of a node's state",
     sentence: "the harness's dump shows the whole state of a node",
     example:
