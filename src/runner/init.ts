@@ -44,6 +44,11 @@ export const TEMPLATES = {
     target: "model.ts",
     guide: "docs/how-to/java.md",
   },
+  python: {
+    about: "a replicated log in Python, with its harness",
+    target: "model.ts",
+    guide: "docs/how-to/python.md",
+  },
 } as const satisfies { readonly [kind: string]: Template };
 
 export type TemplateKind = keyof typeof TEMPLATES;
@@ -51,8 +56,8 @@ export type TemplateKind = keyof typeof TEMPLATES;
 /** Where a project has the package, if it is installed in the project's own folder. */
 const INSTALLED = "node_modules/muchado";
 
-/** What Cargo leaves in a template if it is built where it lies. */
-const BUILT = /(^|\/)(target\/|Cargo\.lock$)/;
+/** What Cargo or Python leaves in a template if it runs where it lies. */
+const BUILT = /(^|\/)(target\/|__pycache__\/|Cargo\.lock$)/;
 
 /** The path of a kit in a manifest of a template, which leads from `templates/KIND/check` to the package's `harness`. */
 const KIT_PATH = /"?\.\.\/\.\.\/\.\.\/(harness\/\w+)"?/g;

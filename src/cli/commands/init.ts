@@ -15,6 +15,7 @@ const SYNONYMS = new Map([
   ["typescript", "javascript"],
   ["golang", "go"],
   ["jvm", "java"],
+  ["py", "python"],
   ["ado", "application"],
 ]);
 

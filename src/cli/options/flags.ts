@@ -40,7 +40,11 @@ const traceFile: Operand = {
 export const commands = {
   init: {
     about: "write a small working project into this folder; without a kind, list the kinds",
-    operand: { name: "kind", isMany: false, about: "protocol, application, javascript, go, rust or java" },
+    operand: {
+      name: "kind",
+      isMany: false,
+      about: "protocol, application, javascript, go, rust, java or python",
+    },
     options: {},
   },
   check: {
