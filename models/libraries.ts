@@ -14,6 +14,9 @@ import { findings as microraftFindings } from "./libraries/microraft/findings.ts
 import { mutants as microraftMutants } from "./libraries/microraft/mutants.ts";
 import multiPaxosWasm from "./libraries/multi-paxos-wasm/multi-paxos-wasm.ts";
 import { mutants as multiPaxosWasmMutants } from "./libraries/multi-paxos-wasm/mutants.ts";
+import { findings as pySyncObjFindings } from "./libraries/pysyncobj/findings.ts";
+import { mutants as pySyncObjMutants } from "./libraries/pysyncobj/mutants.ts";
+import pySyncObj from "./libraries/pysyncobj/pysyncobj.ts";
 import { mutants as raftJsMutants } from "./libraries/raft-js/mutants.ts";
 import raftJs from "./libraries/raft-js/raft-js.ts";
 import raftRs from "./libraries/raft-rs/deployed.ts";
@@ -34,6 +37,9 @@ const entries: readonly CatalogEntry[] = [
   ...mutantsOf(microraftMutants, "libraries/microraft/mutants"),
   entry("protocol", multiPaxosWasm, "libraries/multi-paxos-wasm/multi-paxos-wasm", []),
   ...mutantsOf(multiPaxosWasmMutants, "libraries/multi-paxos-wasm/mutants"),
+  entry("protocol", pySyncObj, "libraries/pysyncobj/pysyncobj", []),
+  ...findingsOf(pySyncObjFindings, "libraries/pysyncobj/findings"),
+  ...mutantsOf(pySyncObjMutants, "libraries/pysyncobj/mutants"),
   entry("protocol", raftRs, "libraries/raft-rs/deployed", []),
   ...findingsOf(raftRsFindings, "libraries/raft-rs/findings"),
 ];
