@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageFolder } from "../../model/stack.ts";
 import { lacksJava } from "../../nodes/hosts/java/test/fixtures/java.ts";
+import { lacksPython } from "../../nodes/hosts/python/test/fixtures/python.ts";
 import { lacksCargo } from "../../nodes/test/fixtures/cargo.ts";
 import { lacksGo } from "../../nodes/test/process/fixtures/go.ts";
 import { blocksOf, hasCommands, MANUAL_PAGES, replayed } from "./fixtures/guide.ts";
@@ -11,6 +12,7 @@ import { blocksOf, hasCommands, MANUAL_PAGES, replayed } from "./fixtures/guide.
 const LACKS_COMPILER: { readonly [page: string]: boolean } = {
   "docs/how-to/go.md": lacksGo,
   "docs/how-to/java.md": lacksJava,
+  "docs/how-to/python.md": lacksPython,
   "docs/how-to/rust.md": lacksCargo,
 };
 
