@@ -12,6 +12,14 @@ const FIELD = /(?<!\.)\.([A-Za-z_$][\w$]*)(?![\w$(])/g;
 /** Those of the state, its requests and its arrays. */
 const OTHER_FIELDS = "nodes network used spent requests request after results length size".split(" ");
 
+/** The fields of a report of Paxos that properties see under other names. */
+const DERIVED = new Map([
+  ["promise", "term"],
+  ["accepted", "acceptedIn"],
+  ["slots", "log"],
+  ["decided", "committed"],
+]);
+
 /** A remark for each that no observation has, if one has a similar field. It does not look into the helpers that a property calls. */
 export function misspeltFields(properties: Properties, reached: readonly Local[]): string[] {
   const named = new Set(
@@ -24,7 +32,9 @@ export function misspeltFields(properties: Properties, reached: readonly Local[]
   );
   const observed = named.size === 0 ? new Set<string>() : keysIn(reached);
   return [...named].flatMap((name) => {
-    const advice = observed.has(name) || OTHER_FIELDS.includes(name) ? undefined : didYouMean(name, observed);
+    if (observed.has(name) || OTHER_FIELDS.includes(name)) return [];
+    const derived = observed.has("acceptedIn") && DERIVED.get(name);
+    const advice = derived ? `\`paxos.${name}\` becomes \`${derived}\`` : didYouMean(name, observed);
     return advice ? `the model's own properties read \`${name}\`, which no observation has: ${advice}` : [];
   });
 }

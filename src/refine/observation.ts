@@ -3,8 +3,10 @@
 import type { Method } from "../ado/ado-r.ts";
 import { entry } from "../base/entry.ts";
 import { nearestTo } from "../base/suggestion.ts";
-import { noField, show } from "../schema/drafts/errors.ts";
+import { noField } from "../schema/drafts/errors.ts";
+import { hasPaxosReport, type PaxosReport, readPaxosReport } from "./ballot-report.ts";
 import { type Members, membersOf } from "./members.ts";
+import { refuse, requireWhole } from "./refusals.ts";
 
 /** A node as its own code sees it. All fields are optional, and further fields show in traces and properties. */
 export interface Observation {
@@ -21,11 +23,15 @@ export interface Observation {
   readonly applied?: number | readonly Method[];
   /** The configuration on which it acts, if members can change or some nodes have no vote. */
   readonly members?: Members;
+  /** What a node of Paxos has. It takes the place of all fields above but `applied`, and Muchado derives those from it. */
+  readonly paxos?: PaxosReport;
+  /** Derived from `paxos`: the term in which the log was accepted, or that of each undecided entry. */
+  readonly acceptedIn?: number | readonly number[];
 }
 
 /** An entry of a node's replicated log. */
 export interface Entry {
-  /** The term of the leader that first appended it. */
+  /** The term of the leader that first appended it. It is 0 in a log that is derived from `paxos`. */
   readonly term: number;
   /** Absent or `null` for a no-op. */
   readonly value?: Method | undefined;
@@ -39,6 +45,7 @@ export function asObservation(given: unknown, nodes: number): Observation {
   if (typeof given !== "object" || given === null || Array.isArray(given))
     refuse("the observation", given, "an object such as { term: 1, leads: false }");
   const fields = given as { readonly [name: string]: unknown };
+  if (hasPaxosReport(fields)) return asPaxosObservation(fields, nodes);
   const [term, leads, log, compacted, committed, applied] = OBSERVED.map((name) => fields[name] ?? undefined);
   for (const [name, value] of Object.entries({ term, compacted, committed }))
     if (value !== undefined) requireWhole(value, 0, `the observed ${name}`);
@@ -47,6 +54,10 @@ export function asObservation(given: unknown, nodes: number): Observation {
   if (log !== undefined && !Array.isArray(log)) refuse("the observed log", log, "a list");
   if (leads === true && term === 0) refuse("the term of a leader", term, "a whole number from 1");
   const entries = (log as readonly (Partial<Entry> | null)[] | undefined)?.map((entry, i): Entry => {
+    if (entry?.term === undefined && ["promise", "accepted", "decided"].some((name) => name in fields))
+      throw new TypeError(
+        `the observed log[${i}] has no term: a node of Paxos puts its fields into one named paxos`,
+      );
     requireWhole(entry?.term, 1, `the observed log[${i}].term`);
     return { term: entry!.term!, value: entry!.value ?? null };
   });
@@ -59,6 +70,14 @@ export function asObservation(given: unknown, nodes: number): Observation {
   if (applied !== undefined && committed === undefined)
     throw new TypeError("an observation with members needs committed, since applied may lag behind a change");
   return { ...seen, members: asMembers(members, nodes) };
+}
+
+/** What is derived from the field `paxos`, with `applied` and the harness's own fields. */
+function asPaxosObservation(fields: { readonly [name: string]: unknown }, nodes: number): Observation {
+  const derived = readPaxosReport(fields);
+  const own = Object.entries(fields).filter(([name]) => ![...OBSERVED, "paxos", "acceptedIn"].includes(name));
+  for (const [name, value] of own) refuseNearMiss(name, value, { ...fields, ...derived });
+  return { ...derived, ...asObservation({ applied: fields.applied }, nodes), ...Object.fromEntries(own) };
 }
 
 const ROLES = ["voters", "outgoing", "learners"];
@@ -105,15 +124,6 @@ function refuseNearMiss(name: string, value: unknown, fields: object): void {
   const meant = isLeading ? "leads" : entry(meanings, name, () => nearestTo(name, OBSERVED) ?? null);
   if (meant !== null && !(meant in fields))
     throw new TypeError(`the observation has ${name} and no ${meant}: rename it, or give both`);
-}
-
-function requireWhole(value: unknown, least: number, what: string): void {
-  if (!Number.isSafeInteger(value) || (value as number) < least)
-    refuse(what, value, `a whole number from ${least}`);
-}
-
-function refuse(what: string, value: unknown, wanted: string): never {
-  throw new TypeError(`${what} is ${show(value)}, and must be ${wanted}`);
 }
 
 /** How many entries a node shows to be committed: by `committed`, or else by a number in `applied`, and at least the compacted ones. */
