@@ -32,7 +32,14 @@ const DEMANDS: readonly (readonly [reason: RegExp, demand: string])[] = [
     /^n\d+ commits .* not in the ADO's tree\)$/s,
     "Only entries that an elected leader has appended may be committed (PushPre).",
   ],
-  [/^n\d+ leads .* was committed on all nodes$/s, "A new leader must keep every committed entry (PullPre)."],
+  [
+    /^n\d+ leads .* was committed (?:on all nodes|in an earlier term)$/s,
+    "A new leader must keep every committed entry (PullPre).",
+  ],
+  [
+    /^n\d+ commits .* without these entries$/s,
+    "Entries may be committed only if every later leader has them (PushPre).",
+  ],
   [/^n\d+ commits .* was committed on all nodes$/s, "The committed log may only grow (refines-ado)."],
   [/\(Adore's R1\)$/, "Any two quorums of successive sets of voters must share a node (Adore's R1)."],
   [

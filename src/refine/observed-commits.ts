@@ -117,6 +117,23 @@ export function isHeldByQuorum(
   );
 }
 
+/** Whether nodes accept slot by slot, and a quorum holds each committed entry. Each may have another quorum. */
+function isEachSlotHeld(
+  observed: Observed,
+  nodes: readonly (Observation | undefined)[],
+  quorum: (voters: number) => number,
+): boolean {
+  const holdersOf = (entry: Entry, i: number): boolean[] =>
+    nodes.map((seen) => {
+      const { log = [], compacted = 0 } = seen ?? {};
+      return seen === undefined || i < compacted || isSameData(entry, log[i - compacted]);
+    });
+  return (
+    nodes.some((seen) => Array.isArray(seen?.acceptedIn)) &&
+    observed.committed.every((entry, i) => isHeldByQuorum(observed, holdersOf(entry, i), quorum))
+  );
+}
+
 /** Objects unless a quorum holds the committed entries. */
 export function withQuorumChecked(
   observed: Observed,
@@ -125,7 +142,7 @@ export function withQuorumChecked(
 ): Observed {
   const { committed, committedBy } = observed;
   const holds = nodes.map((seen) => holdsLog(seen, committed));
-  if (isHeldByQuorum(observed, holds, quorum)) return observed;
+  if (isHeldByQuorum(observed, holds, quorum) || isEachSlotHeld(observed, nodes, quorum)) return observed;
   const holders = holds.flatMap((isHolder, node) => (isHolder ? showOwner(node) : []));
   const held = holders.length === 0 ? "no node holds it" : `it is held only by ${holders.join(" and ")}`;
   const among =

@@ -33,7 +33,7 @@ export interface Holder {
   readonly isHeldByAll: boolean;
 }
 
-const NOT_IN_TREE = "no valid leader had these entries (they are not in the ADO's tree)";
+export const NOT_IN_TREE = "no valid leader had these entries (they are not in the ADO's tree)";
 
 /** Pulls the round of a leader, and invokes the entries that it has appended. */
 export function observeLeader(before: Observed, leader: Holder): Observed {
@@ -129,7 +129,7 @@ const startsWith = (log: readonly Entry[], first: readonly Entry[]): boolean =>
 const ADO = adoSpecification();
 
 /** Moves the observer to `rounds` if the ADO allows that step. Otherwise it objects in Raft's words, followed by the ADO's formula. */
-function advance(before: Observed, rounds: AdoR, inWords: (tree: Tree) => string): Observed {
+export function advance(before: Observed, rounds: AdoR, inWords: (tree: Tree) => string): Observed {
   const step = ADO.explain({ rounds: before.rounds, answers: [] }, { rounds, answers: [] });
   if (!("why" in step)) return { ...before, rounds };
   const sentence = inWords({ rounds: before.rounds, logTo: (end) => entriesTo(before.rounds, end) });

@@ -1,6 +1,7 @@
 /** What the observer remembers of a run. It is a value, and a field of the state. */
 
 import { type AdoR, type Method, showMethod } from "../ado/ado-r.ts";
+import { EMPTY_SLOT, NO_TERM } from "./ballot-report.ts";
 import type { Members } from "./members.ts";
 import type { Entry } from "./observation.ts";
 
@@ -12,6 +13,8 @@ export interface Observed {
   readonly committed: readonly Entry[];
   /** How many of these were committed without a push, because all nodes held them. */
   readonly heldByAll?: number;
+  /** For Paxos, each commit of only a part of what a round has adopted: that round, and how many entries later ones must have. */
+  readonly waiting?: readonly { readonly round: number; readonly count: number }[];
   /** The longest list of applied values, from nodes that show no log. */
   readonly applied: readonly Method[];
   /** By node, the voters on which it has last acted. This and the next three are absent unless members are observed. */
@@ -47,7 +50,10 @@ export function withObjection(observed: Observed, property: string, why: string)
 export const NO_OP = "no-op";
 export const methodOf = ({ value }: Entry): Method => value ?? NO_OP;
 
-/** Shows an entry as its term and its value: `2:r1`. */
-export const showEntry = (entry: Entry): string => `${entry.term}:${showMethod(methodOf(entry))}`;
+/** Shows an entry as its term and its value: `2:r1`. An entry of Paxos has only a value. */
+export function showEntry(entry: Entry): string {
+  if (entry.term === EMPTY_SLOT.term) return "(empty)";
+  return (entry.term === NO_TERM ? "" : `${entry.term}:`) + showMethod(methodOf(entry));
+}
 
 export const showEntries = (log: readonly Entry[]): string => `[${log.map(showEntry).join(", ")}]`;

@@ -25,7 +25,7 @@ export function sightOf(locals: LocalType, parts: readonly PartialCall[]): Sight
     const seen = observationOf(after);
     if (failure !== undefined) wrong["no-trap"] = `${showOwner(node)} failed: ${failure}`;
     if (seen === undefined || isSame(seen, observationOf(before))) continue;
-    const { term, leads, log, compacted } = seen;
+    const { term, leads, log, compacted, acceptedIn } = seen;
     if ((term ?? Infinity) < (before.term ?? 0))
       wrong["term-grows"] = `the term of ${showOwner(node)} falls from ${before.term} to ${term}`;
     if (effects === call.effects.length) nodes.push([node, seen]);
@@ -33,7 +33,10 @@ export function sightOf(locals: LocalType, parts: readonly PartialCall[]): Sight
     else if (leads && mayHaveLasted(locals, parts[i]!, parts[i + 1])) {
       // A change of members would seem too early without the commit that allows it.
       const members = committedCount(after) === committedCount(before) ? membersOf(seen) : undefined;
-      nodes.push([node, { term, leads, log, compacted, ...(members && { members }) } as Observation]);
+      nodes.push([
+        node,
+        { term, leads, log, compacted, acceptedIn, ...(members && { members }) } as Observation,
+      ]);
     }
   }
   const interrupted = parts.flatMap((part) => interruptedCommit(locals, part));
@@ -58,7 +61,7 @@ function mayHaveLasted(
   restart: PartialCall | undefined,
 ): boolean {
   if (call.effects.slice(0, effects).some((effect) => typeof effect === "number")) return true;
-  return restart === undefined
-    ? effects > 0
-    : !isSame(locals.decode(restart.call.next).log, locals.decode(call.local).log);
+  if (restart === undefined) return effects > 0;
+  const [before, after] = [locals.decode(call.local), locals.decode(restart.call.next)];
+  return !isSame(after.log, before.log) || !isSame(after.acceptedIn, before.acceptedIn);
 }

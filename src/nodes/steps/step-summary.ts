@@ -3,9 +3,10 @@
 import { showOwner } from "../../ado/ado-r.ts";
 import type { StepLabel } from "../../model/plain.ts";
 import type { StepSummary } from "../../model/step-summary.ts";
+import { NO_TERM } from "../../refine/ballot-report.ts";
 import { membersOf, showMembers } from "../../refine/members.ts";
 import { type Entry, lengthOf } from "../../refine/observation.ts";
-import { methodOf } from "../../refine/observed.ts";
+import { methodOf, showEntry } from "../../refine/observed.ts";
 import { isSame } from "../../schema/plain/same.ts";
 import type { Nodes, RememberedCall } from "../calls/calls.ts";
 import { printJson } from "../calls/print-json.ts";
@@ -153,8 +154,11 @@ function logWords(before: Local, after: Local): string[] {
   const kept = differsAt < 0 ? old.length : differsAt;
   const words = (verb: string, entries: readonly Entry[], first: number): string[] => {
     if (entries.length === 0) return [];
-    const texts = entries.map(
-      (entry) => callWords(methodOf(entry)) + (entry.term === after.term ? "" : ` of term ${entry.term}`),
+    const texts = entries.map((entry) =>
+      entry.term < NO_TERM
+        ? showEntry(entry)
+        : callWords(methodOf(entry)) +
+          ([NO_TERM, after.term].includes(entry.term) ? "" : ` of term ${entry.term}`),
     );
     const place = entries.length === 1 ? first : `${first}–${first + entries.length - 1}`;
     return [`${verb} ${texts.join(", ")} at index ${place}`];

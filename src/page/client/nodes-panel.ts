@@ -115,9 +115,9 @@ function cellBox(
         isWrong && "wrong",
       ),
     },
-    h("small", {}, `term ${entry?.term ?? "?"}`),
+    (entry?.term ?? 1) < 1 ? null : h("small", {}, `term ${entry?.term ?? "?"}`),
     " ",
-    h("b", {}, entry === undefined ? "?" : printJson(methodOf(entry))),
+    h("b", {}, entry === undefined || entry.term < 0 ? textOf(entry) : printJson(methodOf(entry))),
     " ",
     standing === undefined ? null : h("small", {}, standing),
   );
