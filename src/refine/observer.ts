@@ -1,6 +1,7 @@
 /** Derives the ADO from observations of nodes, so that nobody has to keep history variables. */
 
 import { roundAt, showOwner } from "../ado/ado-r.ts";
+import { observePaxosNode } from "./ballot-observer.ts";
 import { majorityOf, membersOf } from "./members.ts";
 import { committedCount, type Entry, type Observation } from "./observation.ts";
 import { type Forgotten, type Objections, type Observed, showEntries, withObjection } from "./observed.ts";
@@ -49,6 +50,7 @@ export const mayBeExcused = (before: Observed, after: Observed): boolean =>
   "refines-ado" in after.wrong && after.committed.length > before.committed.length;
 
 function observeNode(before: Observed, node: number, seen: Observation, context: Context): Observed {
+  if (seen.acceptedIn !== undefined) return observePaxosNode(before, node, seen);
   const { term = 1, compacted = 0 } = seen;
   const who = showOwner(node);
   const log = wholeLog(before, seen);
