@@ -51,6 +51,8 @@ type Observation struct {
 	Committed uint64 `json:"committed"`
 	// Applied is a count of entries, or a slice of the values that the state machine has got.
 	Applied any `json:"applied,omitempty"`
+	// Paxos is what a node of a Paxos library has. It takes the place of all fields above but Applied.
+	Paxos *PaxosReport `json:"-"`
 	// More holds further fields for traces and properties.
 	More map[string]any `json:"-"`
 }

@@ -16,6 +16,7 @@
  * `symmetric`, are withdrawn where their checks fail, and the search is then repeated.
  */
 
+export type { Ballot, PaxosReport } from "../refine/ballot-report.ts";
 export type { Members } from "../refine/members.ts";
 export type { Entry, Observation } from "../refine/observation.ts";
 export { type ConformanceTest, conformanceTests } from "./hosts/conformance.ts";
@@ -33,7 +34,13 @@ export {
   type Stored,
 } from "./hosts/host.ts";
 export { type JavaProgramOptions, javaProgram } from "./hosts/java/java-program.ts";
-export { defineNode, type Env, type Harness, type Observed } from "./hosts/javascript/harness.ts";
+export {
+  defineNode,
+  type Env,
+  type Harness,
+  type Observed,
+  type ObservedPaxos,
+} from "./hosts/javascript/harness.ts";
 export { type JavaScriptOptions, javascript } from "./hosts/javascript/javascript.ts";
 export { type ProgramOptions, program } from "./hosts/process/program.ts";
 export { type PythonOptions, python } from "./hosts/python/python.ts";

@@ -60,6 +60,11 @@ public final class Observation {
     return with("members", members);
   }
 
+  /** What a node of Paxos has. It takes the place of all of the above but {@code applied}. */
+  public Observation paxos(PaxosReport report) {
+    return with("paxos", report.fields);
+  }
+
   /** A further field for traces and properties. */
   public Observation with(String name, Object value) {
     fields.put(name, value);

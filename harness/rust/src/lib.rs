@@ -3,6 +3,7 @@
 mod dump;
 mod node;
 mod panics;
+mod paxos;
 mod read;
 mod replay;
 mod serve;
@@ -10,6 +11,7 @@ mod world;
 
 pub use dump::Dump;
 pub use node::{Input, Node, Start};
+pub use paxos::{PaxosBallot, PaxosLog, PaxosReport};
 pub use serde_json::{self, json, Value};
 pub use serve::serve;
 pub use world::World;

@@ -31,6 +31,7 @@ pub trait Node: Sized {
     }
 
     /// An object with any of `term`, `leads`, `log`, `compacted`, `committed`, `applied` and `members`.
+    /// A node of Paxos gives a [`PaxosReport`](crate::PaxosReport) as `paxos`, and perhaps `applied`.
     fn observe(&self) -> Value;
 
     /// The whole state: nodes with equal dumps must behave alike from then on. Without a dump, a node is known by

@@ -58,8 +58,22 @@ export interface Observed {
         readonly learners?: readonly number[] | undefined;
       }
     | undefined;
+  readonly paxos?: ObservedPaxos | undefined;
   readonly [name: string]: unknown;
 }
+
+type Ballot = number | bigint | readonly (number | bigint)[] | null | undefined;
+
+/** A `PaxosReport` in JavaScript's own values. */
+export type ObservedPaxos = {
+  readonly promise: Ballot;
+  readonly leads: boolean;
+  readonly compacted?: number | bigint | undefined;
+  readonly decided: number | bigint;
+} & (
+  | { readonly accepted: Ballot; readonly log: readonly unknown[] }
+  | { readonly slots: readonly ({ readonly ballot?: Ballot; readonly value?: unknown } | null | undefined)[] }
+);
 
 /** Any handler may be asynchronous. A call ends when no microtask, tick or immediate is left, even if its promise is pending. */
 export interface Harness<Node> {

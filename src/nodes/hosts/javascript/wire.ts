@@ -193,7 +193,10 @@ export class Wire {
 
 /** Such a number is only compared with its like, so it may be a bigint. */
 const isNumberOfObservation = (keys: Position["keys"]): boolean =>
-  OBSERVED.includes(String(keys.at(-1))) && (keys.length === 1 || (keys.length === 3 && keys[0] === "log"));
+  keys[0] === "paxos"
+    ? keys[1] !== "log" && keys[3] !== "value"
+    : OBSERVED.includes(String(keys.at(-1))) &&
+      (keys.length === 1 || (keys.length === 3 && keys[0] === "log"));
 
 /** Converts the fields that are not `undefined`. */
 function mapFields<V>(object: object, convert: (item: unknown, key: string) => V): { [key: string]: V } {

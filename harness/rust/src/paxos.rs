@@ -1,0 +1,63 @@
+//! What a node of a Paxos library reports.
+
+use serde::{Serialize, Serializer};
+use serde_json::{json, Value};
+
+/// The parts of a ballot, the most significant first, as in `vec![round, id]`. It is empty for no ballot.
+pub type PaxosBallot = Vec<u64>;
+
+/// The field `paxos` of an observation: `json!({ "paxos": PaxosReport { … } })`. A no-op is `Value::Null`.
+#[derive(Debug)]
+pub struct PaxosReport {
+    /// The highest ballot that the node has promised.
+    pub promise: PaxosBallot,
+    /// Whether it leads that ballot.
+    pub leads: bool,
+    /// What it has accepted, without the compacted entries.
+    pub accepted: PaxosLog,
+    /// How many entries a snapshot has replaced.
+    pub compacted: usize,
+    /// How many entries are decided, the compacted ones included.
+    pub decided: usize,
+}
+
+/// The values that a node has accepted, with their ballots.
+#[derive(Debug)]
+pub enum PaxosLog {
+    /// One ballot for the whole log, as in Sequence Paxos.
+    Whole(PaxosBallot, Vec<Value>),
+    /// A ballot for each slot, as in Multi-Paxos. `None` is an empty slot.
+    Slots(Vec<Option<(PaxosBallot, Value)>>),
+}
+
+impl Serialize for PaxosReport {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let PaxosReport { promise, leads, accepted, compacted, decided } = self;
+        let mut report =
+            json!({ "promise": promise, "leads": leads, "compacted": compacted, "decided": decided });
+        match accepted {
+            PaxosLog::Whole(ballot, values) => {
+                report["accepted"] = json!(ballot);
+                report["log"] = json!(values);
+            }
+            PaxosLog::Slots(slots) => {
+                let shown =
+                    |(ballot, value): &(PaxosBallot, Value)| json!({ "ballot": ballot, "value": value });
+                report["slots"] = slots.iter().map(|slot| slot.as_ref().map(shown)).collect();
+            }
+        }
+        report.serialize(serializer)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_empty_slot_is_null() {
+        let accepted = PaxosLog::Slots(vec![None, Some((vec![1, 3], json!("a")))]);
+        let report = PaxosReport { promise: vec![2, 1], leads: false, accepted, compacted: 0, decided: 0 };
+        assert_eq!(json!(report)["slots"], json!([null, { "ballot": [1, 3], "value": "a" }]));
+    }
+}
