@@ -35,6 +35,14 @@ export interface Package {
   }[];
 }
 
+/** A package that a build may use. */
+export interface ResolvedPackage extends Package {
+  readonly name: string;
+  readonly version: string;
+  /** Its registry or repository; `null` for a folder. */
+  readonly source: string | null;
+}
+
 /** What a build script asks of the linker: `static=grant`, `native=/a/folder`. */
 interface Links {
   readonly reason: "build-script-executed";
@@ -79,12 +87,15 @@ export class Cargo {
   readonly #env: { [name: string]: string };
   readonly #mayOptimise: boolean;
 
-  /** @throws HostError if a configuration file turns a check off by a flag */
-  constructor(folder: string, features: readonly string[]) {
+  /**
+   * @param variant the features, and whatever else makes builds of one folder differ
+   * @throws HostError if a configuration file turns a check off by a flag
+   */
+  constructor(folder: string, variant: readonly string[]) {
     this.#folder = folder;
     // In a shared target directory, Cargo can take the build of another folder for that of this one, and other features
     // overwrite the executable.
-    this.target = toolCache(`cargo-${digestOf(folder, [], [folder, ...features].join()).slice(0, 16)}`);
+    this.target = toolCache(`cargo-${digestOf(folder, [], [folder, ...variant].join()).slice(0, 16)}`);
     const flags = Object.entries(process.env).filter(([name]) => name.endsWith("RUSTFLAGS"));
     const checking = flags.map(([name, text]) => [name, text!.replaceAll(TURNS_OFF, "$1=on")]);
     this.#env = {
@@ -120,6 +131,22 @@ export class Cargo {
     }
   }
 
+  /** The harness and all its dependencies, which it downloads. */
+  dependencies(words: readonly string[]): ResolvedPackage[] {
+    return JSON.parse(this.#runFetching("metadata", "--quiet", "--format-version=1", ...words)).packages;
+  }
+
+  /** Runs a command that may download crates. A cache of crates that cannot be written is of use for as long as it has them all. */
+  #runFetching(...words: string[]): string {
+    try {
+      return this.run(...words);
+    } catch (error) {
+      if (!isDeniedAccess(error) || "CARGO_HOME" in this.#env) throw error;
+      this.#env.CARGO_HOME = toolCache("cargo-home");
+      return this.run(...words);
+    }
+  }
+
   /** Removes what was built of a package. */
   clean(id: string): void {
     // Cargo builds for a configured platform, but cleans only for one that is named.
@@ -149,16 +176,9 @@ export class Cargo {
 
   #build(words: readonly string[]): CargoBuild {
     const build = (format: string): string =>
-      this.run("build", "--quiet", ...words, `--message-format=${format}`);
+      this.#runFetching("build", "--quiet", ...words, `--message-format=${format}`);
     // The first call builds, and gives readable errors. The second only tells what was built.
-    try {
-      build("short");
-    } catch (error) {
-      // A cache of crates that cannot be written is of use for as long as it has them all.
-      if (!isDeniedAccess(error) || "CARGO_HOME" in this.#env) throw error;
-      this.#env.CARGO_HOME = toolCache("cargo-home");
-      build("short");
-    }
+    build("short");
     // Procedural macros can print lines of their own.
     const lines = build("json").split("\n");
     const reports = lines.flatMap((line): Artifact | Links | [] =>

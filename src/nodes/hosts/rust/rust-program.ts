@@ -1,8 +1,8 @@
 /**
  * Runs nodes in a Rust program that is written with the crate in `harness/rust`.
  *
- * `cargo.ts` builds the program with overflow checks and debug assertions, and `rust-digest.ts` computes the digest for certificates. A
- * `ProgramHost` runs the executable.
+ * `cargo.ts` builds the program with overflow checks and debug assertions, and `rust-digest.ts` computes the digest for certificates.
+ * `derive-debug.ts` opens published crates to dumps. A `ProgramHost` runs the executable.
  */
 
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
@@ -15,6 +15,7 @@ import { isLibrary, keep } from "../process/executables.ts";
 import { type Built, ProgramHost } from "../process/program-host.ts";
 import { digestOf, filesAt, folderAt, oncePerRun } from "../process/toolchain.ts";
 import { type Artifact, Cargo } from "./cargo.ts";
+import { copiesWithDebug, type DerivedDebug, requireDerivedDebug } from "./derive-debug.ts";
 import { digestOfCrate } from "./rust-digest.ts";
 
 /** The options of `rustProgram`. */
@@ -25,6 +26,8 @@ export interface RustProgramOptions {
   readonly bin?: string;
   /** The package's features to turn on. */
   readonly features?: readonly string[];
+  /** Structs of published crates that get `#[derive(Debug)]`, so that a dump can show them: `{ paxos: ["Replica"] }`. */
+  readonly deriveDebug?: DerivedDebug;
   /** How long a call may take before it counts as endless; 5 unless given. */
   readonly callSeconds?: number;
   /** What "holds" rests on besides the dump, each as a clause. */
@@ -33,33 +36,55 @@ export interface RustProgramOptions {
 
 /** The host for a Rust harness. Cargo builds it into Muchado's cache, with debug assertions and overflow checks. */
 export function rustProgram(options: RustProgramOptions): Host {
-  requireOptions("rustProgram", options, ["folder", "bin", "features", "callSeconds", "assumptions"]);
+  requireOptions("rustProgram", options, [
+    "folder",
+    "bin",
+    "features",
+    "deriveDebug",
+    "callSeconds",
+    "assumptions",
+  ]);
+  requireDerivedDebug(options.deriveDebug ?? {});
   return new ProgramHost(() => oncePerRun(["rust", options], () => build(options)), options.callSeconds);
 }
 
-function build({ bin, features = [], assumptions = [], ...options }: RustProgramOptions): Built {
+function build({
+  bin,
+  features = [],
+  deriveDebug = {},
+  assumptions = [],
+  ...options
+}: RustProgramOptions): Built {
   const folder = folderAt(options.folder);
   if (!existsSync(join(folder, "Cargo.toml"))) throw new HostError(`${folder} has no Cargo.toml`);
-  const cargo = new Cargo(folder, features);
+  const derived = Object.entries(deriveDebug).map((one) => JSON.stringify(one));
+  const cargo = new Cargo(folder, [...features, ...derived]);
   const workspace = cargo.run("locate-project", "--workspace", "--message-format=plain").trim();
   const lock = join(dirname(workspace), "Cargo.lock");
-  const choice = [
-    ...(bin === undefined ? [] : [`--bin=${bin}`]),
-    ...features.map((one) => `--features=${one}`),
-  ];
+  const featureWords = features.map((one) => `--features=${one}`);
+  const choice = [...(bin === undefined ? [] : [`--bin=${bin}`]), ...featureWords];
   const stamp = join(cargo.target, `muchado-stamp${bin === undefined ? "" : `-${bin}`}.json`);
-  const words = [...choice, ...(existsSync(lock) ? ["--locked"] : [])];
-  const { artifacts, libraries, linkable, linking, scripted } = buildCurrent(cargo, words, { stamp, folder });
+  const locked = existsSync(lock) ? ["--locked"] : [];
+  const copies = copiesWithDebug(cargo, deriveDebug, [...featureWords, ...locked]);
+  const overrides = copies.length === 0 ? [] : [`--config=paths=${JSON.stringify(copies)}`];
+  const words = [...choice, ...locked, ...overrides];
+  // The lock file stands for the copies, as it does for their originals.
+  const isGenerated = (file: string): boolean =>
+    [cargo.target, ...copies].some((at) => file.startsWith(at + sep));
+  const { artifacts, libraries, linkable, linking, scripted } = buildCurrent(cargo, words, {
+    stamp,
+    folder,
+    isGenerated,
+  });
 
   const executable = onlyExecutable(artifacts, folder);
   const { path, digest: executableDigest } = keep(executable);
-  const locals = artifacts.filter(isLocal);
+  const locals = artifacts.filter((one) => isLocal(one) && !isGenerated(one.manifest_path));
   const inputs = [...sourcesOf(executable, folder), ...libraries];
-  const sources = inputs.filter((file) => !file.startsWith(cargo.target + sep));
+  const sources = inputs.filter((file) => !isGenerated(file));
   const files = [...new Set([workspace, lock, ...locals.map((one) => one.manifest_path), ...sources])].sort();
   const withScript = locals.filter((one) => scripted.includes(one.package_id));
-  const isUnwatched = (file: string): boolean =>
-    !files.includes(file) && !file.startsWith(cargo.target + sep);
+  const isUnwatched = (file: string): boolean => !files.includes(file) && !isGenerated(file);
   writeStamp(stamp, {
     packages: [...new Set([...locals.map((one) => one.package_id), ...linking])],
     files: stampFiles([...sources, ...linkable]),
@@ -72,7 +97,7 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
     command: [path],
     name: basename(executable),
     folder,
-    digest: digestOfCrate(cargo, { folder, files, locals, choice }),
+    digest: digestOfCrate(cargo, { folder, files, locals, choice: [...choice, ...derived] }),
     executableDigest,
     files,
     assumptions: [
@@ -92,7 +117,11 @@ function build({ bin, features = [], assumptions = [], ...options }: RustProgram
 function buildCurrent(
   cargo: Cargo,
   words: readonly string[],
-  { stamp, folder }: { readonly stamp: string; readonly folder: string },
+  {
+    stamp,
+    folder,
+    isGenerated,
+  }: { readonly stamp: string; readonly folder: string; isGenerated(file: string): boolean },
 ): ReturnType<Cargo["build"]> {
   for (const id of missedByCargo(stamp)) cargo.clean(id);
   markChanges(cargo.target);
@@ -101,10 +130,14 @@ function buildCurrent(
   const { packages = [], files = [] }: Partial<Stamp> = existsSync(stamp) ? readStamp(stamp) : {};
   const known = new Set(files.map(([file]) => file));
   const hasNewFile = sourcesOf(onlyExecutable(built.artifacts, folder), folder).some(
-    (file) => !known.has(file) && !file.startsWith(cargo.target + sep),
+    (file) => !known.has(file) && !isGenerated(file),
   );
   const reused = built.artifacts.filter(
-    (one) => isLocal(one) && one.fresh && (hasNewFile || !packages.includes(one.package_id)),
+    (one) =>
+      isLocal(one) &&
+      !isGenerated(one.manifest_path) &&
+      one.fresh &&
+      (hasNewFile || !packages.includes(one.package_id)),
   );
   for (const id of new Set(reused.map((one) => one.package_id))) cargo.clean(id);
   return reused.length === 0 ? built : cargo.build(words);
