@@ -14,6 +14,9 @@ import { findings as microraftFindings } from "./libraries/microraft/findings.ts
 import { mutants as microraftMutants } from "./libraries/microraft/mutants.ts";
 import multiPaxosWasm from "./libraries/multi-paxos-wasm/multi-paxos-wasm.ts";
 import { mutants as multiPaxosWasmMutants } from "./libraries/multi-paxos-wasm/mutants.ts";
+import { findings as omnipaxosFindings } from "./libraries/omnipaxos/findings.ts";
+import { mutants as omnipaxosMutants } from "./libraries/omnipaxos/mutants.ts";
+import omnipaxos from "./libraries/omnipaxos/omnipaxos.ts";
 import { findings as pySyncObjFindings } from "./libraries/pysyncobj/findings.ts";
 import { mutants as pySyncObjMutants } from "./libraries/pysyncobj/mutants.ts";
 import pySyncObj from "./libraries/pysyncobj/pysyncobj.ts";
@@ -42,6 +45,9 @@ const entries: readonly CatalogEntry[] = [
   ...mutantsOf(pySyncObjMutants, "libraries/pysyncobj/mutants"),
   entry("protocol", raftRs, "libraries/raft-rs/deployed", []),
   ...findingsOf(raftRsFindings, "libraries/raft-rs/findings"),
+  entry("protocol", omnipaxos, "libraries/omnipaxos/omnipaxos", []),
+  ...findingsOf(omnipaxosFindings, "libraries/omnipaxos/findings"),
+  ...mutantsOf(omnipaxosMutants, "libraries/omnipaxos/mutants"),
 ];
 
 export const libraries = entries.map((entry) => ({ ...entry, needsCompiler: true }));
