@@ -29,14 +29,35 @@ interface Asked {
   readonly ids: number[];
 }
 
+/** A timer or a request, and all inputs that the nodes got until the next one. Among them is the stimulus itself. */
+export interface Turn {
+  readonly stimulus: CalmInput;
+  readonly given: readonly CalmInput[];
+}
+
+/**
+ * The last rounds of an attempt, if they end as they began. The same dumps, inputs under way and requests lead to the same rounds
+ * again, and no node times out in them, so they repeat for ever.
+ *
+ * Rounds that are alike except for a growing number are no cycle: a term may catch up with another, and a count may reach its limit.
+ */
+export interface Cycle {
+  /** The index of its first round. */
+  readonly from: number;
+  /** The key of the cluster before that round. */
+  readonly key: string;
+}
+
 export class RecoveryAttempt {
   readonly cluster: CalmCluster;
   /** The inputs that were due at the start, and those that followed from them. */
   readonly opening: CalmInput[] = [];
-  /** By round, each timer or request with the inputs that followed from it. */
-  readonly rounds: CalmInput[][][] = [];
+  readonly rounds: Turn[][] = [];
+  cycle: Cycle | undefined;
   /** How many rounds in a row have had a leader that all its members hear. */
   #steady = 0;
+  /** For the situation after each of those rounds, how many rounds there had been. */
+  readonly #situations = new Map<string, number>();
   readonly #plan: Plan;
   readonly #stimuli: Stimuli;
   readonly #asked = new Map<string, Asked>();
@@ -51,7 +72,7 @@ export class RecoveryAttempt {
 
   /** Whether no other order of timeouts can excuse this attempt: a node has failed, or a leader stays and gets nothing done. */
   get isFinal(): boolean {
-    return this.cluster.failed !== undefined || this.#steady === MAX_STEADY;
+    return this.cluster.failed !== undefined || this.cycle !== undefined || this.#steady === MAX_STEADY;
   }
 
   /**
@@ -70,15 +91,31 @@ export class RecoveryAttempt {
       for (let beat = 0; beat < BEATS; beat++) if (inTurn.some((at) => this.#serves(at))) return true;
       this.#steady = cluster.up.some((at) => this.#isHeardByAll(at)) ? this.#steady + 1 : 0;
       if (this.#steady === 0) this.#timeOut(timeouts[timeout++]!);
+      else this.#lookForCycle();
       // A change that was under way may have made a node that is down indispensable.
       if (this.#lacksQuorum()) return true;
     }
     return false;
   }
 
-  /** All inputs that a node has got. */
-  inputsOf(node: number): Delivery[] {
-    return [...this.opening, ...this.rounds.flat(2)].flatMap(({ at, input }) => (at === node ? input : []));
+  /** All inputs that a node has got, and those of so many further rounds along the cycle. */
+  inputsOf(node: number, furtherRounds: number): Delivery[] {
+    const lap = this.rounds.slice(this.cycle?.from);
+    const further = Array.from({ length: furtherRounds }, (_, i) => lap[i % lap.length]!);
+    const later = [...this.rounds, ...further].flat().flatMap(({ given }) => given);
+    return [...this.opening, ...later].flatMap(({ at, input }) => (at === node ? input : []));
+  }
+
+  /** How many rounds the cycle has saved. */
+  get roundsSaved(): number {
+    return this.cycle === undefined ? 0 : MAX_STEADY - this.#steady;
+  }
+
+  #lookForCycle(): void {
+    if (this.#steady === 1) this.#situations.clear();
+    const { key } = this.cluster;
+    const from = entry(this.#situations, `${this.#nextId} ${key}`, () => this.rounds.length);
+    if (from < this.rounds.length) this.cycle = { from, key };
   }
 
   /** A node shows its voters only once it has started. */
@@ -156,8 +193,9 @@ export class RecoveryAttempt {
   }
 
   #give(at: number, input: Delivery): CalmInput[] {
-    const given = this.cluster.settle({ at, input });
-    this.rounds.at(-1)!.push(given);
+    const stimulus = { at, input };
+    const given = this.cluster.settle(stimulus);
+    if (given.length > 0) this.rounds.at(-1)!.push({ stimulus, given });
     return given;
   }
 }

@@ -51,6 +51,16 @@ export class CalmCluster {
     return this.#nodes.map((node) => node?.local);
   }
 
+  /** Whether no input is due. Some nodes never fall silent. */
+  get isSilent(): boolean {
+    return this.#due.length === 0;
+  }
+
+  /** A text that comes again only if the nodes and the inputs that are due are as before, and no further request has an answer. */
+  get key(): string {
+    return JSON.stringify([this.#nodes.map((node) => node?.id), this.#due, this.answered.size]);
+  }
+
   localOf(at: number): Local {
     return this.#nodes[at]!.local;
   }

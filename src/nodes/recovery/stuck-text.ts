@@ -2,50 +2,70 @@
 
 import { showOwner } from "../../ado/ado-r.ts";
 import { printDelivery, printLocal } from "../calls/values.ts";
-import type { RecoveryAttempt } from "./attempt.ts";
+import type { RecoveryAttempt, Turn } from "./attempt.ts";
 import type { CalmInput } from "./calm-cluster.ts";
 
 /** The most inputs that a line lists. */
 const MAX_LISTED = 6;
+/** The most inputs of a loop that is shown. */
+const MAX_LOOP = 24;
 
-/** A sentence, a line for each timer and request that still comes in the later half of the attempt, and a line for each node. */
-export function stuckText({ cluster, opening, rounds }: RecoveryAttempt, down: readonly number[]): string {
+/**
+ * A sentence, a line for each timer and request of the cycle, and a line for each node. Without a cycle, the later half of the attempt
+ * takes its place.
+ */
+export function stuckText(attempt: RecoveryAttempt, down: readonly number[]): string {
+  const { cluster, opening, rounds, cycle } = attempt;
   const { failed, up } = cluster;
   const when = `once faults stop${down.length === 0 ? "" : `, with ${down.map(showOwner).join(" and ")} down for good`}`;
   if (failed !== undefined) {
-    const last = rounds
-      .flat()
-      .filter((given) => given.length > 0)
-      .slice(-MAX_LISTED);
+    const last = rounds.flat().slice(-MAX_LISTED);
     const { failure } = cluster.localOf(failed)._host;
-    const lines = last.length > 0 ? last.map(lineOf) : [`  ${listOf(opening.slice(-MAX_LISTED))}`];
+    const lines =
+      last.length > 0 ? last.map((turn) => lineOf(turn)) : [`  ${listOf(opening.slice(-MAX_LISTED))}`];
     return [`${when}, ${showOwner(failed)} fails: ${failure}`, "before that:", ...lines].join("\n");
   }
-  const late = rounds
-    .slice(rounds.length >> 1)
-    .flat()
-    .filter((given) => given.length > 0);
-  const latest = new Map(late.map((given) => [nameOf(given[0]!), given]));
+  const late = rounds.slice(cycle?.from ?? rounds.length >> 1).flat();
+  const latest = new Map(late.map((turn) => [nameOf(turn.stimulus), turn]));
+  const loop = cluster.isSilent ? [] : loopAtEndOf(late.at(-1)?.given ?? []);
   return [
     `${when}, no new request is committed and reaches all members that are up`,
     ...(opening.length === 0 ? [] : ["first:", `  ${listOf(opening)}`]),
     "the nodes keep doing this:",
-    ...[...latest.keys()].sort().map((name) => lineOf(latest.get(name)!)),
-    `after ${rounds.length} rounds:`,
+    ...[...latest.keys()].sort().map((name) => lineOf(latest.get(name)!, loop)),
+    ...(loop.length === 0 ? [] : ["meanwhile these go round and round, without any timer:"]),
+    ...loop.map((one) => `  ${printInput(one)}`),
+    cycle
+      ? "that brings every node back to exactly this state, so it never ends:"
+      : `after ${rounds.length} rounds:`,
     ...up.map((at) => `  ${showOwner(at)}: ${printLocal(cluster.localOf(at))}`),
   ].join("\n");
+}
+
+const areEqual = (one: CalmInput, other: CalmInput): boolean =>
+  one.at === other.at && one.input === other.input;
+
+/** The inputs that come again and again in the later half of these, each once. */
+function loopAtEndOf(given: readonly CalmInput[]): readonly CalmInput[] {
+  const late = given.slice(given.length >> 1);
+  const firsts = late.filter((one) => late.find((other) => areEqual(one, other)) === one);
+  const loop = firsts.filter((one) => late.filter((other) => areEqual(one, other)).length > 2);
+  return loop.length <= MAX_LOOP ? loop : [];
 }
 
 const nameOf = ({ at, input }: CalmInput): string =>
   `${showOwner(at)} ${input.kind === "timer" ? input.name : input.kind}`;
 
-/** `n1 heartbeat: n1→n2 ping; n2→n1 pong` */
-const lineOf = ([first, ...following]: readonly CalmInput[]): string =>
-  `  ${nameOf(first!)}: ${listOf(following) || "reaches nobody"}`;
+/** `n1 heartbeat: n1→n2 ping; n2→n1 pong`, without the inputs of the loop. */
+function lineOf({ stimulus, given }: Turn, loop: readonly CalmInput[] = []): string {
+  const following = given.filter((one) => one !== stimulus && !loop.some((other) => areEqual(one, other)));
+  return `  ${nameOf(stimulus)}: ${listOf(following) || (loop.length > 0 ? "nothing new" : "reaches nobody")}`;
+}
+
+const printInput = ({ at, input }: CalmInput): string =>
+  `${input.kind === "message" ? "" : `${showOwner(at)} `}${printDelivery(input)}`;
 
 function listOf(inputs: readonly CalmInput[]): string {
-  const print = ({ at, input }: CalmInput): string =>
-    `${input.kind === "message" ? "" : `${showOwner(at)} `}${printDelivery(input)}`;
   const more = inputs.length > MAX_LISTED ? [`${inputs.length - MAX_LISTED} more`] : [];
-  return [...inputs.slice(0, MAX_LISTED).map(print), ...more].join("; ");
+  return [...inputs.slice(0, MAX_LISTED).map(printInput), ...more].join("; ");
 }

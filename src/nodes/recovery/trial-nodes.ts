@@ -6,13 +6,14 @@
 import { showOwner } from "../../ado/ado-r.ts";
 import { entry } from "../../base/entry.ts";
 import { throwIfAbandoned } from "../../model/abandoned.ts";
+import { isSame } from "../../schema/plain/same.ts";
 import { type Calls, startInput } from "../calls/calls.ts";
 import { mismatchError, reportAfter } from "../calls/mismatch.ts";
-import { areAlike, type CallReport } from "../calls/outcome.ts";
+import { areAlike, type CallReport, type NumberedOutcome } from "../calls/outcome.ts";
 import { type Delivery, type Local, printDelivery } from "../calls/values.ts";
 import { HostError } from "../hosts/host.ts";
 
-/** Each comparison runs a whole history. Nodes that never fall silent get thousands of inputs, and repeat a few calls. */
+/** Each comparison sends a whole history to the host. Nodes that never fall silent get thousands of inputs, and repeat a few calls. */
 const MAX_COMPARED = 500;
 
 /** A local state. Equal ones are one object. */
@@ -80,7 +81,7 @@ export class TrialNodes {
 
   /**
    * Gives inputs to the real node, without a jump between histories that have the same dump. Beyond {@link MAX_COMPARED}
-   * inputs, only the last repeat of each call is compared.
+   * inputs, only the last repeat of each call is compared. Each history extends the one before, so a host can keep its node running.
    * @throws HostError if it does something else than what is remembered
    */
   confirm(start: TrialNode, inputs: readonly Delivery[]): void {
@@ -90,16 +91,28 @@ export class TrialNodes {
       const call = this.call(node, input);
       if (history !== node.history) {
         const last = { input, before: history };
-        if (i < MAX_COMPARED) this.#requireSame(node, last);
-        else lastRepeats.set(call, [node, last]);
+        if (i < MAX_COMPARED) this.#requireRemembered(node, last);
+        else {
+          // A map keeps the order of insertion, which must be that of the histories.
+          lastRepeats.delete(call);
+          lastRepeats.set(call, [node, last]);
+        }
       }
       node = call.next;
       const isFirstWay = node.history?.input === input && node.history.before === history;
       history = isFirstWay ? node.history : { input, before: history };
     }
-    for (const repeat of lastRepeats.values()) this.#requireSame(...repeat);
+    for (const repeat of lastRepeats.values()) this.#requireRemembered(...repeat);
   }
 
+  #requireRemembered(node: TrialNode, last: Link): void {
+    const { next, caused, answered } = this.call(node, last.input);
+    const { outcome } = this.#run(node, listOf(last.before), last.input);
+    if (isSame([outcome.next, effectsOf(outcome)], [next.local, { caused, answered }])) return;
+    this.#requireSame(node, last);
+  }
+
+  /** Runs both the first history of a node and another one, since an error must show what each of them leads to. */
   #requireSame(node: TrialNode, { input, before }: Link): void {
     const history = listOf(before);
     const histories = [listOf(node.history), history] as const;
@@ -123,13 +136,12 @@ export class TrialNodes {
 
   #make(node: TrialNode, input: Delivery): TrialCall {
     const run = (): CallReport => this.#run(node, listOf(node.history), input);
-    const { next, effects } = this.#calls.recall(node.local, input, run).outcome;
+    const { outcome } = this.#calls.recall(node.local, input, run);
+    const { caused, answered } = effectsOf(outcome);
     const call = {
-      next: this.#intern(next, { input, before: node.history }),
-      caused: effects.flatMap((one) =>
-        one.kind === "message" || one.kind === "job" ? this.inputOf(one) : [],
-      ),
-      answered: effects.flatMap((one) => (one.kind === "answer" ? one.id : [])),
+      next: this.#intern(outcome.next, { input, before: node.history }),
+      caused: caused.map((one) => this.inputOf(one)),
+      answered,
     };
     node.calls.set(input, call);
     return call;
@@ -139,6 +151,13 @@ export class TrialNodes {
     const id = this.#nodes.size;
     return entry(this.#nodes, JSON.stringify(local._host), () => ({ id, local, history, calls: new Map() }));
   }
+}
+
+function effectsOf({ effects }: NumberedOutcome): Omit<TrialCall, "next"> {
+  return {
+    caused: effects.flatMap((one) => (one.kind === "message" || one.kind === "job" ? one : [])),
+    answered: effects.flatMap((one) => (one.kind === "answer" ? one.id : [])),
+  };
 }
 
 function listOf(history: Link | undefined): Delivery[] {

@@ -166,8 +166,28 @@ test("a counter that the dump leaves out is blamed, and not the node", async () 
   expect(await checkSingle({ step, dump: ({ log }) => log.join() })).toContain("the dump leaves out state");
 });
 
+test("a cycle ends the test, and the report says that it goes on for ever", async () => {
+  const step: PlainNode<Single>["step"] = (s, { kind }) => {
+    if (kind === "timer") s.ticks = (s.ticks + 1) % 5;
+  };
+  expect(await checkSingle({ step })).toContain("back to exactly this state, so it never ends");
+});
+
+test("a count that grows in the dump is no cycle", async () => {
+  const result = await checkSingle({ step: (s, { kind }) => kind === "timer" && s.ticks++ });
+  expect(result).toContain("after 20 rounds");
+  expect(result).not.toContain("never ends");
+});
+
+test("a hidden count is blamed although it matters only now and then", async () => {
+  const step: PlainNode<Single>["step"] = (s, { kind }, effects) => {
+    if (kind === "timer" && ++s.ticks === 25) effects.push({ kind: "send", to: 0, message: "retry" });
+  };
+  expect(await checkSingle({ step, dump: () => "" })).toContain("the dump leaves out state");
+});
+
 test.for([
-  [Infinity, "no new request is committed"],
+  [Infinity, "these go round and round, without any timer"],
   [2000, "the dump leaves out state"],
 ] as const)("nodes that echo %d messages, by a hidden count, get the report: %s", async ([most, report]) => {
   let steps = 0;
