@@ -53,6 +53,13 @@ export const PROPERTIES: { readonly [id: string]: Requirement } = {
     example: "A node takes over the term of a delayed message.",
     remedy: "Ignore or refuse the messages of earlier terms.",
   },
+  "commit-grows": {
+    summary: "a node takes back no commit",
+    detail:
+      "The observed `committed` of a node may fall only in a crash. If a node does not show that count, the same is true of how much it has `applied`.",
+    example: "A follower takes over the lower count of commits from a new leader, or from a delayed message.",
+    remedy: "Keep the larger of the two counts, and ignore a snapshot that is older than the node's commit.",
+  },
   "no-trap": {
     summary: "no node throws, panics, exits or hangs",
     detail:

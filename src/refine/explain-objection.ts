@@ -5,7 +5,8 @@ import { demandFor } from "./explain-refinement.ts";
 /** The observer's own rules, by the reasons that it gives for them. */
 const DEMANDS: readonly (readonly [reason: RegExp, demand: string])[] = [
   [/^n\d+ and n\d+ both lead term/, "A term has only one leader (one-leader)."],
-  [/^the term of n\d+ falls/, "A node's term must never fall, even in a crash (term-grows)."],
+  [/^the term of n\d+ falls/, "Only a crash may make a node's term fall (term-grows)."],
+  [/^n\d+ takes back a commit/, "Only a crash may make a node forget what is committed (commit-grows)."],
   [/^two values are committed/, "All nodes must commit the same entry at each index (agreement)."],
   [
     /^(?:n\d+|a node without a log) has applied /,

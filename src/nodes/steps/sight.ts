@@ -28,6 +28,8 @@ export function sightOf(locals: LocalType, parts: readonly PartialCall[]): Sight
     const { term, leads, log, compacted, acceptedIn } = seen;
     if ((term ?? Infinity) < (before.term ?? 0))
       wrong["term-grows"] = `the term of ${showOwner(node)} falls from ${before.term} to ${term}`;
+    const fall = fallOfCommits(before, seen);
+    if (fall !== undefined) wrong["commit-grows"] = `${showOwner(node)} takes back a commit: ${fall}`;
     if (effects === call.effects.length) nodes.push([node, seen]);
     // What an interrupted leader has committed may rest on a store that never came.
     else if (leads && mayHaveLasted(locals, parts[i]!, parts[i + 1])) {
@@ -41,6 +43,17 @@ export function sightOf(locals: LocalType, parts: readonly PartialCall[]): Sight
   }
   const interrupted = parts.flatMap((part) => interruptedCommit(locals, part));
   return { nodes, wrong, ...(interrupted.length > 0 && { interrupted }) };
+}
+
+/** How a node shows fewer commits than before, if it does. Without a count of commits, what it has applied stands for them. */
+function fallOfCommits(before: Observation, after: Observation): string | undefined {
+  if ((after.committed ?? after.applied) === undefined) return undefined;
+  const isListed = after.committed === undefined && Array.isArray(after.applied);
+  const [was, is] = [before, after].map((seen) =>
+    isListed && Array.isArray(seen.applied) ? seen.applied.length : committedCount(seen),
+  );
+  const counted = after.committed === undefined ? "applied" : "committed";
+  return is! < was! ? `its count of ${counted} entries falls from ${was} to ${is}` : undefined;
 }
 
 /** The configurations of a leader before and after a call that commits, if only some of its effects happen. */
