@@ -172,14 +172,17 @@ function writeFailureText(path: string, error: unknown): string {
   return `no checkpoint could be written to ${path}: ${(error as Error).message}`;
 }
 
-/** The runs that checkpoints are of: a release may have begun one with a theorem as it was stated then.  @throws UsageError */
+/**
+ * The runs that checkpoints are of: a release may have begun one with a theorem as it was stated then, or with fewer properties.
+ * @throws UsageError
+ */
 export function withResumedTheorems(
   plans: readonly PlannedRun[],
   resume: string | undefined,
 ): Promise<PlannedRun[]> {
   const resumed = async (plan: PlannedRun): Promise<PlannedRun> => {
     const released = resume === undefined ? undefined : oldFormatsOf(plan).asReleased();
-    if (released === undefined) return plan;
+    if (released === undefined) return resume === undefined ? plan : withResumedProperties(plan, resume);
     const path = placeToRead(resume!, `${stemOfPlan(released)}.checkpoint`, plans.length);
     if (!existsSync(path)) return plan;
     const { code, bounds } = new CheckpointReader(path).identity;
@@ -188,6 +191,17 @@ export function withResumedTheorems(
     remark(
       printable(`${path}: an earlier version began this search, so it goes on with times=${bounds.times}`),
     );
+    return released;
+  };
+  const withResumedProperties = (plan: PlannedRun, place: string): PlannedRun => {
+    const released = oldFormatsOf(plan).withReleasedProperties();
+    if (released === undefined) return plan;
+    const path = placeToRead(place, `${stemOfPlan(plan)}.checkpoint`, plans.length);
+    if (!existsSync(path)) return plan;
+    const { properties } = new CheckpointReader(path).identity;
+    if (properties.join() !== released.properties.join()) return plan;
+    const lacking = plan.properties.filter((name) => !properties.includes(name));
+    remark(printable(`${path}: this search began without ${lacking.join(" and ")}, and goes on so`));
     return released;
   };
   return Promise.all(plans.map(resumed));

@@ -14,6 +14,7 @@ import { type Recognized, recognizeFormat4 } from "./checkpoint-4.ts";
 import { formerPlan } from "./former-model.ts";
 import { formerDigests, OLD_VERSION, oldDigests } from "./old-digests.ts";
 import { releasedPlan } from "./release-1-plan.ts";
+import { planWithReleasedProperties } from "./released-properties.ts";
 import { planWithReleasedTimes } from "./released-times.ts";
 
 export interface OldFormats {
@@ -29,6 +30,8 @@ export interface OldFormats {
   earlierPlan(): PlannedRun | undefined;
   /** The run with its theorem as the releases stated it, if that is a bundled one that has lost its `times` since. */
   asReleased(): PlannedRun | undefined;
+  /** The run of a library with only the properties that the releases checked, if it has more now. */
+  withReleasedProperties(): PlannedRun | undefined;
 }
 
 /** What stands for a model in the part of a suite. Only 25724b7 and a9bfe7f included their version. */
@@ -57,5 +60,6 @@ export function oldFormatsOf(plan: PlannedRun): OldFormats {
     ],
     earlierPlan: () => releasedPlan(plan) ?? formerPlan(plan),
     asReleased: () => planWithReleasedTimes(plan),
+    withReleasedProperties: () => planWithReleasedProperties(plan),
   };
 }

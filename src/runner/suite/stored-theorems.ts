@@ -1,4 +1,4 @@
-/** Fits a suite to the certificates and parts of a release, whose bundled theorems had a bound on their times. */
+/** Fits a suite to the certificates and parts of a release, whose bundled theorems had a bound on their times, and whose libraries had fewer properties. */
 
 import { oldFormatsOf } from "../old-formats/old-formats.ts";
 import { remark } from "../process/notices.ts";
@@ -11,10 +11,10 @@ import type { SuiteSettings } from "./suite-settings.ts";
 
 /** The suite with each theorem as it was stated when its certificate or the parts were written. `--certify` takes today's. */
 export async function withStoredTheorems(suite: Suite, settings: SuiteSettings): Promise<Suite> {
-  const released = suite.runs.map((run) => ({
-    ...run,
-    plan: oldFormatsOf(run.plan).asReleased() ?? run.plan,
-  }));
+  const released = suite.runs.map((run) => {
+    const old = oldFormatsOf(run.plan);
+    return { ...run, plan: old.asReleased() ?? old.withReleasedProperties() ?? run.plan };
+  });
   if (released.every(({ plan }, i) => plan === suite.runs[i]!.plan)) return suite;
   if (settings.isMerging && (await hasParts({ ...suite, runs: released }, settings.parts)))
     return { ...suite, runs: released };
@@ -25,7 +25,7 @@ export async function withStoredTheorems(suite: Suite, settings: SuiteSettings):
   const names = runs.flatMap((run, i) => (run === suite.runs[i] ? [] : run.plan.target));
   if (names.length > 0)
     remark(
-      `${names.join(", ")}: checked as an earlier version stated and certified them; --certify takes today's theorems`,
+      `${names.join(", ")}: checked as an earlier version stated and certified them; --certify takes today's theorems and properties`,
     );
   return { ...suite, runs };
 }

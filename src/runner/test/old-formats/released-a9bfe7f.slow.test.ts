@@ -24,7 +24,36 @@ test.each([
   const resumed = await run(`check ${target} --resume checkpoints/${name}.checkpoint --workers 1 --quiet`);
   expect(resumed).toMatchObject({ exitCode: 0, stdout: expect.stringContaining(counts) });
   // A search that begins anew would say so too.
-  expect(resumed.stderr).toMatch(/^(muchado: \S+ may read files or the environment.*\n)?$/);
+  expect(resumed.stderr).toMatch(
+    /^(muchado: \S+ this search began without commit-grows.*\n)?(muchado: \S+ may read files or the environment.*\n)?$/,
+  );
+  expect(resumed.stdout.includes("not checked: commit-grows")).toBe(["servers", "elector"].includes(name));
+});
+
+test("the certificate of a library stands without commit-grows, until --certify adds that", async () => {
+  const own = { cwd: folder(), environment };
+  for (const file of ["servers.ts", "server.ts"]) cpSync(join(cwd, file), join(own.cwd, file));
+  const ci = (properties: string[] | undefined, ...flags: string[]) => {
+    const config = { certificates: "certificates", runs: [{ target: "servers.ts", properties }] };
+    writeFileSync(join(own.cwd, "muchado.config.json"), JSON.stringify(config));
+    return muchado(["ci", "--json", "--quiet", "--workers", "1", ...flags], own);
+  };
+  const released = [
+    "no-trap",
+    "term-grows",
+    "one-leader",
+    "agreement",
+    "committed-on-quorum",
+    "log-match",
+    "refines-ado",
+  ];
+  expect((await ci(released, "--certify")).exitCode).toBe(0);
+  const kept = await ci(undefined);
+  expect(kept).toMatchObject({ exitCode: 0, stderr: expect.stringContaining("as an earlier version") });
+  const checked = ({ stdout }: { stdout: string }) =>
+    (JSON.parse(stdout).runs[0] as Run).properties.map(({ name }) => name);
+  expect(checked(kept)).not.toContain("commit-grows");
+  expect(checked(await ci(undefined, "--certify"))).toContain("commit-grows");
 });
 
 test.each(["weak.trace", "weak.trace.json"])("%s is shown and replayed", async (trace) => {
