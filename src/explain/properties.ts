@@ -69,9 +69,9 @@ export const PROPERTIES: { readonly [id: string]: Requirement } = {
       "Mend the line that the report names. To look behind a known failure, use `--property` or `--all`.",
   },
   recovers: {
-    summary: "the cluster commits again once faults stop",
+    summary: "once faults stop, the cluster commits again and keeps a leader",
     detail:
-      "From every state, and with any nodes down that the voters can spare, the others must elect a leader and commit a new request. This is a bounded test under fair schedules: see recovery-test. The option `recovery` adds it.",
+      "From every state, and with any nodes down that the voters can spare, the others must elect a leader and commit a new request. They must not lose leader after leader, and with `leavesJoint`, a change of members must end. This is a bounded test under fair schedules: see recovery-test, leader-test and change-test. The option `recovery` adds it.",
     example: "A leader waits for ever for the answer to a snapshot that was lost.",
     remedy:
       "Retry what the report shows the nodes waiting for. Check that `recovery` names all timers that they need.",

@@ -71,7 +71,9 @@ function assumptionsOf(calls: Calls, rules: ClusterRules, given: RunFacts): stri
     ...assumptionsIf(rules.queues.length > 0, assume("jobs-in-order")),
     ...assumptionsIf(canSendsFail, assume("latest-send-fails")),
     ...assumptionsIf(canSendsFail && rules.network === "channels", assume("failed-send-arrives")),
-    ...(recovery ? [assume("recovery-test", { keepsMessages: recovery.keepsMessages })] : []),
+    ...(recovery
+      ? [assume("recovery-test", { keepsMessages: recovery.keepsMessages }), assume("leader-test")]
+      : []),
     ...assumptionsIf(rules.requests.length > 0, assume("requests-in-order")),
     ...assumptionsIf(seesProgress, assume("fair-progress")),
     ...assumptionsIf(seesProgress && rules.canCrash, assume("progress-and-crashes")),
@@ -101,6 +103,12 @@ const NO_POINTS = {
 function missingPoints(calls: Calls): string[] {
   const isMissing = (fault: PointFault): boolean => ![...calls.all()].some(({ points }) => points?.[fault]);
   return calls.nodes.pointFaults.filter(isMissing).map((fault) => NO_POINTS[fault]);
+}
+
+/** Whether `recovers` has demanded that changes of members end, if the search has met a joint configuration. */
+function changeAssumptions({ leavesJoint }: Plan, reached: readonly Local[]): string[] {
+  const hasJoint = reached.some((local) => membersOf(local)?.outgoing !== undefined);
+  return assumptionsIf(hasJoint, assume(leavesJoint === undefined ? "lasting-joint" : "change-test"));
 }
 
 /** The assumptions about settings. They matter because a feature stays off unnoticed if its setting is missing or misspelt. */
@@ -150,6 +158,7 @@ export function accountOf(nodes: RunningNodes, rules: ClusterRules, given: RunFa
   const assumed = [
     ...ofHost.filter((one) => calls.hasDump || one !== assume("whole-dump")),
     ...assumptionsOf(calls, rules, given),
+    ...(given.recovery ? changeAssumptions(given.recovery, reached) : []),
     ...assumeOf("lost-in-json", [...calls.lost].sort()),
     ...assumeOf("unobserved-fields", unobservedFields(calls, reached, kept)),
     ...(unread && !hasClients && showsOnlyNoOps(reached) ? [assume("only-no-ops")] : []),

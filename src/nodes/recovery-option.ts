@@ -9,7 +9,7 @@ import type { Plan } from "./recovery/plan.ts";
 
 /** Each set of nodes that may be down is tried. */
 const MAX_NODES = 9;
-const FIELDS = ["elects", "keepsAlive", "request"];
+const FIELDS = ["elects", "keepsAlive", "request", "leavesJoint"];
 
 /** `undefined` if the model does not ask for `recovers`.  @throws TypeError */
 export function planOf(options: NodeOptions, bounds: { readonly [name: string]: number }): Plan | undefined {
@@ -24,14 +24,19 @@ export function planOf(options: NodeOptions, bounds: { readonly [name: string]: 
       throw new TypeError(
         `${name}: recovery must name its timers, as in { elects: "election", keepsAlive: "heartbeat" }`,
       );
-    const names = [recovery[field]].flat();
+    return known(recovery[field]);
+  };
+  const known = (given: string | readonly string[]): string[] => {
+    const names = [given].flat();
     const unknown = names.find((timer) => !Object.hasOwn(timers, timer));
     if (unknown !== undefined) throw noField(name, unknown, "the timers", Object.keys(timers));
     return names;
   };
+  const { leavesJoint = false } = recovery;
   return {
     elects: timersOf("elects"),
     keepsAlive: timersOf("keepsAlive"),
+    leavesJoint: leavesJoint === false ? undefined : known(leavesJoint === true ? [] : leavesJoint),
     firstId: (bounds.request ?? 0) + 1,
     request(id) {
       const request = recovery.request

@@ -69,6 +69,12 @@ export const defects = {
   "window-stays-full": defect("lost appends keep their places in the window", {
     refusalFreesWindow: false,
   }),
+  "joint-not-inherited": defect("only the leader that has begun a joint change ends it", {
+    leavesJoint: (isOwnChange) => isOwnChange,
+  }),
+  "learner-deposes": defect("leaders step down for a learner's later term, and nobody takes that term over", {
+    learnsEveryTerm: false,
+  }),
 };
 
 export type Defect = keyof typeof defects;

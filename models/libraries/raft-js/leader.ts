@@ -113,7 +113,8 @@ export class Leader {
 
   #leaveJoint(): void {
     const { log, term, options } = this.#server;
-    if (isJoint(log.members) && this.successor === null && options.rules.mayChange(this.#settled))
+    if (!isJoint(log.members) || !options.rules.leavesJoint(log.termAt(log.changedAt) === term)) return;
+    if (this.successor === null && options.rules.mayChange(this.#settled))
       this.#append({ term, members: { ...log.members, outgoing: [] } });
   }
 

@@ -29,6 +29,8 @@ const needs: { readonly [defect in Defect]: Needs } = {
   "transfer-never-ends": { nodes: 3, transfer: 1, recovers: 1 },
   "lost-snapshot-ignored": { nodes: 3, snapshot: 1, heartbeat: 1, recovers: 1 },
   "window-stays-full": { nodes: 2, window: 1, recovers: 1 },
+  "joint-not-inherited": { nodes: 2, outside: 1, replaceVoters: 1, crash: 1, recovers: 1 },
+  "learner-deposes": { nodes: 2, election: 3, removeVoter: 1, addLearner: 1, recovers: 1 },
 };
 
 function runOf({ crash = 0, duplicate = 0, ...bounds }: Needs): PinnedRun {

@@ -28,7 +28,9 @@ export function raftJs(name: string, about: string, defect: Defect | null = null
     queues: ({ slowDisk }) => (slowDisk === 1 ? ["disk"] : []),
     sendFailed: "off",
     recovery: ({ recovers }) =>
-      recovers === 1 ? { elects: "election", keepsAlive: ["heartbeat", "checkQuorum"] } : undefined,
+      recovers === 1
+        ? { elects: "election", keepsAlive: ["heartbeat", "checkQuorum"], leavesJoint: true }
+        : undefined,
     symmetric: ({ outside }) => outside === 0,
   });
 }

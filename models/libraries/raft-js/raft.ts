@@ -3,7 +3,7 @@
 import { Candidate, considerVote, isLoyal } from "./election.ts";
 import { takeEntries, takeSnapshot } from "./follower.ts";
 import { Leader } from "./leader.ts";
-import type { Members } from "./members.ts";
+import { type Members, votersOf } from "./members.ts";
 import type { Ask, Ballot, Grant, Message, Request } from "./messages.ts";
 import type { Server } from "./server.ts";
 
@@ -110,7 +110,8 @@ export class Raft {
         if (this.#catchUp(message.term)) this.#campaign("transfer");
         break;
       case "outdated":
-        this.#catchUp(message.term);
+        if (server.options.rules.learnsEveryTerm) this.#catchUp(message.term);
+        else if (message.term > server.term) this.#follow(null);
     }
   }
 
@@ -141,7 +142,9 @@ export class Raft {
   }
 
   #answerCandidate(ask: Ask, from: number): void {
+    const { log, options } = this.server;
     if (isLoyal(this.server, ask)) return;
+    if (!options.rules.learnsEveryTerm && !votersOf(log.members).includes(from)) return;
     const isCurrent = ask.kind === "pre-vote" ? ask.term > this.server.term : this.#catchUp(ask.term);
     if (isCurrent) considerVote(this.server, ask, from);
     else this.#tellOutdated(from);

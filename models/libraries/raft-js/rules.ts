@@ -31,11 +31,15 @@ export const properRules = {
   /** With pre-votes, nothing else tells a leader that a follower has gone on to a later term. */
   answersOutdated: true,
   forgetsLeaderAtTimeout: true,
+  /** Whether a server takes over the later term of a refusal, or of a candidate that it does not know as a voter. */
+  learnsEveryTerm: true,
 
   /** Adore's R1: the quorums of one configuration and the next overlap. */
   needsJoint: (now: readonly number[], next: readonly number[]): boolean => distance(now, next) > 1,
   /** Adore's R2 and R3. */
   mayChange: ({ isChangeCommitted, hasOwnCommit }: Settled): boolean => isChangeCommitted && hasOwnCommit,
+  /** A new leader must end a change that an earlier one has begun (4.3). */
+  leavesJoint: (_isOwnChange: boolean): boolean => true,
 
   /** Until then, a new leader may not know all that is committed (6.4). */
   mayRead: ({ hasOwnCommit }: Settled): boolean => hasOwnCommit,

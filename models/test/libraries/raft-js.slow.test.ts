@@ -15,6 +15,14 @@ function check(target: string, { bounds = {}, faults = {} }: PinnedRun) {
 /** At the bounds of these mutants, the search of the sound Raft is too long for a test. */
 const TOO_LARGE = ["raft-js/reads-alone", "raft-js/transfer-trusted", "raft-js/outdated-ignored"];
 
+test.each([
+  ["raft-js/joint-not-inherited", "the change of members does not end"],
+  ["raft-js/learner-deposes", "the cluster keeps no leader"],
+])("%s commits again, and yet %s", async (name, reason) => {
+  const { at } = mutants.find(({ model }) => model.name === name)!;
+  expect((await check(name, at)).stdout).toContain(reason);
+});
+
 describe.each(sampleOf(mutants, 1))("$model.name", ({ model, at }) => {
   const isOnlyStuck = at.bounds!.recovers === 1;
 

@@ -113,6 +113,28 @@ export const NODES = {
     example: "Two candidates that always time out together split the vote for ever.",
     remedy: "Test the library's random timeouts separately.",
   },
+  "leader-test": {
+    contracts: ["nodes"],
+    summary: "`recovers` tests that a leader stays, with removed nodes shut down",
+    sentence:
+      "for recovers, the cluster keeps a leader unless it loses ten while no client asks anything and all timers run equally fast; a node that a leader does not list as a member never times out under that leader",
+    example: "A removed server keeps running, and its campaigns depose every leader.",
+    remedy: "Shut removed servers down, or use pre-votes.",
+  },
+  "change-test": {
+    contracts: ["nodes"],
+    summary: "`recovers` tests that a change of members ends, given a request",
+    sentence:
+      "for recovers, a change of members has ended once a new request is committed and neither the leader nor its members show outgoing voters",
+    example: "A leader leaves a joint configuration only when a client writes.",
+    remedy: "Look at an idle cluster with `muchado explore`.",
+  },
+  "lasting-joint": {
+    summary: "`recovers` lets a joint configuration last; see `leavesJoint`",
+    sentence: "for recovers, a joint configuration may last for ever, since recovery has no leavesJoint",
+    example: "A new leader never ends the change that its predecessor began.",
+    remedy: "Add `leavesJoint: true` to `recovery`, or name the timer by which an operator ends a change.",
+  },
   "fair-progress": {
     contracts: ["nodes"],
     summary: "for progress, messages arrive and crashed nodes restart",

@@ -1,38 +1,22 @@
 /** One attempt to recover: leaders keep alive and get a request, and the others time out in a given order. */
 
 import { entry } from "../../base/entry.ts";
-import { membersOf, votersOf } from "../../refine/members.ts";
+import { membersOf } from "../../refine/members.ts";
 import { committedCount, lengthOf } from "../../refine/observation.ts";
 import { isSame } from "../../schema/plain/same.ts";
-import { type Delivery, type Local, observationOf } from "../calls/values.ts";
-import { CalmCluster, type CalmInput, type Start } from "./calm-cluster.ts";
-import type { Plan } from "./plan.ts";
-import { canSpare, mayDecide } from "./spared-nodes.ts";
-import type { TrialNodes } from "./trial-nodes.ts";
+import type { Local } from "../calls/values.ts";
+import type { Start } from "./calm-cluster.ts";
+import { BEATS, CalmRun, type Means, type Turn } from "./calm-run.ts";
+import { mayDecide } from "./spared-nodes.ts";
 
-/** How often a leader's timers fire before another node times out. */
-const BEATS = 3;
 /** A leader that all its members hear gets so many rounds in a row. */
 const MAX_STEADY = 20;
-
-/** The timers and requests of the test, each as one object. */
-export interface Stimuli {
-  readonly elects: readonly Delivery[];
-  readonly keepsAlive: readonly Delivery[];
-  request(id: number): Delivery;
-}
 
 /** The requests that a leader has taken in its term. One that leaves no trace does not count. */
 interface Asked {
   /** The leader before the first. */
   readonly before: Local;
   readonly ids: number[];
-}
-
-/** A timer or a request, and all inputs that the nodes got until the next one. Among them is the stimulus itself. */
-export interface Turn {
-  readonly stimulus: CalmInput;
-  readonly given: readonly CalmInput[];
 }
 
 /**
@@ -48,25 +32,19 @@ export interface Cycle {
   readonly key: string;
 }
 
-export class RecoveryAttempt {
-  readonly cluster: CalmCluster;
-  /** The inputs that were due at the start, and those that followed from them. */
-  readonly opening: CalmInput[] = [];
-  readonly rounds: Turn[][] = [];
+export class RecoveryAttempt extends CalmRun {
   cycle: Cycle | undefined;
+  /** A member that is still in a joint configuration, if nothing else has kept the latest round from succeeding. */
+  stillJoint: number | undefined;
   /** How many rounds in a row have had a leader that all its members hear. */
   #steady = 0;
   /** For the situation after each of those rounds, how many rounds there had been. */
   readonly #situations = new Map<string, number>();
-  readonly #plan: Plan;
-  readonly #stimuli: Stimuli;
   readonly #asked = new Map<string, Asked>();
   #nextId: number;
 
-  constructor(test: { known: TrialNodes; plan: Plan; stimuli: Stimuli }, start: Start) {
-    this.cluster = new CalmCluster(test.known, start);
-    this.#plan = test.plan;
-    this.#stimuli = test.stimuli;
+  constructor(test: Means, start: Start) {
+    super(test, start);
     this.#nextId = test.plan.firstId;
   }
 
@@ -83,32 +61,26 @@ export class RecoveryAttempt {
   succeeds(timeouts: readonly number[], first: number): boolean {
     const { cluster } = this;
     const inTurn = [...cluster.up.filter((at) => at >= first), ...cluster.up.filter((at) => at < first)];
-    if (this.#lacksQuorum()) return true;
+    if (this.lacksQuorum()) return true;
     this.opening.push(...cluster.settle());
     for (let timeout = 0; timeout < timeouts.length && !this.isFinal; ) {
       this.rounds.push([]);
       cluster.led.clear();
+      this.stillJoint = undefined;
       for (let beat = 0; beat < BEATS; beat++) if (inTurn.some((at) => this.#serves(at))) return true;
       this.#steady = cluster.up.some((at) => this.#isHeardByAll(at)) ? this.#steady + 1 : 0;
-      if (this.#steady === 0) this.#timeOut(timeouts[timeout++]!);
+      if (this.#steady === 0) this.#timeOutUnlessLed(timeouts[timeout++]!);
       else this.#lookForCycle();
       // A change that was under way may have made a node that is down indispensable.
-      if (this.#lacksQuorum()) return true;
+      if (this.lacksQuorum()) return true;
     }
     return false;
   }
 
-  /** All inputs that a node has got, and those of so many further rounds along the cycle. */
-  inputsOf(node: number, furtherRounds: number): Delivery[] {
-    const lap = this.rounds.slice(this.cycle?.from);
-    const further = Array.from({ length: furtherRounds }, (_, i) => lap[i % lap.length]!);
-    const later = [...this.rounds, ...further].flat().flatMap(({ given }) => given);
-    return [...this.opening, ...later].flatMap(({ at, input }) => (at === node ? input : []));
-  }
-
-  /** How many rounds the cycle has saved. */
-  get roundsSaved(): number {
-    return this.cycle === undefined ? 0 : MAX_STEADY - this.#steady;
+  /** The rounds that would have followed along the cycle, had it not ended the attempt. */
+  get savedRounds(): Turn[][] {
+    const lap = this.cycle ? this.rounds.slice(this.cycle.from) : [];
+    return Array.from({ length: this.cycle ? MAX_STEADY - this.#steady : 0 }, (_, i) => lap[i % lap.length]!);
   }
 
   #lookForCycle(): void {
@@ -118,37 +90,22 @@ export class RecoveryAttempt {
     if (from < this.rounds.length) this.cycle = { from, key };
   }
 
-  /** A node shows its voters only once it has started. */
-  #lacksQuorum(): boolean {
-    const { locals } = this.cluster;
-    if (!locals.includes(undefined) || locals.some((local) => local && !observationOf(local))) return false;
-    return !canSpare(locals, this.#plan.needed);
-  }
-
-  /** The members that are up, as a node sees them. */
-  #followersOf(at: number): number[] {
-    const members = membersOf(this.cluster.localOf(at));
-    const all = members && [...votersOf(members), ...(members.learners ?? [])];
-    return this.cluster.up.filter((node) => node !== at && (all?.includes(node) ?? true));
-  }
-
   #isHeardByAll(at: number): boolean {
     const { cluster } = this;
-    if (!cluster.localOf(at).leads || !this.#followersOf(at).every((node) => cluster.led.has(node)))
+    if (!cluster.localOf(at).leads || !this.followersOf(at).every((node) => cluster.led.has(node)))
       return false;
     // A stale leader may lack a member that is ahead of it, and that will time out.
-    return this.#followersOf(at).length === cluster.up.length - 1 || mayDecide(cluster.locals, at);
+    return this.followersOf(at).length === cluster.up.length - 1 || mayDecide(cluster.locals, at);
   }
 
-  #timeOut(at: number): void {
-    if (this.cluster.led.has(at)) return;
-    for (const timer of this.#stimuli.elects) if (!this.cluster.localOf(at).leads) this.#give(at, timer);
+  #timeOutUnlessLed(at: number): void {
+    if (!this.cluster.led.has(at)) this.timeOut(at);
   }
 
-  /** Lets a leader keep alive and take a request.  @returns whether that request has now reached all members that are up */
+  /** Lets a leader keep alive and take a request.  @returns whether the cluster has now recovered */
   #serves(at: number): boolean {
     const { cluster } = this;
-    for (const timer of this.#stimuli.keepsAlive) if (cluster.localOf(at).leads) this.#give(at, timer);
+    this.keepAlive(at);
     const leader = cluster.localOf(at);
     if (!leader.leads) return false;
     const reign = `${at} ${leader.term}`;
@@ -159,17 +116,28 @@ export class RecoveryAttempt {
     if (index === undefined || cluster.failed !== undefined) return false;
     const goal = { index, leader: now, appliedBefore: appliedListLength(asked!.before) };
     const isThere = (node: number): boolean => hasReached(cluster.localOf(node), goal);
-    const followers = this.#followersOf(at);
+    const followers = this.followersOf(at);
     if (![at, ...followers].every(isThere)) return false;
     // Followers that have come so far know the members as well as the leader, which may have lost one.
-    return followers.every(
-      (node) => !membersOf(cluster.localOf(node)) || this.#followersOf(node).every(isThere),
+    const isAtAll = followers.every(
+      (node) => !membersOf(cluster.localOf(node)) || this.followersOf(node).every(isThere),
     );
+    return isAtAll && this.#hasChangeEnded(at);
+  }
+
+  /** Whether a leader and its members are past any joint configuration, or need not be. If the leader is not, it is told to leave. */
+  #hasChangeEnded(at: number): boolean {
+    const { leavesJoint } = this.stimuli;
+    if (leavesJoint === undefined) return true;
+    const isJoint = (node: number): boolean => membersOf(this.cluster.localOf(node))?.outgoing !== undefined;
+    this.stillJoint = [at, ...this.followersOf(at)].find(isJoint);
+    for (const timer of leavesJoint) if (isJoint(at)) this.give(at, timer);
+    return this.stillJoint === undefined;
   }
 
   #ask(at: number, reign: string): void {
     const [before, id] = [this.cluster.localOf(at), this.#nextId];
-    const given = this.#give(at, this.#stimuli.request(id));
+    const given = this.give(at, this.stimuli.request(id));
     if (given.length === 1 && this.cluster.localOf(at) === before) return;
     entry(this.#asked, reign, () => ({ before, ids: [] })).ids.push(id);
     this.#nextId++;
@@ -190,13 +158,6 @@ export class RecoveryAttempt {
     if (compacted > after) return compacted;
     const found = log.findIndex(({ value = null }, i) => value !== null && compacted + i >= after);
     return found < 0 ? undefined : compacted + found + 1;
-  }
-
-  #give(at: number, input: Delivery): CalmInput[] {
-    const stimulus = { at, input };
-    const given = this.cluster.settle(stimulus);
-    if (given.length > 0) this.rounds.at(-1)!.push({ stimulus, given });
-    return given;
   }
 }
 

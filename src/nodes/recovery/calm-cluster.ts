@@ -25,6 +25,10 @@ export class CalmCluster {
   readonly up: readonly number[];
   /** The nodes that have heard a leader of their term: its message has changed them, or they have answered it. */
   readonly led = new Set<number>();
+  /** The nodes that have got a message from a leader of their term, whatever they have done with it. */
+  readonly reached = new Set<number>();
+  /** The leaders that have lost their office, in order, each with the input at which it did. */
+  readonly deposed: (CalmInput & { readonly term: number })[] = [];
   readonly answered = new Set<number>();
   /** A node that has failed. No input is given after that. */
   failed: number | undefined;
@@ -91,10 +95,14 @@ export class CalmCluster {
     const before = this.#nodes[at]!;
     const { next, caused, answered } = this.#known.call(before, input);
     this.#nodes[at] = next;
-    const { term, _host } = next.local;
+    const { term, leads, _host } = next.local;
     if (_host.failure !== undefined) this.failed = at;
     const sender = input.kind === "message" ? this.#nodes[input.from]?.local : undefined;
-    if (sender?.leads && sender.term === term && (next !== before || caused.length > 0)) this.led.add(at);
+    if (sender?.leads && sender.term === term) {
+      this.reached.add(at);
+      if (next !== before || caused.length > 0) this.led.add(at);
+    }
+    if (before.local.leads && !leads) this.deposed.push({ at, input, term: before.local.term ?? 1 });
     for (const id of answered) this.answered.add(id);
     for (const one of caused) {
       const to = one.to ?? at;

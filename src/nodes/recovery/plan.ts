@@ -5,6 +5,8 @@ import type { Json } from "../hosts/host.ts";
 export interface Plan {
   readonly elects: readonly string[];
   readonly keepsAlive: readonly string[];
+  /** The timers that have a leader leave a joint configuration; `undefined` if a change of members need not end. */
+  readonly leavesJoint: readonly string[] | undefined;
   /** The first id that no request of the search has. */
   readonly firstId: number;
   request(id: number): Json;
