@@ -50,8 +50,10 @@ export function deployedOptions(lacking?: Precaution): NodeOptions & { readonly 
       precautions: { ...PRECAUTIONS, ...(lacking && { [lacking]: false }) },
     }),
     queues: (at) => [...(at.slowDisk === 1 ? ["disk"] : []), ...(at.slowApplier === 1 ? ["applier"] : [])],
-    recovery: ({ recovers }) =>
-      recovers === 1 ? { elects: "election", keepsAlive: "heartbeat" } : undefined,
+    recovery: ({ recovers, leaveJoint }) =>
+      recovers === 1
+        ? { elects: "election", keepsAlive: "heartbeat", leavesJoint: leaveJoint! > 0 ? "leaveJoint" : true }
+        : undefined,
     symmetric: ({ outside }) => outside === 0,
   };
 }

@@ -69,8 +69,14 @@ export function withFeatures(omits: Precaution | null = null) {
       ...(slowApplier === 1 ? ["applier"] : []),
     ],
     sendFailed: "off",
-    recovery: ({ recovers }) =>
-      recovers === 1 ? { elects: "election", keepsAlive: ["heartbeat", "checkQuorum"] } : undefined,
+    recovery: ({ recovers, leaveJoint }) =>
+      recovers === 1
+        ? {
+            elects: "election",
+            keepsAlive: ["heartbeat", "checkQuorum"],
+            leavesJoint: leaveJoint! > 0 ? "leaveJoint" : true,
+          }
+        : undefined,
     symmetric: ({ outside, learners }) => outside === 0 && learners === 0,
   } satisfies NodeOptions;
 }
