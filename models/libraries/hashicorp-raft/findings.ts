@@ -49,6 +49,8 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
     about: "a follower installs a snapshot that is older than its own, and loses a committed entry",
     lacks: "skipsOldSnapshots",
     needs: { nodes: 2, outside: 1, addLearner: 1, request: 1, snapshot: 2, sendFailed: 1, commit: 1 },
+    // The same defect takes back a commit two steps before it loses an entry.
+    without: ["commit-grows"],
   },
   "removed-longest-log": {
     about: "a node that has appended its own removal does not campaign, and refuses a vote that is needed",
