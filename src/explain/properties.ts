@@ -56,7 +56,7 @@ export const PROPERTIES: { readonly [id: string]: Requirement } = {
   "commit-grows": {
     summary: "a node takes back no commit",
     detail:
-      "The observed `committed` of a node may fall only in a crash. If a node does not show that count, the same is true of how much it has `applied`.",
+      "The observed `committed` of a node may fall only in a crash. If a node does not show that count, the same is true of how much it has `applied`. A leader that steps down may drop its count to 0, since in many forms of Paxos only leaders keep one, but not what it has applied.",
     example: "A follower takes over the lower count of commits from a new leader, or from a delayed message.",
     remedy: "Keep the larger of the two counts, and ignore a snapshot that is older than the node's commit.",
   },

@@ -45,16 +45,21 @@ export function sightOf(locals: LocalType, parts: readonly PartialCall[]): Sight
   return { nodes, wrong, ...(interrupted.length > 0 && { interrupted }) };
 }
 
-/** How a node shows fewer commits than before, if it does. Without a count of commits, what it has applied stands for them. */
+/**
+ * How a node shows fewer commits than before, if it does. Without a count of commits, what it has applied stands for them. In many
+ * forms of Paxos only a leader keeps that count, so it may end with the office.
+ */
 function fallOfCommits(before: Observation, after: Observation): string | undefined {
-  if ((after.committed ?? after.applied) === undefined) return undefined;
-  const isListed = after.committed === undefined && Array.isArray(after.applied);
-  const [was, is] = [before, after].map((seen) =>
-    isListed && Array.isArray(seen.applied) ? seen.applied.length : committedCount(seen),
-  );
-  const counted = after.committed === undefined ? "applied" : "committed";
-  return is! < was! ? `its count of ${counted} entries falls from ${was} to ${is}` : undefined;
+  const hasCount = after.committed !== undefined && !(before.leads && !after.leads && after.committed === 0);
+  if (!hasCount && after.applied === undefined) return undefined;
+  const countOf = hasCount ? committedCount : appliedCount;
+  const [was, is] = [countOf(before), countOf(after)];
+  const counted = hasCount ? "committed" : "applied";
+  return is < was ? `its count of ${counted} entries falls from ${was} to ${is}` : undefined;
 }
+
+const appliedCount = ({ applied = 0 }: Observation): number =>
+  typeof applied === "number" ? applied : applied.length;
 
 /** The configurations of a leader before and after a call that commits, if only some of its effects happen. */
 function interruptedCommit(locals: LocalType, { call, effects }: PartialCall): Forgotten[] {

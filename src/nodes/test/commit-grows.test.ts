@@ -30,6 +30,15 @@ test("a crash may take back a commit", async () => {
   expect((await checkShowing([{ committed: 0 }, { committed: 1 }], 1)).verdict).toBe("holds");
 });
 
+test("a leader may drop its count as it steps down, but neither a part of it nor what it has applied", async () => {
+  const verdictOf = async (before: Observation, after: Observation) =>
+    (await checkShowing([before, { ...after, leads: false }])).verdict;
+  const log = ["x", "y"].map((value) => ({ term: 1, value }));
+  expect(await verdictOf({ committed: 1 }, { committed: 0 })).toBe("holds");
+  expect(await verdictOf({ log, committed: 2 }, { log, committed: 1 })).toBe("violated");
+  expect(await verdictOf({ committed: 1, applied: 1 }, { committed: 0, applied: 0 })).toBe("violated");
+});
+
 test("a state machine may go back to apply committed entries again", async () => {
   const shown = [1, 0].map((applied) => ({ committed: 1, applied }));
   expect((await checkShowing(shown)).verdict).toBe("holds");
