@@ -39,7 +39,8 @@ export function topicsText({ width, paint }: Layout): string {
       ? wrap(`  ${topics.map(({ id }) => id).join(", ")}`, room, 2)
       : summaries(topics, room)),
   ]);
-  return paragraphs([...sections, [paint.faint("For one of them: muchado explain ID")]]);
+  sections.at(-1)!.push(paint.faint("For one of them: muchado explain ID"));
+  return paragraphs(sections);
 }
 
 /** Says that `word` names no topic, and which may be meant. */
