@@ -18,6 +18,8 @@ export interface BlackBox {
   readonly isRestricted: boolean;
   /** Whether the model adds properties to the built-in ones. */
   readonly hasOwnProperties: boolean;
+  /** The actions that only depart from a schedule. The same run without that restriction has no such steps. */
+  readonly schedulingActions: readonly string[];
   /** Its settings and queues, as a text. */
   readonly setup: string;
   /** From now on, calls may take their outcomes from other instances on this thread. Such a search can give no verdict. */
@@ -47,6 +49,8 @@ export interface BlackBox {
   disagreementOn(path: Path): string | undefined;
   /** What the nodes get in a step from the state `before`; without arguments, what they get in the first state. */
   inputsOf(before?: object, step?: Pick<StepLabel, "action" | "choice">): NodeInput[];
+  /** The kind of message or request that a step with this choice is about, as `vote` or `read`, if it has a name. */
+  inputKindOf(choice: StepLabel["choice"]): string | undefined;
   /** What a node writes in a step from the state `before`, and what a crash loses. Empty in a run without crashes. */
   notesOn(before: object, step: Pick<StepLabel, "action" | "choice">): string[];
 }

@@ -29,7 +29,7 @@ import { generateSteps } from "./steps/packed-steps.ts";
 import { SiteSteps } from "./steps/site-steps.ts";
 import { type Draft, fieldsOf } from "./steps/state.ts";
 import { notesOn } from "./steps/step-notes.ts";
-import { summaryOfMove, summaryOfNetwork } from "./steps/step-summary.ts";
+import { inputKindOf, summaryOfMove, summaryOfNetwork } from "./steps/step-summary.ts";
 import { findAsymmetry, type SymmetryRules } from "./verify/find-asymmetry.ts";
 import { verifyCalls } from "./verify/verify-calls.ts";
 import { verifyDrops } from "./verify/verify-drops.ts";
@@ -106,6 +106,10 @@ export class RunningNodes implements BlackBox {
 
   get unnamedFaults(): BlackBox["unnamedFaults"] {
     return this.#rules.network === "bags" ? { duplicate: 0 } : {};
+  }
+
+  get schedulingActions(): readonly string[] {
+    return this.#rules.deviations > 0 ? ["delay", "isolate", "heal"] : [];
   }
 
   get setup(): string {
@@ -262,6 +266,10 @@ export class RunningNodes implements BlackBox {
         return { node, input: asInput(inputs.decode(part.call.input)), effects };
       }),
     );
+  }
+
+  inputKindOf(choice: StepLabel["choice"]): string | undefined {
+    return inputKindOf(choice);
   }
 
   notesOn(before: object, step: Pick<StepLabel, "action" | "choice">): string[] {

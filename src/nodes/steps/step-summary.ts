@@ -207,3 +207,11 @@ function nameOf(sent: Delivery): string {
   const text = sent.text ?? typeOf(message) ?? (typeof message === "string" ? message : "");
   return LEADING_WORDS.exec(text)?.[0] ?? "a message";
 }
+
+/** The kind of message or request in the choice of a step, without its values. */
+export function inputKindOf(choice: StepLabel["choice"]): string | undefined {
+  const { message, request } = choice as { readonly message?: Delivery; readonly request?: Json };
+  if (message?.kind === "message") return nameOf(message);
+  const asked = message?.kind === "request" ? message.request : (request ?? null);
+  return Array.isArray(asked) && typeof asked[0] === "string" ? asked[0] : typeOf(asked);
+}
