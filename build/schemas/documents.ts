@@ -1,6 +1,7 @@
 /** The type of each JSON document that Muchado prints or reads. The doc comment of a field here is the title of its schema. */
 
 import type { Config } from "../../src/gate/config.ts";
+import type { KnownViolations } from "../../src/gate/known-violations.ts";
 import type { historyDocument } from "../../src/report/histories/history-document.ts";
 import type { isolationDocument } from "../../src/report/histories/isolation-document.ts";
 import type { outcomeDocument } from "../../src/report/pipeline/ci-json.ts";
@@ -40,6 +41,8 @@ export interface Documents {
   readonly validate: OneLog | Logs;
   /** The configuration of `muchado ci` */
   readonly config: Config;
+  /** The file of known violations, which `--accept` writes */
+  readonly known: KnownViolations;
   /** A trace file of Muchado, version 1, or version 2 for long traces; as MessagePack or as JSON */
   readonly trace: StoredTrace;
 }

@@ -9,7 +9,11 @@ import { type Schema, type SchemaRules, SchemaWriter } from "./schema-writer.ts"
 type Name = keyof Documents;
 
 /** Where each schema lies, unless it is in `src/report`. */
-const FOLDERS: { readonly [name in Name]?: string } = { config: "src/gate", trace: "src/trace" };
+const FOLDERS: { readonly [name in Name]?: string } = {
+  config: "src/gate",
+  known: "src/gate",
+  trace: "src/trace",
+};
 
 /** The earlier schemas whose definitions a schema refers to. Users load these with it, so the lists must not grow. */
 const USES: { readonly [name in Name]?: readonly Name[] } = { ci: ["check", "mutants"], prove: ["check"] };

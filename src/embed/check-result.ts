@@ -12,7 +12,7 @@ import { holdsFully } from "../verdict/run.ts";
 export interface CheckResult extends Run {
   /** Whether the search was complete, nothing is violated, and the run is not vacuous. `verdict` ignores vacuity. */
   readonly holds: boolean;
-  /** The first violated property, with its trace. */
+  /** The first property that is violated in a way that is not known, with its trace. */
   readonly counterexample: Counterexample | undefined;
   /** The text that `muchado check` prints: the verdict, the figures, and each counterexample step by step. */
   toString(): string;
@@ -37,7 +37,10 @@ export const checkResult = (run: Run): CheckResult =>
   makePrintable(
     run,
     { ...run },
-    { holds: holdsFully(run), counterexample: run.properties.find(({ verdict }) => verdict === "violated") },
+    {
+      holds: holdsFully(run),
+      counterexample: run.properties.find(({ verdict, isKnown }) => verdict === "violated" && !isKnown),
+    },
   ) as CheckResult;
 
 export const proofResult = (run: Run): ProofResult =>

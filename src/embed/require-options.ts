@@ -39,6 +39,8 @@ const COMMON = {
   signal: ["an AbortSignal", (value) => "aborted" in Object(value)],
 } satisfies { readonly [name: string]: Rule };
 
+const skip: Rule = ["a list of names", Array.isArray];
+
 type Rules<Options> = { readonly [name in keyof Required<Options>]: Rule };
 
 const RULES: {
@@ -46,7 +48,16 @@ const RULES: {
   readonly prove: Rules<ProveOptions>;
   readonly sweep: Rules<SweepOptions>;
 } = {
-  check: { ...COMMON, maxStates: whole(1), reduce: text, all: flag, maxDepth: whole(0), maxBytes: whole(1) },
+  check: {
+    ...COMMON,
+    maxStates: whole(1),
+    reduce: text,
+    all: flag,
+    skip,
+    known: text,
+    maxDepth: whole(0),
+    maxBytes: whole(1),
+  },
   prove: {
     ...COMMON,
     maxStates: whole(1),
@@ -56,7 +67,17 @@ const RULES: {
     seed: whole(0),
     assumeInRange: flag,
   },
-  sweep: { ...COMMON, bounds: ranges, faults: ranges, reduce: text, maxBytes: whole(1), results: text },
+  sweep: {
+    ...COMMON,
+    bounds: ranges,
+    faults: ranges,
+    reduce: text,
+    maxBytes: whole(1),
+    results: text,
+    all: flag,
+    skip,
+    known: text,
+  },
 };
 
 /** Whether another process searches the model. */
@@ -75,7 +96,10 @@ export function requireOptions(call: keyof typeof RULES, options: object, model:
     if (value === undefined) continue;
     const [wanted, accepts] = rules[name]!;
     if (!accepts(value)) throw new TypeError(`${call}: ${name} takes ${wanted}, not ${inspect(value)}`);
-    if (!isNamed(model) && (name === "signal" || (name === "workers" && call === "check")))
+    if (
+      !isNamed(model) &&
+      (name === "signal" || name === "known" || (name === "workers" && call === "check"))
+    )
       throw new TypeError(
         `${call}: ${name} needs the URL of a model file; the calling thread searches a model in hand`,
       );

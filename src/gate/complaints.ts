@@ -70,7 +70,7 @@ function aboutEnding(run: Run, index: number): Complaint[] {
 function aboutProperties({ expected, properties }: Run, index: number): Complaint[] {
   if (expected === "violated") return [];
   return properties
-    .filter(({ verdict }) => verdict === "violated")
+    .filter(({ verdict, isKnown }) => verdict === "violated" && !isKnown)
     .map(({ name, why }) => complaint("violated", index, why ?? NO_REASON, name));
 }
 

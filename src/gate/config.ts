@@ -30,6 +30,8 @@ export interface Config {
   readonly coverage?: number;
   /** The folder of the certificates, relative to the configuration; `false` keeps none. @title a folder, or false */
   readonly certificates?: string | false;
+  /** The file of known violations, relative to the configuration; by default `muchado.known.json`, if there is one. */
+  readonly known?: string;
   /** As with `--reporter`: `junit=report.xml`. Files are relative to the configuration. */
   readonly reporters?: readonly string[];
   /** The number of worker threads; by default one for each core. @minimum 1 @maximum 256 */
@@ -44,10 +46,18 @@ export interface ConfiguredRun {
   readonly faults?: { readonly [name: string]: number };
   /** The names of the properties to check; by default the model's default properties. @minItems 1 */
   readonly properties?: readonly string[];
+  /** The names of properties to leave out. @minItems 1 */
+  readonly skip?: readonly string[];
   /** As with `--reduce`; by default `"none"`. */
   readonly reduce?: ReductionText;
   /** The expected verdict; by default the one that the model declares. */
   readonly expected?: "holds" | "violated";
+  /**
+   * The violation that is expected, or several: each an id as `check --all` prints it, or a property. Any other fails the run.
+   * @minItems 1
+   * @title an id or a property, or a list of them
+   */
+  readonly violation?: string | readonly string[];
   /** Figures that a complete run has to have. */
   readonly counts?: Counts;
   /** How often these actions, faults and events must happen. It overrides the suite's `coverage`. */
@@ -65,8 +75,8 @@ export interface ConfiguredProof
   readonly budget?: Pick<Budget, "seconds">;
 }
 
-/** A model to sweep, as with `muchado sweep`. It passes if nothing is violated and some bounds hold. */
-export interface ConfiguredSweep extends Pick<ConfiguredRun, "target" | "properties" | "reduce"> {
+/** A model to sweep, as with `muchado sweep`. It passes if it finds no new violation, and completes some check. */
+export interface ConfiguredSweep extends Pick<ConfiguredRun, "target" | "properties" | "skip" | "reduce"> {
   /** A number fixes a bound, and `{ min, max }` limits it. */
   readonly bounds?: Ranges;
   readonly faults?: Ranges;

@@ -8,7 +8,7 @@
  * of a run, so a run may hold and still fail a gate.
  */
 
-import type { Run } from "../verdict/run.ts";
+import { hasOnlyKnown, type Run } from "../verdict/run.ts";
 import { missing } from "../verdict/vacuity.ts";
 import type { Counts } from "./config.ts";
 
@@ -32,13 +32,13 @@ export interface GateRequirements {
   readonly absent?: readonly string[];
 }
 
-/** Returns the run without its accepted vacuity, and the gates that it fails. Counts are checked only if the run holds. */
+/** Returns the run without its accepted vacuity, and the gates that it fails. Counts are checked only if the run is complete and passes. */
 export function applyGates(
   run: Run,
   demands: GateRequirements,
 ): { readonly run: Run; readonly failures: Omit<GateFailure, "run">[] } {
   const vacuous = run.vacuous.filter((sentence) => !isAccepted(sentence, demands.absent ?? []));
-  const isComplete = run.verdict === "holds";
+  const isComplete = run.verdict === "holds" || (hasOnlyKnown(run) && run.limit === null);
   return {
     run: { ...run, vacuous },
     failures: [

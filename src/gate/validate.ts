@@ -1,9 +1,11 @@
-/** Validates a configuration against its JSON schema, and words the first error. */
+/** Validates a configuration or a file of known violations against its JSON schema, and words the first error. */
 
 import { Ajv2020, type ErrorObject, type ValidateFunction } from "ajv/dist/2020.js";
+import { entry } from "../base/entry.ts";
 import { tellingError } from "../base/schema-error.ts";
 import { didYouMean } from "../base/suggestion.ts";
-import schema from "./config.schema.json" with { type: "json" };
+import configSchema from "./config.schema.json" with { type: "json" };
+import knownSchema from "./known.schema.json" with { type: "json" };
 
 export interface Problem {
   /** Names and indices from the outermost value to the one that is wrong. */
@@ -12,12 +14,22 @@ export interface Problem {
   readonly message: string;
 }
 
-/** Compiled on first use. */
-let isValid: ValidateFunction | undefined;
+/** Each schema is compiled on first use. */
+const validators = new Map<object, ValidateFunction>();
 
 /** The first error in a configuration; `undefined` if it matches the schema. */
-export function findProblem(value: unknown): Problem | undefined {
-  isValid ??= new Ajv2020({ verbose: true, allowUnionTypes: true, strictTypes: false }).compile(schema);
+export const findProblem = (value: unknown): Problem | undefined => problemAgainst(configSchema, value);
+
+/** The first error in a file of known violations, with its place; `undefined` if it matches the schema. */
+export function findKnownProblem(value: unknown): string | undefined {
+  const problem = problemAgainst(knownSchema, value);
+  return problem && [pathText(problem.path), problem.message].filter(Boolean).join(": ");
+}
+
+function problemAgainst(schema: object, value: unknown): Problem | undefined {
+  const isValid = entry(validators, schema, () =>
+    new Ajv2020({ verbose: true, allowUnionTypes: true, strictTypes: false }).compile(schema),
+  );
   if (isValid(value)) return undefined;
   const first = tellingError(isValid.errors!);
   return { path: pathOf(first), message: explain(first) };
@@ -51,6 +63,8 @@ function explain({ keyword, params, data, parentSchema, message }: ErrorObject):
       return `expected ${NOUNS[String(params.type)] ?? params.type}, found ${found}`;
     case "enum":
       return `expected ${(params.allowedValues as unknown[]).map(describeGiven).join(" or ")}, found ${found}`;
+    case "const":
+      return `expected ${describeGiven(params.allowedValue)}, found ${found}`;
     case "anyOf":
       return `expected ${title}, found ${found}`;
     case "pattern":

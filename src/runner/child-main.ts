@@ -7,6 +7,7 @@ import { inPassages, jsonPieces } from "../schema/plain/json-text.ts";
 import { documentToJson } from "../verdict/document.ts";
 import { INTERRUPTED } from "../verdict/exit-codes.ts";
 import { checkTargets } from "./check.ts";
+import { KnownFile } from "./files/known-file.ts";
 import type { CheckRequest } from "./plan/request.ts";
 import { settingsOf } from "./plan/request.ts";
 import { joinSupervisor } from "./process/command-thread.ts";
@@ -30,7 +31,8 @@ export async function main(
 }
 
 async function answer(request: CheckRequest, loadCatalog: LoadCatalog): Promise<number> {
-  const results = await checkTargets(settingsOf(request), loadCatalog, { display, onRun() {} });
+  const known = request.known === undefined ? undefined : await KnownFile.open({ path: request.known });
+  const results = await checkTargets({ ...settingsOf(request), known }, loadCatalog, { display, onRun() {} });
   reply({ ...results, document: documentToJson(results.document) });
   return results.document.exitCode;
 }

@@ -11,9 +11,9 @@ export interface Ranges {
 }
 
 export interface Sweep {
-  /** The largest choices whose check is complete, holds and is not vacuous, with the most states first. */
+  /** The largest choices whose check is complete, not vacuous, and without a new violation, with the most states first. */
   readonly held: readonly HeldChoice[];
-  /** How many choices were searched to their end without a violation, with the vacuous ones and those that were only scouted. */
+  /** How many choices were searched to their end without a new violation, with the vacuous ones and those that were only scouted. */
   readonly searched: number;
   /** How many of the searched choices have their results from earlier sweeps. */
   readonly recalled: number;
@@ -36,6 +36,8 @@ export interface HeldChoice {
   readonly faults: Assignments;
   readonly states: number;
   readonly seconds: number;
+  /** How many known violations its check has met. Absent if it holds. */
+  readonly known?: number;
   /** The command that repeats the check. */
   readonly repeat: string;
 }

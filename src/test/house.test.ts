@@ -51,7 +51,7 @@ const ROOMS = [
   ["refine", "history"],
   ["language", "nodes"],
   ["estimate", "sweep", "mutate"],
-  ["trace"],
+  ["trace", "triage"],
   ["verdict"],
   ["validate", "prove"],
   ["gate", "infer"],

@@ -5,6 +5,7 @@ import { fromPatches, isLong, toPatches } from "../trace/patched-trace.ts";
 import type { FirstState, Trace, TraceStep } from "../trace/trace.ts";
 import type { Composed } from "./compose.ts";
 import type { PropertyResult, Run, Verdict } from "./run.ts";
+import type { Violation } from "./violations.ts";
 
 export interface Document {
   readonly tool: { readonly name: string; readonly version: string };
@@ -23,18 +24,33 @@ interface PropertyJson extends Omit<PropertyResult, "trace"> {
   readonly trace: TraceJson | null;
 }
 
-/** The result of searching, simulating or proving one model. */
-export interface RunJson extends Omit<Run, "properties"> {
-  readonly properties: readonly PropertyJson[];
+/** One of the distinct violations of a run. */
+interface ViolationJson extends Omit<Violation, "trace"> {
+  /** A run that shows it; `null` if it was known before, or a limit has stopped the run first. */
+  readonly trace: TraceJson | null;
 }
 
+/** The result of searching, simulating or proving one model. */
+export interface RunJson extends Omit<Run, "properties" | "violations"> {
+  readonly properties: readonly PropertyJson[];
+  /** Each distinct violation. Present only with `--all`, or if some violations are known or named as expected. */
+  readonly violations?: readonly ViolationJson[];
+}
+
+type Traced = { readonly trace: Trace | null };
+
 export function runToJson(run: Run): RunJson {
-  const properties = run.properties.map((result) => {
+  const patched = <T extends Traced>(result: T) => {
     const { trace } = result;
     if (trace === null || !isLong(trace)) return result;
     return { ...result, trace: { ...trace, steps: toPatches(trace, ["state", "view"]) } };
-  });
-  return { ...run, properties };
+  };
+  const { properties, violations } = run;
+  return {
+    ...run,
+    properties: properties.map(patched),
+    ...(violations && { violations: violations.map(patched) }),
+  };
 }
 
 export const documentToJson = (document: Document) => ({ ...document, runs: document.runs.map(runToJson) });
@@ -43,10 +59,15 @@ type LongTrace = PatchedTrace<FirstState, TraceStep, "state" | "view">;
 
 /** The inverse of {@link runToJson}: restores the states of long traces. */
 export function runFromJson(run: Run): Run {
-  const properties = run.properties.map((result) => {
+  const restored = <T extends Traced>(result: T): T => {
     if (!result.trace?.steps.some((step) => "patch" in step)) return result;
     const { first, steps } = result.trace as unknown as LongTrace;
     return { ...result, trace: { ...result.trace, steps: fromPatches({ first, steps }, ["state", "view"]) } };
-  });
-  return { ...run, properties };
+  };
+  const { properties, violations } = run;
+  return {
+    ...run,
+    properties: properties.map(restored),
+    ...(violations && { violations: violations.map(restored) }),
+  };
 }

@@ -9,6 +9,7 @@ import type { Finding } from "../trace/document-trace.ts";
 import type { Trace } from "../trace/trace.ts";
 import { FAULT, gravest, INCONCLUSIVE, USAGE, VACUOUS, VIOLATED } from "./exit-codes.ts";
 import type { Proof } from "./proof.ts";
+import type { KnownSummary, Violation } from "./violations.ts";
 
 /** State-space reductions: symmetry of interchangeable ids, symmetry of one role, dead values, and partial order. */
 export const REDUCTIONS = ["symmetry", "roles", "dead", "order"] as const;
@@ -51,6 +52,8 @@ export interface PropertyResult {
   readonly remark?: string;
   /** The length of the trace, if `trace` is missing because the run stopped while building it. */
   readonly missingSteps?: number;
+  /** Set if the property is violated, but only in known ways. */
+  readonly isKnown?: true;
 }
 
 /** The results of a run that have a trace: at most one for each property. */
@@ -61,21 +64,36 @@ export function findingsOf(results: readonly PropertyResult[]): Finding[] {
 }
 
 /** The traces of a run, and the bounds that they are of. A counterexample to induction has bounds of its own, and a sweep or inference faults too. */
-export function tracesOf({ properties, proof, bounds, faults, expected, sweep }: Run): {
-  readonly findings: readonly Finding[];
+export function tracesOf({ properties, violations, proof, bounds, faults, expected, sweep }: Run): {
+  readonly findings: readonly (Finding & Partial<Pick<Violation, "id" | "bounds" | "faults" | "repeat">>)[];
   readonly bounds: Run["bounds"];
   readonly faults?: Run["faults"];
 } {
   const counterexample = proof?.counterexample;
   if (counterexample)
     return { findings: [{ ...counterexample, isUnexpected: true }], bounds: counterexample.bounds };
-  const findings = findingsOf(properties);
-  const isUnexpected = proof !== undefined && expected === "holds";
+  const findings =
+    violations === undefined
+      ? findingsOf(properties)
+      : [
+          ...findingsOfNew(violations, sweep !== undefined),
+          ...findingsOf(properties.filter(({ verdict }) => verdict === "holds")),
+        ];
+  const isUnexpected = (proof ?? violations) !== undefined && expected === "holds";
   return {
     findings: isUnexpected ? findings.map((one) => ({ ...one, isUnexpected })) : findings,
     bounds,
     ...((sweep ?? proof) && { faults }),
   };
+}
+
+/** @param haveOwnBounds whether each may have been found by another check */
+function findingsOfNew(violations: readonly Violation[], haveOwnBounds: boolean) {
+  return violations.flatMap(({ signature, isKnown, trace, bounds, faults, repeat, ...violation }) => {
+    if (isKnown || trace === null) return [];
+    const place = haveOwnBounds && { bounds, faults, repeat };
+    return [{ ...violation, ...place, name: signature.property, verdict: "violated" as const, trace }];
+  });
 }
 
 /** The properties left undecided when a search stopped at a violation. Omits the events of refinements. */
@@ -203,6 +221,12 @@ export interface Run {
   readonly properties: readonly PropertyResult[];
   /** The model's default properties that the run has left out. Absent if there are none. */
   readonly uncheckedProperties?: readonly string[];
+  /** The properties that `--skip` has left out. Absent if there are none. */
+  readonly skipped?: readonly string[];
+  /** Each distinct violation. Present only with `--all`, or if some violations are known or named as expected. */
+  readonly violations?: readonly Violation[];
+  /** Present only if a file has known violations of the target, or is to get them. */
+  readonly known?: KnownSummary;
   /** Notes that accompany the verdict. */
   readonly remarks?: readonly string[];
   /** Doubts about the model itself, whatever the verdict is. Absent if there are none. */
@@ -253,9 +277,19 @@ export function exitCodeOf(
   ]);
 }
 
-/** A sweep never ends with "holds", so its table is its answer, unless a suspicion is left. */
-export const lacksAnswer = ({ verdict, sweep }: Run): boolean =>
-  verdict === "inconclusive" && (!sweep?.held.length || sweep.unconfirmed !== undefined);
+/** Whether a run is violated, but only in ways that are known. */
+export const hasOnlyKnown = ({ verdict, violations }: Run): boolean =>
+  verdict === "violated" && violations !== undefined && violations.every(({ isKnown }) => isKnown);
+
+/**
+ * A sweep never ends with "holds", so its table is its answer, unless a suspicion is left. Known violations are an answer only if
+ * the search was complete and has decided all else.
+ */
+export function lacksAnswer(run: Run): boolean {
+  const { verdict, limit, properties, sweep } = run;
+  if (hasOnlyKnown(run)) return limit !== null || properties.some((one) => one.verdict === "inconclusive");
+  return verdict === "inconclusive" && (!sweep?.held.length || sweep.unconfirmed !== undefined);
+}
 
 /** What a report says of each violation that a sweep could not confirm. */
 export const suspicionsOf = ({ sweep }: Run): string[] =>
@@ -263,15 +297,14 @@ export const suspicionsOf = ({ sweep }: Run): string[] =>
     (command) => `a quick search has met a violation or a fault, but its check was stopped; run: ${command}`,
   );
 
-/** The combined verdict of several runs. An expected violation counts as a pass. */
+/** The combined verdict of several runs. An expected violation counts as a pass. A known one does not, although its exit code is 0. */
 export function verdictOf(runs: readonly Run[]): Verdict {
-  if (runs.some(isViolation)) return "violated";
-  return runs.some(({ verdict }) => verdict === "inconclusive") ? "inconclusive" : "holds";
+  if (runs.some(({ verdict, expected }) => verdict === "violated" && expected === "holds")) return "violated";
+  return runs.some((run) => run.verdict === "inconclusive" || lacksAnswer(run)) ? "inconclusive" : "holds";
 }
 
-function isViolation({ verdict, expected }: Run): boolean {
-  return verdict === "violated" && expected === "holds";
-}
+const isViolation = (run: Run): boolean =>
+  run.verdict === "violated" && run.expected === "holds" && !hasOnlyKnown(run);
 
 /** Whether a run holds and also says something: it is not vacuous, and nothing failed. */
 export function holdsFully({ verdict, vacuous, failure }: Run): boolean {

@@ -14,7 +14,13 @@ export const missing = {
   beginning: (name: string) => `${name} never began: no reachable state passes its first test`,
 };
 
-export const NO_COUNTEREXAMPLE = "a counterexample is expected, and there is none";
+const IS_MISSING = "is expected, and there is none";
+
+export const NO_COUNTEREXAMPLE = `a counterexample ${IS_MISSING}`;
+
+export const missingViolation = (name: string): string => `the violation ${name} ${IS_MISSING}`;
+
+export const isAboutExpectation = (vacuity: string): boolean => vacuity.endsWith(IS_MISSING);
 
 export function findVacuity(
   instance: Instance,

@@ -9,12 +9,13 @@ import { UsageError } from "../../runner/process/usage-error.ts";
 import { MAX_SEED } from "../../simulate/shared.ts";
 import { type CheckOptions, checkOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
+import { knownOptions } from "../options/known-options.ts";
 import { wholeNumber } from "../options/option-values.ts";
 import { printRuns } from "../output/print-runs.ts";
 
 /** @returns the exit code.  @throws UsageError */
 export async function check(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
-  const options = checkOptions(typed);
+  const options = { ...checkOptions(typed), known: (await knownOptions(typed)).known };
   if (wholeNumber(typed, "seed", { min: 0, max: MAX_SEED }) !== undefined)
     remark("--seed changes nothing: an exhaustive search makes no random choices");
   if (typed.has("watch")) return (await import("./watch.ts")).watch(options, typed, loadCatalog);

@@ -29,7 +29,7 @@ export async function ci(typed: Typed, loadCatalog: LoadCatalog): Promise<number
   const { options, reporters, suite } = await runPreparation(async () => {
     const options = await ciOptions(typed);
     const reporters = new Reporters(options.reporters, process.env.GITHUB_STEP_SUMMARY);
-    const planned = await planSuite(options.file, loadCatalog);
+    const planned = await planSuite(options.file, loadCatalog, options.known);
     return { options, reporters, suite: await withStoredTheorems(planned, options) };
   });
   const { file, part } = options;

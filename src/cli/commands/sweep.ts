@@ -5,18 +5,21 @@ import { checkTargets } from "../../runner/check.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { checkOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
+import { knownOptions } from "../options/known-options.ts";
 import { ranges } from "../options/option-values.ts";
 import { printRuns } from "../output/print-runs.ts";
 
 /** @returns the exit code.  @throws UsageError */
-export function sweep(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+export async function sweep(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
   if (typed.targets.length === 0)
     throw new UsageError("sweep needs a target, as `check` takes them: try `muchado sweep paxos`");
+  const { known, forgets } = await knownOptions(typed);
   const sweeping = {
     bounds: ranges(typed, "bound"),
     faults: ranges(typed, "faults"),
     folder: typed.value("results"),
+    forgets,
   };
-  const options = { ...checkOptions(typed, { bounds: {}, faults: {} }), sweeping, isSequential: true };
+  const options = { ...checkOptions(typed, { bounds: {}, faults: {} }), known, sweeping, isSequential: true };
   return printRuns(options, (listener) => checkTargets(options, loadCatalog, listener));
 }

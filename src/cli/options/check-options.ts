@@ -34,10 +34,10 @@ export function checkOptions(typed: Typed, values?: Pick<CheckSettings, "bounds"
     maxSeconds: seconds(typed, "max-seconds"),
     maxBytes: memoryOf(typed),
     disk: diskLimits(typed),
-    pastViolations: typed.has("all"),
+    pastViolations: typed.has("all") || typed.has("accept"),
     typed: [
       ...asTyped(typed, ["max-states", "max-depth", "max-seconds", "max-memory", "disk", "max-disk"]),
-      ...(typed.has("all") ? ["--all"] : []),
+      ...["all", "ignore-known"].filter((name) => typed.has(name)).map((name) => `--${name}`),
     ],
   };
   const [checkpoint, resume] = [typed.value("checkpoint"), typed.value("resume")];
@@ -46,6 +46,7 @@ export function checkOptions(typed: Typed, values?: Pick<CheckSettings, "bounds"
     bounds: values?.bounds ?? assignments(typed, "bound"),
     faults: values?.faults ?? assignments(typed, "faults"),
     properties: typed.values("property"),
+    skip: typed.values("skip"),
     reductions: reductionsNamed(typed.value("reduce") ?? "none"),
     mayReduce: typed.value("reduce") === "auto",
     workers: workersOf(typed),

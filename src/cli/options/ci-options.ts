@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { nearest } from "../../model/stack.ts";
+import { KnownFile } from "../../runner/files/known-file.ts";
 import { STANDARD_PARTS } from "../../runner/plan/defaults.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { CertificateFolder } from "../../runner/suite/certificate-folder.ts";
@@ -23,6 +24,7 @@ export interface Asked {
 
 export interface CiOptions extends SuiteSettings {
   readonly reporters: readonly Asked[];
+  readonly known: KnownFile | undefined;
   /** The shard to run; `undefined` for the whole suite. */
   readonly part: Shard | undefined;
   readonly isQuiet: boolean;
@@ -48,8 +50,13 @@ export async function ciOptions(typed: Typed): Promise<CiOptions> {
     throw new UsageError(
       "certificates are written where all parts are put together: write --certify with --merge",
     );
+  if (typed.has("accept") && (shard ?? merged) !== undefined)
+    throw new UsageError("--accept needs the whole suite in one process: leave out --shard and --merge");
+  const { config, folder } = file;
+  const path = config.known === undefined ? undefined : nearest(join(folder, config.known));
   return {
     file,
+    known: await KnownFile.open({ path, folder, accepts: typed.has("accept") }),
     reporters: reportersAsked(typed, file),
     certificates: openCertificates(file, isCertifying),
     isCertifying,

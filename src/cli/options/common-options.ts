@@ -1,6 +1,7 @@
 /** Declares the options that several commands share. */
 
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
+import { STANDARD_KNOWN } from "../../gate/known-violations.ts";
 import { MEMORY_PERCENT } from "../../runner/plan/defaults.ts";
 
 export interface Option {
@@ -44,8 +45,16 @@ export const bounds = {
   faults: text("NAME=N,…", "how often each fault can happen (repeatable)"),
 };
 
+export const known = {
+  known: text("FILE", `the violations that pass; by default those in ${STANDARD_KNOWN}, if there is one`),
+  accept: flag("add all violations that are found to that file, and remove those that are gone"),
+  forget: text("ID", "first remove this violation from that file (repeatable)"),
+  "ignore-known": flag("do not read that file, so that known violations are shown with their traces"),
+};
+
 export const runs = {
   property: text("NAME", "check this property only (repeatable)"),
+  skip: text("NAME", "leave this property out (repeatable)"),
   inconclusive: text("HOW", "warn or fail: how a run that was stopped early affects the exit code", "fail"),
   out: text(
     "FOLDER",

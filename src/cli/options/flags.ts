@@ -13,7 +13,7 @@ import {
 } from "../../runner/plan/defaults.ts";
 import { STRATEGIES } from "../../simulate/strategy.ts";
 import { defaultLimits } from "../../validate/limits.ts";
-import { bounds, flag, type Option, output, runs, search, text } from "./common-options.ts";
+import { bounds, flag, known, type Option, output, runs, search, text } from "./common-options.ts";
 import { optionWords } from "./option-words.ts";
 
 /** The positional arguments of a command: any number, or at most one. */
@@ -60,7 +60,8 @@ export const commands = {
         "auto",
       ),
       watch: flag("keep running, and check again whenever a model file is saved"),
-      all: flag("go on after a violation, until every property is decided"),
+      all: flag("go on after a violation, until every property is decided, and report each distinct one"),
+      ...known,
       ...search,
       seed: text("N", "ignored: an exhaustive search makes no random choices"),
       disk: text("FOLDER", "keep the states in a file in this folder, and only the latest of them in memory"),
@@ -88,6 +89,9 @@ export const commands = {
       bound: text("NAME=N", "fix a bound, or limit it as in nodes=3..5 or request=..2 (repeatable)"),
       faults: text("NAME=N,…", "fix or limit how often each fault can happen (repeatable)"),
       results: text("FOLDER", "keep the results in this folder, and go on from those that it has"),
+      all: flag("go on after a violation until the time is up, and report each distinct one"),
+      ...known,
+      skip: runs.skip,
       reduce: text("HOW", "check with these reductions, as `check` takes them", "auto"),
       workers: search.workers,
       "max-memory": search["max-memory"],
@@ -317,6 +321,7 @@ export const commands = {
         "text, json, junit, sarif, markdown or github, with =FILE to write it to a file; or html=FOLDER (repeatable)",
       ),
       certify: flag("write the certificates that are missing or out of date"),
+      accept: flag("add all new violations to the file of known ones, and remove those that are gone"),
       shard: text("I/N", "run only part I of N of the suite, and save its results"),
       parts: text("DIR", `the folder for the results of --shard; by default ${STANDARD_PARTS}`),
       merge: text("DIR", "run nothing, and combine the results of the shards in this folder"),

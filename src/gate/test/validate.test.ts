@@ -51,6 +51,7 @@ const full = defineConfig({
   certificates: "certificates",
   reporters: ["text", "junit=report.xml"],
   workers: 4,
+  known: "known.json",
 } satisfies Required<Config>);
 
 const told = (config: unknown): string => {

@@ -2,7 +2,7 @@
 
 import type { Gate, GateFailure } from "../../gate/gates.ts";
 import type { SuiteOutcome } from "../../gate/outcome.ts";
-import { NO_COUNTEREXAMPLE } from "../../verdict/vacuity.ts";
+import { isAboutExpectation } from "../../verdict/vacuity.ts";
 import { boundsOf } from "../suites/suite-table.ts";
 import { suiteText } from "../suites/suite-text.ts";
 import { plural } from "../text/figures.ts";
@@ -40,7 +40,7 @@ function gatesText({ runs, failures }: SuiteOutcome, options: TextOptions): stri
     return wrap(printable(`gate ${gate}: ${message}${where}`), width, 4).map(paint.bad);
   };
   const remedyOf = (gate: Gate): string =>
-    failures.every((failure) => failure.gate !== gate || failure.message === NO_COUNTEREXAMPLE)
+    failures.every((failure) => failure.gate !== gate || isAboutExpectation(failure.message))
       ? "if the bug is fixed, remove `expected`; otherwise raise the run's bounds"
       : REMEDIES[gate];
   const lines = [...new Set(failures.map(({ gate }) => gate))].flatMap((gate) => [

@@ -150,12 +150,14 @@ function endOfSearch(run: Run): End | undefined {
   };
 }
 
-function endOf({ verdict, why, trace }: PropertyResult, { expected }: Run): End | undefined {
+function endOf({ verdict, why, trace, isKnown }: PropertyResult, { expected }: Run): End | undefined {
   switch (verdict) {
     case "holds":
       return undefined;
     case "violated": {
       if (expected === "violated") return undefined;
+      if (isKnown)
+        return { kind: "skipped", type: "known", text: `violated in known ways: ${why ?? NO_REASON}` };
       const steps = trace?.steps.map(({ label }, i) => `${i + 1}  ${label}`) ?? [];
       const text = [why ?? NO_REASON, ...steps].join("\n");
       return { kind: "failure", type: "violated", text };

@@ -4,6 +4,7 @@ import { type Complaint, complaintsOf } from "../../gate/complaints.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import { type Run, tracesOf } from "../../verdict/run.ts";
 import { mermaidText } from "../exports/export-mermaid.ts";
+import { knownLines } from "../runs/known-text.ts";
 import { statusOf, undecidedLines } from "../runs/run-text.ts";
 import { sweepFigures, sweepLines, sweepWithoutViolation } from "../runs/sweep-text.ts";
 import { count, duration, plural } from "../text/figures.ts";
@@ -28,6 +29,7 @@ export function markdownSummary(
   const sections = [
     table(outcome.runs),
     ...outcome.runs.map(swept),
+    ...outcome.runs.map(passedOver),
     assumptionList(outcome.runs),
     ...complaints.map((complaint) => section(complaint, report)),
   ];
@@ -72,6 +74,13 @@ function swept(run: Run): string {
   if (sweep === undefined) return "";
   const lines = [sweepFigures(sweep), ...sweepLines(run, sweep)];
   return `### Sweep of ${code(runTitle(run))}\n\n${codeBlock(lines.join("\n"), "text")}\n\n`;
+}
+
+/** The known violations and the skipped properties of a run. */
+function passedOver(run: Run): string {
+  if ((run.known ?? run.skipped) === undefined) return "";
+  const lines = knownLines(run).map(printable);
+  return `### Passed over in ${code(runTitle(run))}\n\n${codeBlock(lines.join("\n"), "text")}\n\n`;
 }
 
 function assumptionList(runs: readonly Run[]): string {

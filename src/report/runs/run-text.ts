@@ -12,6 +12,7 @@ import type { Growing } from "../../explore/search/growing.ts";
 import { assignmentsText } from "../../model/assignments.ts";
 import type { ProofVerdict } from "../../verdict/proof.ts";
 import {
+  hasOnlyKnown,
   type LogFigures,
   lacksAnswer,
   type PropertyResult,
@@ -34,6 +35,7 @@ import { wrap } from "../text/wrap.ts";
 import { fileLines, violationLines } from "../traces/violation-text.ts";
 import { coverageLines } from "./coverage-lines.ts";
 import { inferredLines } from "./inference-text.ts";
+import { knownLines, nothingViolated } from "./known-text.ts";
 import { proofFigures, proofLines, scopeText } from "./proof-text.ts";
 import { describeReductions, reductionLines } from "./reduction-lines.ts";
 import { sweepFigures, sweepLines, sweepWithoutViolation } from "./sweep-text.ts";
@@ -41,12 +43,14 @@ import { sweepFigures, sweepLines, sweepWithoutViolation } from "./sweep-text.ts
 /**
  * The word that heads a run's report. It refines the verdict: `failed` if an error left no verdict, `vacuous` if the run
  * holds only vacuously, `refuted` if a counterexample was expected, and `false` if all its properties are `sometimes` and
- * none has a witness. A sweep that ends with its table is `swept`. A proof has verdicts of its own.
+ * none has a witness. It is `known` if a complete search has met only known violations. A sweep that ends with its table is
+ * `swept`. A proof has verdicts of its own.
  */
 type RunStatus = SearchStatus | ProofVerdict;
 type SearchStatus =
   | "holds"
   | "refuted"
+  | "known"
   | "vacuous"
   | "false"
   | "violated"
@@ -58,6 +62,7 @@ export const STATUS_COLOURS: { readonly [S in RunStatus]: "good" | "bad" | "doub
   holds: "good",
   proved: "good",
   refuted: "good",
+  known: "good",
   swept: "good",
   vacuous: "doubtful",
   false: "bad",
@@ -77,7 +82,7 @@ export function runText(run: Run, options: TextOptions): string {
   const { paint, width = Infinity, isVerbose = false, isQuiet = false } = options;
   const status = statusOf(run);
   const isPass = status === "holds" || status === "proved";
-  const isOneLine = isPass && isQuiet && !isVerbose;
+  const isOneLine = isPass && isQuiet && !isVerbose && run.known === undefined;
   const target = printable(run.target);
   const head = `${status} ${target}${configuration(run)}: ${figures(run, isVerbose)}`;
   const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
@@ -100,10 +105,11 @@ export function runText(run: Run, options: TextOptions): string {
     ...(run.warnings ?? []).map((warning) => `  warning: ${printable(warning)}`),
     ...wrapped(isOneLine ? [] : [...recalled, ...caveats]),
     ...violationLines(run, options),
+    ...wrapped(knownLines(run)),
     ...indented(run.simulation ? simulationLines(run.simulation, run) : []),
     ...indented(status === "violated" && !run.proof && !isVerbose ? undecidedBriefly(run) : []),
     ...(options.hasCoverage ? coverageLines(run.coverage) : []),
-    ...(isVerbose || !(isPass || status === "swept")
+    ...(isVerbose || !(isPass || status === "swept" || status === "known")
       ? [paint.faint(`  repeat: ${printable(run.repeat)}`)]
       : []),
   ];
@@ -160,7 +166,9 @@ export function statusOf(run: Run): RunStatus {
   const { verdict, expected, vacuous, failure, properties, proof } = run;
   if (failure !== null) return "failed";
   if (isInduction(run)) return vacuous.length === 0 ? proof!.verdict : "vacuous";
+  if (hasOnlyKnown(run) && lacksAnswer(run)) return "inconclusive";
   if (verdict === "violated" && expected === "violated") return "refuted";
+  if (hasOnlyKnown(run)) return vacuous.length === 0 ? "known" : "vacuous";
   if (verdict === "inconclusive" && !lacksAnswer(run)) return "swept";
   if (verdict !== "holds" || vacuous.length === 0) return verdict;
   // The missing witnesses must be the only vacuity: no action may be missing, for instance.
@@ -234,7 +242,7 @@ function statusLines(run: Run, status: SearchStatus, { traceFiles, isVerbose }: 
       ];
     case "vacuous":
       return [
-        "nothing is violated, but this run says less than it seems to:",
+        `${nothingViolated(run)}, but this run says less than it seems to:`,
         ...vacuous.map((what) => `vacuous: ${printable(what)}`),
       ];
     case "false":
@@ -245,11 +253,13 @@ function statusLines(run: Run, status: SearchStatus, { traceFiles, isVerbose }: 
       return [];
     case "inconclusive":
       if (run.sweep) return [];
-      if (properties.some(({ why }) => why !== null)) return unsettledLines(properties);
+      if (properties.some(({ why, isKnown }) => why !== null && !isKnown)) return unsettledLines(properties);
       return [
-        `${cutBy(limit)}: nothing is violated so far, which says nothing of the rest`,
+        `${cutBy(limit)}: ${nothingViolated(run)} so far, which says nothing of the rest`,
         ...growing.map((field) => `still growing: ${growingText(field)}`),
       ];
+    case "known":
+      return ["within these bounds, all violations are known"];
     case "refuted":
       return ["violated, as a counterexample should be:"];
     case "violated":
@@ -273,9 +283,9 @@ function undecidedBriefly(run: Run): string[] {
   return [...(length === 0 ? [] : [`undecided: ${others} (${end})`]), ...unsettledLines(run.properties)];
 }
 
-/** The properties that are undecided only because the search has stopped. A simulation decides none anyway. */
+/** The properties that are undecided only because the search has stopped. A simulation or a sweep past violations decides none. */
 function stoppedProperties(run: Run): readonly string[] {
-  if (run.simulation !== undefined) return [];
+  if (run.simulation !== undefined || (run.sweep && run.violations)) return [];
   return undecidedProperties(run).filter(
     (name) => !run.properties.some((one) => one.name === name && one.why),
   );

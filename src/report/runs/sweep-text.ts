@@ -6,6 +6,7 @@ import type { HeldChoice, Sweep } from "../../sweep/summary.ts";
 import { type Run, suspicionsOf } from "../../verdict/run.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
+import { nothingViolated } from "./known-text.ts";
 
 const MAX_ROWS = 12;
 
@@ -23,13 +24,13 @@ export const sweepFigures = ({ searched, recalled, randomRuns, seconds }: Sweep)
 /** The lines below the head of a sweep's report. */
 export function sweepLines(run: Run, sweep: Sweep): string[] {
   const { verdict, failure, limit, expected } = run;
-  const { held, refusal, unsettled = [] } = sweep;
-  const suspicions = [...suspicionsOf(run), ...unsettled.map(unsettledText)];
+  const { held, refusal } = sweep;
+  const suspicions = suspicionsOf(run);
   if (verdict === "violated") return [`found by a sweep: ${sweepFigures(sweep)}`];
   const end =
     limit === "interrupted" ? "interrupted" : limit === null ? "no choice is left" : "the time is up";
-  const finding = suspicions.length > 0 ? "no violation is confirmed" : "nothing is violated so far";
-  const lead = failure === null ? `${end}, and ${finding}` : "at other bounds, nothing is violated";
+  const finding = suspicions.length > 0 ? "no violation is confirmed" : `${nothingViolated(run)} so far`;
+  const lead = failure === null ? `${end}, and ${finding}` : `at other bounds, ${nothingViolated(run)}`;
   const notes = [
     ...suspicions.map(printable),
     ...(expected === "violated" && failure === null
@@ -40,16 +41,13 @@ export function sweepLines(run: Run, sweep: Sweep): string[] {
   if (held.length === 0) return failure === null ? [`${end}, and ${whyNoRow(run, sweep)}`, ...notes] : [];
   const more = held.length - MAX_ROWS;
   return [
-    `${lead}; the largest bounds that hold:`,
+    `${lead}; the largest bounds ${held.some(({ known }) => known) ? "without a new violation" : "that hold"}:`,
     ...tableLines(held.slice(0, MAX_ROWS)),
     ...(more > 0 ? [`  and ${count(more)} more, which --json lists`] : []),
     "this says nothing of other bounds",
     ...notes,
   ];
 }
-
-const unsettledText = (command: string): string =>
-  `an earlier sweep's violation is neither repeated nor ruled out; once it is mended, delete it from the .violations.json file of --results: ${command}`;
 
 function whyNoRow({ limit }: Run, { searched, vacuous }: Sweep): string {
   if (searched > 0 && vacuous === searched) return "each choice that was searched is vacuous";
@@ -73,7 +71,7 @@ function tableLines(held: readonly HeldChoice[]): string[] {
   const width = count(held[0]!.states).length;
   const rows = held.map((row) => {
     const values = [textOf(row, "bounds"), textOf(row, "faults")].filter((text) => text !== "");
-    return `  ${count(row.states).padStart(width)} states  ${printable(values.join("; "))}`;
+    return `  ${count(row.states).padStart(width)} states  ${printable(values.join("; "))}${row.known ? ` (${count(row.known)} known)` : ""}`;
   });
   return unused.length === 0
     ? rows

@@ -1,6 +1,6 @@
 /** Formats several runs as a table: a row for each run, grouped by what the runs show. */
 
-import { holdsFully, type Run } from "../../verdict/run.ts";
+import { hasOnlyKnown, holdsFully, type Run } from "../../verdict/run.ts";
 import { caveatsOf } from "../caveats/caveats.ts";
 import { describeReductions } from "../runs/reduction-lines.ts";
 import { STATUS_COLOURS, statusOf } from "../runs/run-text.ts";
@@ -39,7 +39,9 @@ export const hasPassed = (run: Run): boolean => STATUS_COLOURS[statusOf(run)] ==
 /** Whether its row says all that a reader must know, so that the run needs no report of its own. */
 export function isToldByRow(run: Run): boolean {
   const status = statusOf(run);
-  return (status === "holds" || status === "refuted") && run.warnings === undefined;
+  return (
+    (status === "holds" || status === "refuted") && run.warnings === undefined && run.known === undefined
+  );
 }
 
 /** @param gated the runs that have failed a gate of `muchado ci` */
@@ -89,14 +91,16 @@ function outcomeOf(run: Run): string {
       ? plural(run.log.events, "event")
       : `${count(run.states)} ${run.states === 1 ? "state" : "states"}`;
   if (status === "refuted") return "violated, as expected";
+  if (status === "known") return plural(run.violations!.length, "known violation");
   return [status, causeOf(run)].filter(Boolean).join(": ");
 }
 
-/** The violated properties of a run, or the limit that has stopped it. */
-export function causeOf({ verdict, properties, limit, failure }: Run): string | undefined {
+/** The properties with a new violation, or the limit that has stopped it. */
+export function causeOf(run: Run): string | undefined {
+  const { verdict, properties, limit, failure } = run;
   if (failure !== null) return undefined;
-  if (verdict !== "violated") return limit === null ? undefined : cutBy(limit);
-  return properties.flatMap((one) => (one.verdict === "violated" ? one.name : [])).join(", ");
+  if (verdict !== "violated" || hasOnlyKnown(run)) return limit === null ? undefined : cutBy(limit);
+  return properties.flatMap((one) => (one.verdict === "violated" && !one.isKnown ? one.name : [])).join(", ");
 }
 
 /** What makes a pass say less than it seems to. */

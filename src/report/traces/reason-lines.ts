@@ -10,13 +10,15 @@ const MARGIN = "    ";
 
 export interface Reason {
   readonly name: string;
+  /** What heads the lines, if not the name. */
+  readonly title?: string | undefined;
   readonly why: string | null;
   readonly explanation?: readonly string[] | undefined;
 }
 
 /** The lines are indented. They leave out what happens after the last step; see `sequelLines`. */
 export function reasonLines(
-  { name, why, explanation = [] }: Reason,
+  { name, title: heading = name, why, explanation = [] }: Reason,
   { width, paint, isVerbose }: TraceOptions,
   colour: "good" | "bad" = "bad",
 ): string[] {
@@ -26,7 +28,7 @@ export function reasonLines(
     printable,
   );
   const room = Math.max(MIN_WIDTH, width ?? Infinity);
-  const title = printable(name);
+  const title = printable(heading);
   const [head, ...rest] = [`  ${title}: ${first}`, ...more.map((line) => MARGIN + line)].flatMap((line) =>
     wrap(line, room, MARGIN.length),
   );

@@ -1,7 +1,8 @@
 /** Prints the violations of a run: what is wrong, the trace, where it is stored, and what to run next. */
 
 import { reasonParts } from "../../trace/reason-parts.ts";
-import type { Run } from "../../verdict/run.ts";
+import { isBare, type Signature } from "../../triage/signature.ts";
+import type { PropertyResult, Run } from "../../verdict/run.ts";
 import { plural } from "../text/figures.ts";
 import { cutBy } from "../text/limit-text.ts";
 import type { Painter } from "../text/paint.ts";
@@ -11,14 +12,50 @@ import type { TextOptions } from "../text/text-options.ts";
 import { reasonLines } from "./reason-lines.ts";
 import { sequelLines, traceLines } from "./trace-text.ts";
 
-export function violationLines({ properties, limit }: Run, options: TextOptions): string[] {
+/** A violation as it is printed. A distinct one has its id as its `title`. */
+interface Shown extends Omit<PropertyResult, "verdict"> {
+  readonly title?: string;
+  /** The lines below its trace. */
+  readonly notes?: readonly string[];
+}
+
+/** The violated properties of a run, or its new violations if it has told them apart. */
+function shownViolations({ properties, violations, repeat: ofRun }: Run): readonly Shown[] {
+  if (violations === undefined) return properties.filter(({ verdict }) => verdict === "violated");
+  return violations
+    .filter(({ isKnown }) => !isKnown)
+    .map(({ id, signature, repeat, isKnown: _, ...violation }) => {
+      const name = signature.property;
+      const { missingSteps } = properties.find((one) => one.name === name) ?? {};
+      const notes = [...signatureLines(signature), ...(repeat !== ofRun ? [`found by: ${repeat}`] : [])];
+      return {
+        ...violation,
+        name,
+        title: id,
+        notes,
+        ...(violation.trace === null && missingSteps !== undefined && { missingSteps }),
+      };
+    });
+}
+
+/** What sets a violation apart from the others, unless its reason says that. */
+function signatureLines(signature: Signature): string[] {
+  const { needs = [], at } = signature;
+  if (isBare(signature)) return ["seen only behind another violation, from which it may follow"];
+  return needs.length === 0
+    ? []
+    : [`needs: ${needs.join(", ")}${at === undefined ? "" : `; ends with: ${at}`}`];
+}
+
+export function violationLines(run: Run, options: TextOptions): string[] {
   const { paint, traceFiles } = options;
-  const violations = properties.filter(({ verdict }) => verdict === "violated");
+  const { limit } = run;
+  const violations = shownViolations(run);
   // The lines that name a trace file already say how to show it.
   const next = options.isKept && !traceFiles?.size ? nextCommands(options) : [];
   const kept = violations.find(({ trace }) => trace !== null);
   const lines = violations.flatMap((violation) => {
-    const { name, kind, why, trace, missingSteps } = violation;
+    const { name, title = name, kind, why, trace, missingSteps, notes = [] } = violation;
     const { sentence, sequel } = reasonParts(name, why ?? "");
     const broken = kind === "refines" ? printable(sentence) : undefined;
     return [
@@ -30,7 +67,8 @@ export function violationLines({ properties, limit }: Run, options: TextOptions)
         : [
             `  ${cutBy(limit)}: the counterexample has ${plural(missingSteps, "step")}, but was not reconstructed`,
           ]),
-      ...fileLines(traceFiles?.get(name), paint, "  "),
+      ...notes.map((note) => paint.faint(`  ${printable(note)}`)),
+      ...fileLines(traceFiles?.get(title), paint, "  "),
       ...(violation === kept ? next : []),
     ];
   });

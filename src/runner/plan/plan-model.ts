@@ -5,6 +5,7 @@ import { NoDeadValues } from "../../explore/dead/find-dead-values.ts";
 import { withinTime } from "../../explore/steps/within-time.ts";
 import { theoremOf, unprovableReason } from "../../language/theorem/theorem-of.ts";
 import { guarded } from "../../model/audit/audit.ts";
+import { hasBlackBoxes } from "../../model/black-box.ts";
 import { chooseBounds } from "../../model/chosen-bounds.ts";
 import { chosenProperties, unknownPropertyError } from "../../model/chosen-properties.ts";
 import type { Instance } from "../../model/instance.ts";
@@ -14,6 +15,7 @@ import { BoundsError } from "../../model/model.ts";
 import { locate } from "../../model/stack.ts";
 import { thrownText } from "../../model/thrown.ts";
 import { HostError } from "../../nodes/hosts/host.ts";
+import { BUILT_IN_PROPERTIES } from "../../nodes/node-options.ts";
 import { type FoundSolver, findSolver, NoSolver } from "../../prove/solver/solver.ts";
 import type { ProofRequest } from "../../prove/stages/all-sizes.ts";
 import { scopeOf, scopeOfProgram } from "../../prove/stages/scope.ts";
@@ -22,6 +24,7 @@ import type { Reduction } from "../../verdict/run.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import type { Target } from "../targets/targets.ts";
 import { INFERENCE_SEED } from "./defaults.ts";
+import type { KnownPlan } from "./known-plan.ts";
 import { payingReducers, type RunConstraints } from "./paying-reductions.ts";
 import type { Reducers, RunAnalysis } from "./reductions.ts";
 import { allowedReducers, NO_REDUCERS } from "./reductions.ts";
@@ -40,6 +43,10 @@ export interface Plan extends Reducers {
   readonly file?: string | undefined;
   /** Names of the properties to check. */
   readonly properties: readonly string[];
+  /** Those that the user has left out by name. */
+  readonly skipped?: readonly string[];
+  /** Set if the run tells its violations apart, since some pass or are to be accepted. */
+  readonly known?: KnownPlan | undefined;
   /** The reductions that were asked for and that the model allows. */
   readonly reductions: readonly Reduction[];
   /** Whether Muchado has chosen the reductions, for `--reduce all`. If a symmetry then turns out false, the run goes on without it. */
@@ -73,13 +80,15 @@ type Subject = Pick<Target, "name" | "model" | "pinned">;
 
 export interface ModelOptions
   extends Pick<CheckSettings, "bounds" | "faults" | "properties" | "reductions">,
-    Partial<Pick<CheckSettings, "mayReduce" | "proving">>,
+    Partial<Pick<CheckSettings, "mayReduce" | "proving" | "skip">>,
     RunConstraints {
   /**
    * Whether `--reduce all` may answer with a search without reductions if that ends first. The counts of states then depend on timing,
    * which those in a certificate must not.
    */
   readonly mayStayPlain?: boolean;
+  /** Whether `skip` may name properties that the model lacks at these bounds. */
+  readonly maySkipAny?: boolean;
 }
 
 /**
@@ -111,13 +120,20 @@ export class NothingToProve extends UsageError {
  */
 export function planModel(subject: Subject, options: ModelOptions, guard: Guard): Omit<Plan, "repeat"> {
   const instance = buildInstance(subject, options, guard);
-  const unsuitable = unknownPropertyError(instance, options.properties);
+  const { skip = [] } = options;
+  // A library has some built-in properties only at some bounds.
+  const builtIn: readonly string[] = hasBlackBoxes(instance) ? BUILT_IN_PROPERTIES : [];
+  const named = [
+    ...options.properties,
+    ...skip.filter((name) => !options.maySkipAny && !builtIn.includes(name)),
+  ];
+  const unsuitable = unknownPropertyError(instance, named);
   if (unsuitable !== undefined) {
     const message = `${subject.name} ${unsuitable}`;
     throw new UsageError(message, { cause: new RangeError(message) });
   }
   if (options.proving !== undefined) return planProof(subject, instance, options);
-  const properties = chosenProperties(instance, options.properties);
+  const properties = chosenProperties(instance, options.properties).filter((name) => !skip.includes(name));
   const run: RunAnalysis = (goal, analysis) => {
     try {
       return guard({ lack: unendedSearchText(goal), isLong: true }, analysis);
@@ -148,6 +164,7 @@ export function planModel(subject: Subject, options: ModelOptions, guard: Guard)
     target: subject.name,
     instance,
     properties,
+    ...(skip.length > 0 && { skipped: [...new Set(skip)] }),
     reductions: reductionsOf(reducers),
     isChosen,
     choose: isPlainFirst ? choose : undefined,

@@ -16,6 +16,7 @@ import { deliverSignals, suspendHandlers } from "../process/interrupts.ts";
 import { remark } from "../process/notices.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { findTargets, pinnedSuite, provedSuite, type Target, withInvariant } from "../targets/targets.ts";
+import { knownWords, planKnown } from "./known-plan.ts";
 import type { Guard, ModelOptions, Plan } from "./plan-model.ts";
 import { buildInstance, NothingToProve, planModel, ReductionRefused } from "./plan-model.ts";
 import type { CheckSettings, Sweeping } from "./settings.ts";
@@ -33,7 +34,7 @@ export interface PlannedRun extends Plan {
   readonly sweep?: SweepPlan;
 }
 
-export interface SweepPlan extends Pick<Sweeping, "folder">, Pick<RunOptions, "reductions"> {
+export interface SweepPlan extends Pick<Sweeping, "folder" | "forgets">, Pick<RunOptions, "reductions"> {
   readonly axes: readonly Axis[];
   /** The model's name in its file. */
   readonly export: string | undefined;
@@ -47,6 +48,8 @@ export interface SweepPlan extends Pick<Sweeping, "folder">, Pick<RunOptions, "r
  */
 export interface Departure extends Partial<Pick<RunOptions, "faults" | "reductions">> {
   readonly isRandom?: boolean;
+  /** Further properties to leave out. */
+  readonly skip?: readonly string[];
 }
 
 /**
@@ -148,8 +151,10 @@ function planWithAllowedReductions(
 /** The settings of a run besides its target. */
 export interface RunOptions
   extends ModelOptions,
-    Partial<Pick<CheckSettings, "inconclusive" | "stepSeconds" | "sweeping">> {
+    Partial<Pick<CheckSettings, "inconclusive" | "stepSeconds" | "sweeping" | "known">> {
   readonly limits: { readonly typed: readonly string[] };
+  /** The verdict that the run expects, if that is not the one that its model declares. */
+  readonly expected?: "holds" | "violated" | undefined;
 }
 
 /** Plans the run of one target, with the command that repeats it.  @throws UsageError */
@@ -163,8 +168,9 @@ export function planRun(
   const bounds = { ...simulated, ...options.bounds };
   const plan = planModel(target, { ...options, bounds }, guardOf(target, options.stepSeconds));
   const { reference, origin, file } = target;
-  const repeat = [`muchado ${command}`, ...argumentWords(target.name, plan, options)].join(" ");
-  return { ...plan, reference, origin, file, repeat };
+  const known = command === "check" ? planKnown(target, options.known, options.expected) : undefined;
+  const words = [`muchado ${command}`, ...argumentWords(target.name, plan, options), ...knownWords(known)];
+  return { ...plan, ...(known && { known }), reference, origin, file, repeat: words.join(" ") };
 }
 
 /** Plans a sweep. It ignores the target's pinned bounds, since those would give away where a mutant is known to fail. */
@@ -175,14 +181,23 @@ function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping
   const planAt: SweepPlan["planAt"] = (choice, departure = {}) => {
     const { isRandom, reductions = isRandom ? [] : options.reductions } = departure;
     const { bounds, faults } = assignmentsOf(axes, choice);
-    const own = { bounds, faults: { ...departure.faults, ...faults }, reductions };
-    return planChoice(target, { ...options, ...own }, isRandom ? "simulate" : "check");
+    const skip = [...(options.skip ?? []), ...(departure.skip ?? [])];
+    const own = { bounds, faults: { ...departure.faults, ...faults }, reductions, skip, maySkipAny: true };
+    const typed = isRandom ? [] : given.limits.typed.filter((word) => word === "--ignore-known");
+    return planChoice(target, { ...options, ...own, limits: { typed } }, isRandom ? "simulate" : "check");
   };
-  const repeat = ["muchado sweep", shellWord(target.name), ...sweepWords(sweeping), ...optionWords(given)];
+  const repeat = [
+    "muchado sweep",
+    shellWord(target.name),
+    ...sweepWords(sweeping),
+    ...optionWords(given),
+    ...knownWords(usual.known),
+  ];
   const sweep = {
     axes,
     planAt,
     folder: sweeping.folder,
+    forgets: sweeping.forgets ?? [],
     reductions: given.reductions,
     export: target.export,
   };
@@ -257,6 +272,7 @@ function argumentWords(
 function optionWords(options: RunOptions): string[] {
   return [
     ...[...new Set(options.properties)].map((name) => `--property ${shellWord(name)}`),
+    ...[...new Set(options.skip)].map((name) => `--skip ${shellWord(name)}`),
     ...(options.reductions.length > 0 ? [`--reduce ${options.reductions.join(",")}`] : []),
     ...options.limits.typed,
     ...(options.proving?.solver === undefined ? [] : [`--solver ${shellWord(options.proving.solver)}`]),

@@ -16,9 +16,11 @@ export interface CheckOptions<B extends string = string> {
   readonly faults?: { readonly [name: string]: number };
   /** Names of the properties to check, in place of the model's default ones. */
   readonly properties?: readonly string[];
+  /** Names of properties to leave out. */
+  readonly skip?: readonly string[];
   /** Reductions of the state space. For a model in hand, the default is `"none"`. */
   readonly reduce?: ReductionText;
-  /** Whether to go on after a violation, until every property is decided. */
+  /** Whether to go on after a violation, until every property is decided, and to list each distinct violation. */
   readonly all?: boolean;
   /** Where to stop; a run that was stopped is inconclusive. */
   readonly maxStates?: number;
@@ -32,6 +34,8 @@ export interface CheckOptions<B extends string = string> {
 export interface CheckFileOptions extends CheckOptions {
   /** The number of threads; by default one for each core. */
   readonly workers?: number;
+  /** A file of known violations. They are no `counterexample`, and the search goes past them. */
+  readonly known?: string;
   /** Aborting it ends the search. */
   readonly signal?: AbortSignal;
 }
@@ -54,7 +58,8 @@ export interface ProveOptions<B extends string = string>
 
 /** What to sweep. The defaults are those of `muchado sweep`. */
 export interface SweepOptions
-  extends Pick<CheckFileOptions, "properties" | "reduce" | "maxSeconds" | "maxBytes" | "workers" | "signal"> {
+  extends Pick<CheckFileOptions, "properties" | "reduce" | "maxSeconds" | "maxBytes" | "workers" | "signal">,
+    Pick<CheckFileOptions, "skip" | "all" | "known"> {
   /** A number fixes a bound, and `{ min, max }` limits it. */
   readonly bounds?: Ranges;
   readonly faults?: Ranges;
@@ -87,6 +92,7 @@ export function settingsOf(request: CheckRequest): CheckSettings {
     bounds: Object.fromEntries(definedEntries(request.bounds)),
     faults: Object.fromEntries(definedEntries(request.faults)),
     properties: request.properties ?? [],
+    skip: request.skip ?? [],
     reductions: reductionsNamed(reduce),
     mayReduce: reduce === "auto",
     workers: usableWorkers(workers),

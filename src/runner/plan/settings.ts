@@ -7,6 +7,7 @@ import type { StrategyName } from "../../simulate/strategy.ts";
 import type { Ranges } from "../../sweep/summary.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";
 import type { DiskLimits } from "../files/disk-file.ts";
+import type { KnownFile } from "../files/known-file.ts";
 import { remark } from "../process/notices.ts";
 import { MEMORY_PERCENT } from "./defaults.ts";
 import type { AskedReduction } from "./reductions.ts";
@@ -18,6 +19,10 @@ export interface CheckSettings extends CheckpointSettings {
   readonly faults: Assignments;
   /** Names of the properties to check; the model's default ones if there are none. */
   readonly properties: readonly string[];
+  /** Names of properties to leave out. */
+  readonly skip?: readonly string[];
+  /** The file of known violations, if there is one. */
+  readonly known?: KnownFile | undefined;
   /** The reductions that the user asked for. */
   readonly reductions: readonly AskedReduction[];
   /** Whether the search may add reductions that are known to pay. */
@@ -52,6 +57,8 @@ export interface Sweeping {
   readonly faults: Ranges;
   /** Where results are kept for the next sweep. */
   readonly folder?: string | undefined;
+  /** The ids of violations that are dropped from that folder. */
+  readonly forgets?: readonly string[];
 }
 
 export interface CheckLimits {
@@ -61,7 +68,7 @@ export interface CheckLimits {
   readonly maxBytes: number;
   /** Where states are kept, if not in memory. */
   readonly disk?: DiskLimits | undefined;
-  /** Whether the search goes on after a violation. */
+  /** Whether the search goes on after a violation, and each distinct one is reported. */
   readonly pastViolations?: boolean;
   /** The limits as options, for the command that repeats a run. */
   readonly typed: readonly string[];

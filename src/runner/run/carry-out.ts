@@ -33,6 +33,8 @@ import { plainFirst } from "./race/plain-first.ts";
 import type { Resources, RunSettings } from "./run-context.ts";
 import { RunContext } from "./run-context.ts";
 import { search } from "./search.ts";
+import { settleCheck } from "./settle-known.ts";
+import { sortStage, sortsViolations } from "./sort-stage.ts";
 
 /**
  * Takes a plan through all its stages, and returns its result. An error in a stage becomes the `failure` of that result.
@@ -44,7 +46,7 @@ export async function carryOut(plan: Plan, settings: RunSettings, resources: Res
     .catch((error) => runBrokenBy(error, context))
     .finally(() => context.close());
   const whole = plan.proof ? withProofField(run, plan) : withReductionAdvice(run, plan);
-  return withPlace(withTheorem(whole, plan.instance, plan.properties), plan.instance);
+  return settleCheck(plan, withPlace(withTheorem(whole, plan.instance, plan.properties), plan.instance));
 }
 
 /** Gives the result of a proof a blank `proof` if it has none, because the run ended before the solver was asked. */
@@ -135,9 +137,15 @@ function settingsWithin(
   return { ...settings, limits: { ...settings.limits, maxStates, maxSeconds } };
 }
 
-/** Whether the run may make two searches at once. They could not share the file of `--disk`, or the room that `ulimit -v` leaves. */
-const mayRace = ({ plan, settings }: RunContext): boolean =>
-  plan.isPlainFirst === true && settings.limits.disk === undefined && !isConfined();
+/**
+ * Whether the run may make two searches at once. They could not share the file of `--disk`, or the room that `ulimit -v` leaves, and
+ * both would sort the violations.
+ */
+const mayRace = (context: RunContext): boolean =>
+  context.plan.isPlainFirst === true &&
+  context.settings.limits.disk === undefined &&
+  !isConfined() &&
+  !sortsViolations(context);
 
 /** The stages of `--reduce all`: a search without reductions, and beside it their preparation and a search with them. */
 async function racePlainAndReduced(context: RunContext): Promise<Run> {
@@ -203,7 +211,8 @@ async function judgeSearch(
   const run = verdictOn(found, { liveness, traces }, circumstances);
   if (context.plan.proof) return { run };
   const doubt = reasonToDropSymmetry(context, found, traces);
-  return doubt === undefined ? { run: await concludeFiles(context, found, run) } : { run, doubt };
+  if (doubt !== undefined) return { run, doubt };
+  return { run: await sortStage(context, found, await concludeFiles(context, found, run)) };
 }
 
 /**

@@ -7,11 +7,11 @@ import { createHash } from "node:crypto";
 import { readdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { unlessInterrupted } from "../../explore/paths/interruptible.ts";
-import { type Instance, instanceAt } from "../../model/instance.ts";
+import type { Instance } from "../../model/instance.ts";
 import { cacheFolder, readCached, writeCached } from "../../toolchain/cache.ts";
-import { documentTraceInterruptibly } from "../../trace/document-trace.ts";
 import { decodeTrace, encodeTrace, UnreadableTrace } from "../../trace/trace-bytes.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
+import { documentFinding } from "../../verdict/document-finding.ts";
 import { type Run, tracesOf } from "../../verdict/run.ts";
 import { readTool } from "../process/tool.ts";
 import { UsageError } from "../process/usage-error.ts";
@@ -30,14 +30,13 @@ const fileName = (): string => PREFIX + createHash("sha256").update(process.cwd(
  * @returns whether there is one, and it is kept
  */
 export async function keepViolation(instance: Instance, run: Run, interrupt: AbortSignal): Promise<boolean> {
-  const { findings, bounds, faults } = tracesOf(run);
-  const finding = findings.find(({ verdict }) => verdict === "violated");
+  const finding = tracesOf(run).findings.find(({ verdict }) => verdict === "violated");
   if (finding === undefined) return false;
   const { target, repeat, simulation } = run;
   const origin = { tool: readTool(), target, repeat, ...(simulation && { seed: simulation.seed }) };
   try {
     const signal = AbortSignal.any([withGrace(interrupt), AbortSignal.timeout(MAX_MILLISECONDS)]);
-    const work = documentTraceInterruptibly(instanceAt(instance, bounds, faults), finding, origin);
+    const work = documentFinding(instance, run, finding, origin);
     const trace = await unlessInterrupted(work, signal);
     forgetOldProjects();
     if (trace !== undefined && writeCached(fileName(), encodeTrace(trace, "json"))) return true;

@@ -2,11 +2,10 @@
 
 import { WriteError, writeFailureOf } from "../../base/write-error.ts";
 import { unlessInterrupted } from "../../explore/paths/interruptible.ts";
-import { instanceAt } from "../../model/instance.ts";
 import { INFERRED_FILE } from "../../report/runs/inference-text.ts";
-import { documentTraceInterruptibly } from "../../trace/document-trace.ts";
 import type { TraceEncoding } from "../../trace/trace-bytes.ts";
 import type { Document } from "../../verdict/document.ts";
+import { documentFinding } from "../../verdict/document-finding.ts";
 import { tracesOf } from "../../verdict/run.ts";
 import { OutFolder } from "../files/out-folder.ts";
 import { PageFile } from "../files/page-file.ts";
@@ -15,7 +14,7 @@ import type { CheckSettings } from "../plan/settings.ts";
 import { remark } from "../process/notices.ts";
 import { withGrace } from "./clock.ts";
 
-/** The trace files of a run, as pairs of a property's name and a path. */
+/** The trace files of a run, as pairs of a path and the name of its property, or the id of its violation. */
 export type TraceFiles = readonly (readonly [property: string, path: string])[];
 
 export class ResultFiles {
@@ -56,19 +55,15 @@ export class ResultFiles {
       );
       if (file !== undefined) files.push([INFERRED_FILE, file]);
     }
-    const { findings, bounds, faults } = tracesOf(run);
-    for (const finding of findings) {
-      const trace = await unlessInterrupted(
-        documentTraceInterruptibly(instanceAt(instance, bounds, faults), finding, origin),
-        grace,
-      );
+    for (const finding of tracesOf(run).findings) {
+      const trace = await unlessInterrupted(documentFinding(instance, run, finding, origin), grace);
       if (trace === undefined) {
         remark(`interrupted before the trace of ${finding.name} was written`);
         continue;
       }
       this.#page?.add(trace);
       const file = await this.#attempt(() => this.#folder?.writeTrace(trace, this.#encoding));
-      if (file !== undefined) files.push([finding.name, file]);
+      if (file !== undefined) files.push([finding.id ?? finding.name, file]);
     }
     return files;
   }

@@ -20,6 +20,8 @@ import type { ProgressLine } from "./progress.ts";
 export interface RunSettings extends Pick<CheckSettings, "workers" | "limits" | "stepSeconds" | "isFresh"> {
   /** Whether a very short search may do without workers; by default it may. */
   readonly canBeBrief?: boolean;
+  /** Whether the limit of depth only ends a search for violations, so that the run claims nothing about the runs up to it. */
+  readonly seeksViolations?: boolean;
   readonly checkpoints?: RunCheckpoints | undefined;
   readonly machines?: SearchOnMachines;
 }

@@ -22,7 +22,8 @@ export async function searchNodes(
     earlierStates = Math.max(exploration.states, found.exploration.earlierStates ?? 0);
     // Dropping a message is the same as losing it, so a violation stands without verification. Only a search that claims to have seen all
     // runs, or all up to some depth, must verify its drops.
-    if (!["complete", "depth"].includes(found.exploration.ending)) return found;
+    const { ending } = found.exploration;
+    if (ending !== "complete" && (ending !== "depth" || context.settings.seeksViolations)) return found;
     try {
       if (await context.finish(withProgress(verifyAll(clusters), context), context.ending)) return found;
     } catch (error) {

@@ -2,6 +2,7 @@
 
 import type { ExploreOptions, FinishedSearch } from "../../explore/explore.ts";
 import { blackBoxesIn } from "../../model/black-box.ts";
+import { hasKnown } from "../../verdict/violations.ts";
 import { PROOF_STATES } from "../plan/defaults.ts";
 import type { Reducers } from "../plan/reductions.ts";
 import { searchBriefly } from "./engines/brief.ts";
@@ -38,6 +39,6 @@ function exploreOptionsOf({ plan, settings: { limits }, resources }: RunContext)
     maxBytes: Math.min(limits.maxBytes, resources.maxBytes),
     ...(maxStates !== undefined && { maxStates }),
     ...(limits.maxDepth !== undefined && { maxDepth: limits.maxDepth }),
-    pastViolations: limits.pastViolations ?? false,
+    pastViolations: limits.pastViolations === true || hasKnown(plan.known),
   };
 }

@@ -42,6 +42,16 @@ type Settings = RunSettings &
 export async function simulateOne(
   plan: PlannedRun,
   settings: Settings,
+  resources: Resources,
+  share?: Share,
+): Promise<Run> {
+  const run = await simulateAndJudge(plan, settings, resources, share);
+  return plan.skipped ? { ...run, skipped: plan.skipped } : run;
+}
+
+async function simulateAndJudge(
+  plan: PlannedRun,
+  settings: Settings,
   { signal, line }: Resources,
   share?: Share,
 ): Promise<Run> {

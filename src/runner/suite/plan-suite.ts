@@ -14,6 +14,7 @@ import type { CatalogEntry, LoadCatalog, PinnedRun } from "../../model/catalog.t
 import { propertiesNamed } from "../../model/instance.ts";
 import { witnessesOf } from "../../model/property.ts";
 import { nearest } from "../../model/stack.ts";
+import type { KnownFile } from "../files/known-file.ts";
 import { type PlannedLog, planConfiguredLogs } from "../logs/planned-logs.ts";
 import { type Generation, planGeneration } from "../mutants/plan-generation.ts";
 import { PROOF_STATES, SWEEP_SECONDS } from "../plan/defaults.ts";
@@ -31,6 +32,7 @@ import {
 } from "../targets/targets.ts";
 import { bytesOf } from "./budget.ts";
 import type { ConfigFile } from "./config-file.ts";
+import { planExpecting, withExpectedVerdict } from "./expectations.ts";
 
 export interface SuiteRun {
   readonly plan: PlannedRun;
@@ -60,7 +62,11 @@ export function runsIn({ runs, mutants }: Suite): { readonly plan: PlannedRun; r
 }
 
 /** @throws UsageError with the position of the mistake in the configuration. */
-export async function planSuite(file: ConfigFile, loadCatalog: LoadCatalog): Promise<Suite> {
+export async function planSuite(
+  file: ConfigFile,
+  loadCatalog: LoadCatalog,
+  known?: KnownFile,
+): Promise<Suite> {
   const { config, place } = file;
   await withPlaceInErrors(place(["budget"]), () => bytesOf(config.budget?.memory));
   await withPlaceInErrors(place(["runBudget"]), () => bytesOf(config.runBudget?.memory));
@@ -76,9 +82,11 @@ export async function planSuite(file: ConfigFile, loadCatalog: LoadCatalog): Pro
   };
   const runBudget = config.runBudget ?? {};
   const runs = [
-    ...(await planEach("runs", config.runs, (run) => planConfigured(run, file, loadCatalog))),
+    ...(await planEach("runs", config.runs, (run) => planConfigured(run, { ...file, known }, loadCatalog))),
     ...(await planEach("proofs", config.proofs, (proof) => planProof(proof, file, loadCatalog))),
-    ...(await planEach("sweeps", config.sweeps, (sweep) => planSweep(sweep, file, loadCatalog))),
+    ...(await planEach("sweeps", config.sweeps, (sweep) =>
+      planSweep(sweep, { ...file, known }, loadCatalog),
+    )),
   ];
   const logs = await planEach("logs", config.logs, (log) =>
     planConfiguredLogs(log, { folder: file.folder, loadCatalog, runBudget }),
@@ -119,10 +127,10 @@ async function planPinned({ config }: ConfigFile, loadCatalog: LoadCatalog): Pro
 
 async function planConfigured(
   configured: ConfiguredRun,
-  { config, folder }: ConfigFile,
+  { config, folder, known }: ConfigFile & Pick<RunOptions, "known">,
   loadCatalog: LoadCatalog,
 ): Promise<SuiteRun[]> {
-  const { target: name, expected, counts, coverage, absent } = configured;
+  const { target: name, counts, coverage, absent } = configured;
   const targets = await findTargets(name, loadCatalog, { folder });
   if (counts !== undefined && targets.length > 1) {
     throw new UsageError(
@@ -132,7 +140,7 @@ async function planConfigured(
   const budget: Budget = { ...config.runBudget, ...configured.budget };
   bytesOf(budget.memory);
   return targets.map((target) => {
-    const plan = withExpectedVerdict(planRun(target, optionsOf(configured, budget)), expected);
+    const plan = planExpecting(target, { ...optionsOf(configured, budget), known }, configured);
     if (counts !== undefined && plan.instance.model.expected === "violated") {
       throw new UsageError("counts are of a complete run, and this one ends at a counterexample");
     }
@@ -174,7 +182,7 @@ async function planProof(
 
 async function planSweep(
   { target: name, bounds = {}, faults = {}, results, budget: own, ...configured }: ConfiguredSweep,
-  { folder }: ConfigFile,
+  { folder, known }: ConfigFile & Pick<RunOptions, "known">,
   loadCatalog: LoadCatalog,
 ): Promise<SuiteRun[]> {
   const targets = await findTargets(name, loadCatalog, { folder });
@@ -182,7 +190,7 @@ async function planSweep(
   bytesOf(budget.memory);
   const sweeping = { bounds, faults, folder: results && nearest(resolve(folder, results)) };
   return targets.map((target) => {
-    const plan = planRun(target, { ...optionsOf(configured, budget), sweeping });
+    const plan = planRun(target, { ...optionsOf(configured, budget), sweeping, known });
     return { plan, demands: {}, budget, certifiedAs: certifiedName(name, target, targets) };
   });
 }
@@ -190,16 +198,6 @@ async function planSweep(
 /** The name that the configuration gives to one of the targets in a file. */
 function certifiedName(name: string, target: Target, all: readonly Target[]): string {
   return posix.normalize(name) + (all.length > 1 ? target.name.slice(target.name.lastIndexOf(":")) : "");
-}
-
-/** Overrides the verdict that the plan's model expects, if the configuration names one. */
-function withExpectedVerdict(plan: PlannedRun, expected: ConfiguredRun["expected"]): PlannedRun {
-  if (expected === undefined) return plan;
-  const { expected: _, ...model } = plan.instance.model;
-  return {
-    ...plan,
-    instance: { ...plan.instance, model: expected === "holds" ? model : { ...model, expected } },
-  };
 }
 
 /** @throws UsageError for a name that is no action, fault, event or witness of the run. */
@@ -253,8 +251,9 @@ function optionsOf(
     bounds = {},
     faults = {},
     properties = [],
+    skip = [],
     reduce = "none",
-  }: Pick<ConfiguredRun, "bounds" | "faults" | "properties" | "reduce">,
+  }: Pick<ConfiguredRun, "bounds" | "faults" | "properties" | "skip" | "reduce">,
   { states, seconds, memory }: Budget,
 ): RunOptions {
   const typed = [
@@ -262,7 +261,7 @@ function optionsOf(
     ...(seconds === undefined ? [] : [`--max-seconds ${seconds}`]),
     ...(memory === undefined ? [] : [`--max-memory ${memory}`]),
   ];
-  return { bounds, faults, properties, reductions: reductionsNamed(reduce), limits: { typed } };
+  return { bounds, faults, properties, skip, reductions: reductionsNamed(reduce), limits: { typed } };
 }
 
 async function withPlaceInErrors<T>(place: string, plan: () => T | Promise<T>): Promise<T> {

@@ -77,12 +77,12 @@ function oldDigestsOf(suite: Suite): Promise<string[][]> {
   );
 }
 
-/** It covers the model, the expected verdict and the settings. */
+/** It covers the model, the expected verdict, the known violations and the settings. */
 function digestOfRun(
   { plan, budget }: ReturnType<typeof runsIn>[number],
   { version, digest }: PartKey,
 ): string {
-  const { instance, properties, reductions, proof, sweep } = plan;
+  const { instance, properties, reductions, proof, sweep, known } = plan;
   const { bounds, budgets, model } = instance;
   const search = [
     version,
@@ -93,6 +93,7 @@ function digestOfRun(
     budget,
     ...(proof ? [proof.scope] : []),
     ...(sweep ? [sweep.axes] : []),
+    ...(known ? [known.signatures, known.expected] : []),
   ];
   return sha256(JSON.stringify([digest, model.expected ?? "holds", search]));
 }

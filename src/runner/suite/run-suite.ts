@@ -10,10 +10,9 @@ import type { TriedMutant } from "../../gate/mutants.ts";
 import { unexpectedResults } from "../../gate/mutants.ts";
 import type { SuiteOutcome } from "../../gate/outcome.ts";
 import { outcomeCode, outcomeVerdict, runsOf } from "../../gate/outcome.ts";
-import { instanceAt } from "../../model/instance.ts";
 import type { RunSource } from "../../report/pipeline/pipeline-report.ts";
-import { documentTraceInterruptibly } from "../../trace/document-trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
+import { documentFinding } from "../../verdict/document-finding.ts";
 import { gravest, INTERRUPTED } from "../../verdict/exit-codes.ts";
 import type { Run } from "../../verdict/run.ts";
 import { tracesOf } from "../../verdict/run.ts";
@@ -25,6 +24,7 @@ import { callSeconds } from "../process/call-limit.ts";
 import { readTool } from "../process/tool.ts";
 import { startClock, withGrace } from "../run/clock.ts";
 import { keepViolation } from "../run/last-violation.ts";
+import { settleCheck } from "../run/settle-known.ts";
 import { BudgetTracker } from "./budget.ts";
 import type { Recalled } from "./certificate-gate.ts";
 import { recall, settle } from "./certificate-gate.ts";
@@ -71,7 +71,8 @@ export async function runSuite(
   let isKept = false;
   for (const [i, entry] of suite.runs.entries()) {
     const { run, digest } = recalled[i]!;
-    const one = await gateSearch(entry, { run: run ?? (await next()), digest }, settings, listener);
+    const searched = run === undefined ? await next() : settleCheck(entry.plan, run);
+    const one = await gateSearch(entry, { run: searched, digest }, settings, listener);
     add(one, await sourceOf(entry.plan, one.run, ending));
     if (!isKept && one.run.expected === "holds")
       isKept = await keepViolation(entry.plan.instance, one.run, signal);
@@ -190,16 +191,12 @@ function hasOtherFigures({ failures, certificate }: Gated, { certificates }: Sui
 
 /** The source positions of a run's model and its counterexamples, for reports. */
 async function sourceOf(plan: PlannedRun, run: Run, signal: AbortSignal): Promise<RunSource> {
-  const { findings, bounds, faults } = tracesOf(run);
-  const violations = findings.filter(({ verdict }) => verdict === "violated");
+  const violations = tracesOf(run).findings.filter(({ verdict }) => verdict === "violated");
   const origin = { tool: readTool(), target: run.target, repeat: run.repeat };
   const patience = withGrace(signal);
   const traces: TraceDocument[] = [];
   for (const finding of violations) {
-    const trace = await unlessInterrupted(
-      documentTraceInterruptibly(instanceAt(plan.instance, bounds, faults), finding, origin),
-      patience,
-    );
+    const trace = await unlessInterrupted(documentFinding(plan.instance, run, finding, origin), patience);
     if (trace !== undefined) traces.push(trace);
   }
   return { file: fileOf(plan), actions: violations.length > 0 ? placesOfActions(plan.instance) : {}, traces };

@@ -7,6 +7,7 @@ import { throwIfDiskFull, writeFailureOf } from "../../base/write-error.ts";
 import { hasBlackBoxes } from "../../model/black-box.ts";
 import { foreignCodeIn, foreignExecutables } from "../../model/foreign-code.ts";
 import type { Report } from "../../sweep/turn.ts";
+import { idOf, type Signature } from "../../triage/signature.ts";
 import { identityOf } from "../checkpoints/identity.ts";
 import { inputsOf } from "../checkpoints/model-inputs.ts";
 import { makeFolder } from "../files/make-folder.ts";
@@ -58,6 +59,8 @@ export class KeptResults {
       const target = targetFrom(folder, plan);
       const stem = join(folder, safeName(target, MAX_NAME_BYTES));
       const violations = new KeptViolations(`${stem}.violations.json`, target, plan.sweep!);
+      violations.dropKnown(plan.known?.source?.entries ?? []);
+      violations.forget(plan.sweep?.forgets ?? []);
       return new KeptResults(`${stem}.sweep.jsonl`, model, { violations, mayHaveChanged });
     } catch (error) {
       throwIfDiskFull(error);
@@ -100,11 +103,19 @@ export class KeptResults {
     }
   }
 
-  /** `undefined` if nothing can be kept for these bounds. A skim has an entry apart from that of the full search. */
-  async entryFor(plan: PlannedRun, isSkim = false): Promise<Entry | undefined> {
+  /**
+   * `undefined` if nothing can be kept for these bounds. A skim has an entry apart from that of the full search, and so has a search
+   * that has `passed` some violations.
+   */
+  async entryFor(
+    plan: PlannedRun,
+    isSkim = false,
+    passed: readonly Signature[] = [],
+  ): Promise<Entry | undefined> {
     const ofChoice = await keyOf(this.#model, plan);
     if (ofChoice === undefined) return undefined;
-    const key = isSkim ? `${ofChoice} skim` : ofChoice;
+    const ofSearch = passed.length === 0 ? ofChoice : sha256([ofChoice, ...passed.map(idOf).sort()].join());
+    const key = isSkim ? `${ofSearch} skim` : ofSearch;
     const keep = (result: Result): void => {
       this.#results.set(key, result);
       const line = `${JSON.stringify([key, result])}\n`;

@@ -1,13 +1,14 @@
 /**
- * The violations that earlier sweeps of a target have found. A sweep repeats them first, also after a change to the model: it may
- * have met one by luck, and must not pass until that is mended.
+ * The violations that earlier sweeps of a target have found. A sweep may have met one by luck, so the next ones look for it first, until it
+ * is ruled out, known or forgotten.
  */
 
 import { existsSync, rmSync } from "node:fs";
 import { writeAtomically } from "../../base/atomic-write.ts";
+import type { KnownViolation } from "../../gate/known-violations.ts";
 import type { Assignments } from "../../model/assignments.ts";
-import { isSame } from "../../schema/plain/same.ts";
 import { assignmentsOf } from "../../sweep/axes.ts";
+import { nameWithHash } from "../../triage/signature.ts";
 import type { Run } from "../../verdict/run.ts";
 import { readText } from "../files/text-file.ts";
 import { tryToKeep } from "../files/try-to-keep.ts";
@@ -28,18 +29,22 @@ export interface KeptViolation extends Way {
   readonly property: string;
   readonly bounds: Assignments;
   readonly faults: Assignments;
-  /** Those that its check has visited. */
-  readonly states: number;
+  /** Set if its sweep has told violations apart. */
+  readonly id?: string;
   /** The command that has shown it. */
   readonly repeat: string;
 }
 
-const placeOf = ({ target, property, bounds, faults }: KeptViolation) => ({
-  target,
-  property,
-  bounds,
-  faults,
-});
+/** The name by which the user can have it forgotten. */
+const nameOf = ({ id, property, bounds, faults }: KeptViolation): string =>
+  id ?? nameWithHash(property, JSON.stringify([bounds, faults]));
+
+export const warningOf = (kept: KeptViolation): string =>
+  `an earlier sweep's violation has neither recurred nor been ruled out; if it is fixed, add --forget ${nameOf(kept)}; it was found by: ${kept.repeat}`;
+
+/** Whether two runs have the same values. A run leaves out what is off. */
+const areAlike = (one: Assignments, other: Assignments): boolean =>
+  Object.keys({ ...one, ...other }).every((name) => (one[name] ?? 0) === (other[name] ?? 0));
 
 export class KeptViolations {
   readonly #file: string;
@@ -59,8 +64,23 @@ export class KeptViolations {
     return this.#all.filter(({ target }) => target === this.#target);
   }
 
-  /** Keeps one for each violated property. It replaces one of that property at the same bounds. */
-  add({ properties, bounds, faults, states, repeat }: Run, way: Way): void {
+  /** Drops those that have been accepted since. One without an id is recognized by where it was found. */
+  dropKnown(entries: readonly KnownViolation[]): void {
+    const isAccepted = ({ id, property, bounds, faults }: KeptViolation, entry: KnownViolation): boolean =>
+      id === undefined
+        ? entry.signature.property === property &&
+          areAlike(entry.bounds, bounds) &&
+          areAlike(entry.faults, faults)
+        : entry.id === id;
+    for (const kept of this.all) if (entries.some((entry) => isAccepted(kept, entry))) this.drop(kept);
+  }
+
+  forget(names: readonly string[]): void {
+    for (const kept of this.all) if (names.includes(nameOf(kept))) this.drop(kept);
+  }
+
+  /** Keeps each new violation of a run, or else one for each violated property. */
+  add({ properties, violations, bounds, faults, repeat }: Run, way: Way): void {
     const { axes, reductions } = this.#sweep;
     // A run leaves out what is off.
     const off = assignmentsOf(
@@ -68,9 +88,13 @@ export class KeptViolations {
       axes.map(() => 0),
     );
     const values = { bounds: { ...off.bounds, ...bounds }, faults: { ...off.faults, ...faults } };
-    for (const { name: property, verdict } of properties) {
-      const violation = { target: this.#target, property, ...values, states, repeat, reductions, ...way };
-      if (verdict === "violated") this.#replace(violation, [violation]);
+    const found =
+      violations?.flatMap(({ id, signature, isKnown }) =>
+        isKnown ? [] : { id, property: signature.property },
+      ) ?? properties.flatMap(({ name, verdict }) => (verdict === "violated" ? { property: name } : []));
+    for (const one of found) {
+      const violation = { target: this.#target, ...one, ...values, repeat, reductions, ...way };
+      this.#replace(violation, [violation]);
     }
   }
 
@@ -80,7 +104,7 @@ export class KeptViolations {
 
   #replace(old: KeptViolation, added: readonly KeptViolation[]): void {
     const changed = (all: readonly KeptViolation[]): KeptViolation[] => [
-      ...all.filter((other) => !isSame(placeOf(other), placeOf(old))),
+      ...all.filter((other) => other.target !== old.target || nameOf(other) !== nameOf(old)),
       ...added,
     ];
     this.#all = changed(this.#all);
@@ -106,8 +130,8 @@ function read(file: string): KeptViolation[] {
 }
 
 function isViolation(value: Partial<KeptViolation> | null): boolean {
-  const { target, property, repeat, bounds, faults, states, random = { seed: 0, number: 0 } } = value ?? {};
-  const numbers = [states, random.seed, random.number, ...Object.values({ ...bounds, ...faults })];
+  const { target, property, repeat, bounds, faults, random = { seed: 0, number: 0 } } = value ?? {};
+  const numbers = [random.seed, random.number, ...Object.values({ ...bounds, ...faults })];
   const isNamed = [target, property, repeat].every((text) => typeof text === "string");
   return (
     isNamed &&

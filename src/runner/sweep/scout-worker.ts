@@ -1,7 +1,7 @@
 /** A thread that scouts one choice of bounds after another. It keeps a library's harness running, and remembers its calls. */
 
 import { isConfined } from "../../base/address-space.ts";
-import { type Exploration, explore } from "../../explore/explore.ts";
+import { explore } from "../../explore/explore.ts";
 import { countPermutations } from "../../explore/reduce/permutations.ts";
 import type { IdGroup } from "../../explore/reduce/symmetry.ts";
 import type { Assignments } from "../../model/assignments.ts";
@@ -15,10 +15,12 @@ import type { SimulationOptions } from "../../simulate/simulation.ts";
 import { defaultStrategy } from "../../simulate/strategy.ts";
 import type { Usage } from "../../sweep/axes.ts";
 import type { Report } from "../../sweep/turn.ts";
+import type { Signature } from "../../triage/signature.ts";
 import { judge } from "../../verdict/judge.ts";
 import { missing } from "../../verdict/vacuity.ts";
 import { allowedReducers } from "../plan/reductions.ts";
 import { releaseMemory } from "../process/release-memory.ts";
+import { isKnownException, type Lead, leadIn } from "./known-scout.ts";
 import { skim } from "./skim-scout.ts";
 
 export interface ScoutTask {
@@ -28,6 +30,8 @@ export interface ScoutTask {
   readonly properties: readonly string[];
   readonly seconds: number;
   readonly maxBytes: number;
+  /** The violations that it goes past. To tell others from them, a search may take its time once more. */
+  readonly known?: readonly Signature[];
   /** Lets a search use symmetry, if the model seems to have enough of it. */
   readonly mayReduce?: boolean;
   /** Asks for a skim, if the model allows one. */
@@ -51,6 +55,8 @@ export interface Suspect {
   /** That of a library's violating run. */
   readonly usage?: Usage;
   readonly isReduced?: boolean;
+  /** Set if the scout has gone past known violations. */
+  readonly lead?: Omit<Lead, "state">;
 }
 
 /** How much memory finished turns may keep. With a library's calls on the heap, a collection takes longer than most turns. */
@@ -95,28 +101,39 @@ async function runAtRandom(instance: Instance, task: ScoutTask, random: RandomRu
   // Some clusters stay stuck, and others are so in one state only.
   const isSparing = random.seed % 2 === 0;
   const { cheap, costly } = byCost(instance, task.properties);
-  const { runs, violation } = await simulate(instance, {
+  const until = performance.now() + 1000 * task.seconds;
+  const options = {
     ...random,
     properties: isSparing ? cheap : task.properties,
     askedLast: isSparing ? costly : [],
     strategy: defaultStrategy(instance),
-    from: 0,
     to: MAX_RUNS,
-    until: performance.now() + 1000 * task.seconds,
+    until,
     isRaw: true,
-  });
-  return { runs, violating: violation?.run };
+  };
+  for (let from = 0, runs = 0; ; ) {
+    const { runs: more, violation } = await simulate(instance, { ...options, from });
+    runs += more;
+    if (!violation || !isKnownException(instance, violation, task.known ?? []))
+      return { runs, violating: violation?.run };
+    if (performance.now() > until) return { runs, violating: undefined };
+    from = violation.run + 1;
+  }
 }
 
 function trySkim(
   instance: Instance,
-  { properties, seconds, maxBytes }: ScoutTask,
+  { properties, seconds, maxBytes, known = [] }: ScoutTask,
 ): Report | Suspect | undefined {
   const start = performance.now();
-  const result = skim(instance, { ...byCost(instance, properties), until: start + 1000 * seconds, maxBytes });
+  const result = skim(instance, {
+    ...byCost(instance, properties),
+    until: start + 1000 * seconds,
+    maxBytes,
+    known,
+  });
   if (result === undefined) return undefined;
-  if (result.ending === "suspect")
-    return { ending: "suspect", ...(result.state && { usage: usageIn(instance, result.state) }) };
+  if (result.ending === "suspect") return suspectAt(instance, result.state, result.lead);
   // Steps stand in for states, as a measure of size.
   return {
     ending: result.ending,
@@ -127,22 +144,32 @@ function trySkim(
 }
 
 function search(instance: Instance, task: ScoutTask): Report | Suspect {
-  const { properties, maxBytes } = task;
+  const { properties, maxBytes, known = [] } = task;
   blackBoxOf(instance)?.dropIgnored();
   const start = performance.now();
   const until = start + 1000 * task.seconds;
   const groups = task.mayReduce ? payingSymmetry(instance, properties) : [];
   const isReduced = groups.length > 0;
   const untested = { auditWork: 0, trustsSymmetry: true };
-  const exploration = explore(instance, { properties, groups, maxBytes, until, ...untested });
+  const pastViolations = known.length > 0;
+  const exploration = explore(instance, { properties, groups, maxBytes, until, pastViolations, ...untested });
   leftBytes += exploration.bytes;
   const report = (ending: Report["ending"]): Report => {
     return { ending, states: exploration.states, seconds: (performance.now() - start) / 1000, isReduced };
   };
+  const [first] = exploration.violations;
   if (exploration.ending === "violation" || exploration.ending === "fault")
-    return { ...suspectIn(instance, exploration), isReduced };
-  if (exploration.ending !== "complete") return report("cut");
-  const run = judge(instance, exploration, { target: "", repeat: "", workers: 1, seconds: 0, properties });
+    return { ...suspectAt(instance, first?.step?.after ?? first?.state), isReduced };
+  const lead = pastViolations
+    ? leadIn(instance, exploration, { known, maxBytes, until: until + 1000 * task.seconds })
+    : undefined;
+  if (typeof lead === "object") return { ...suspectAt(instance, lead.state, lead), isReduced };
+  if (exploration.ending !== "complete" || lead === "cut") return report("cut");
+  const run = judge(
+    instance,
+    { ...exploration, violations: [] },
+    { target: "", repeat: "", workers: 1, seconds: 0, properties },
+  );
   if (run.verdict === "violated" || run.failure !== null) return { ending: "suspect", isReduced };
   const counts = { ...run.coverage.actions, ...run.coverage.faults };
   const happened = Object.keys(counts).filter((name) => counts[name]! > 0);
@@ -157,9 +184,12 @@ function payingSymmetry(instance: Instance, properties: readonly string[]): read
   return countPermutations(groups) >= MIN_PERMUTATIONS ? groups : [];
 }
 
-function suspectIn(instance: Instance, { violations: [first] }: Exploration): Suspect {
-  if (first === undefined || blackBoxOf(instance) === undefined) return { ending: "suspect" };
-  return { ending: "suspect", usage: usageIn(instance, first.step?.after ?? first.state) };
+function suspectAt(instance: Instance, state: Int32Array | undefined, lead?: Lead): Suspect {
+  return {
+    ending: "suspect",
+    ...(state && blackBoxOf(instance) && { usage: usageIn(instance, state) }),
+    ...(lead && { lead: { signature: lead.signature, steps: lead.steps } }),
+  };
 }
 
 function usageIn({ root, address }: Instance, state: Int32Array): Usage {

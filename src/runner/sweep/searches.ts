@@ -15,6 +15,7 @@ import { carryOut } from "../run/carry-out.ts";
 import { NO_PROGRESS } from "../run/progress.ts";
 import { type Resources, type RunSettings, wholeMachine } from "../run/run-context.ts";
 import { simulateOne } from "../run/simulate-one.ts";
+import type { Findings } from "./findings.ts";
 import type { RandomReport, ScoutTask, Suspect } from "./scout-worker.ts";
 
 /** No search fills more memory in a second. */
@@ -26,7 +27,7 @@ const [RANDOM_STEPS, SHRINKING_SECONDS] = [200, 30];
 /** The limits of a check; by default it has none. */
 export interface Share {
   readonly seconds?: number;
-  readonly states?: number;
+  readonly depth?: number;
 }
 
 /** One of the runs that a seed stands for. */
@@ -41,10 +42,12 @@ const silently = (signal: AbortSignal): Resources => wholeMachine(signal, NO_PRO
 export class Searches {
   readonly #settings: RunSettings;
   readonly #maxBytes: number;
+  readonly #findings: Findings;
   #scouts: Promise<Piscina> | undefined;
   #leftBytes = 0;
 
-  constructor(settings: RunSettings, { maxBytes }: Resources) {
+  constructor(settings: RunSettings, { maxBytes }: Resources, findings: Findings) {
+    this.#findings = findings;
     this.#settings = settings;
     this.#maxBytes = Math.floor(Math.min(maxBytes, settings.limits.maxBytes) / settings.workers);
   }
@@ -55,7 +58,12 @@ export class Searches {
       await releaseMemory();
     }
     await releaseReservations();
-    const run = await carryOut(plan, this.#settingsFor(share), silently(signal));
+    const known = this.#findings.passing;
+    const limit = share.depth === undefined ? "" : ` --max-depth ${share.depth}`;
+    // Without `--all`, the command would end at a violation that this sweep has found before.
+    const repeat = `${plan.repeat}${limit}${this.#findings.hasNew ? " --all" : ""}`;
+    const run = await carryOut({ ...plan, known, repeat }, this.#settingsFor(share), silently(signal));
+    this.#findings.noteCheck(plan, run);
     this.#leftBytes += run.bytes;
     return run;
   }
@@ -105,7 +113,9 @@ export class Searches {
     const module = new URL("./scout-worker.js", import.meta.url);
     this.#scouts ??= workerPool({ module, threads, keepsIdle: true });
     const { bounds, budgets: faults } = instance;
+    const known = this.#findings.unsuspected;
     const task: ScoutTask = {
+      known,
       reference,
       bounds,
       faults,
@@ -114,7 +124,10 @@ export class Searches {
       maxBytes: this.#bytesFor(seconds),
     };
     const stuck = new AbortController();
-    const timer = setTimeout(() => stuck.abort(), 1000 * (seconds + stepSeconds));
+    const timer = setTimeout(
+      () => stuck.abort(),
+      1000 * ((known.length > 0 ? 2 : 1) * seconds + stepSeconds),
+    );
     try {
       return await (await this.#scouts).run(task, { signal: AbortSignal.any([signal, stuck.signal]) });
     } catch {
@@ -128,11 +141,11 @@ export class Searches {
     await (await this.#scouts)?.destroy();
   }
 
-  #settingsFor({ seconds = Infinity, states }: Share): RunSettings {
+  #settingsFor({ seconds = Infinity, depth }: Share): RunSettings {
     const maxBytes = this.#bytesFor(seconds);
     const maxSeconds = seconds === Infinity ? undefined : seconds;
-    const limits = { maxStates: states, maxDepth: undefined, maxSeconds, maxBytes, typed: [] };
-    return { workers: 1, limits, stepSeconds: this.#settings.stepSeconds };
+    const limits = { maxStates: undefined, maxDepth: depth, maxSeconds, maxBytes, typed: [] };
+    return { workers: 1, limits, seeksViolations: true, stepSeconds: this.#settings.stepSeconds };
   }
 
   #bytesFor(seconds: number): number {

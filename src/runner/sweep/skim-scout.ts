@@ -7,6 +7,10 @@ import { initialStates } from "../../model/plain.ts";
 import { DictionaryFull } from "../../schema/types/interned.ts";
 import { type Found, PropertyMonitor } from "../../simulate/property-monitor.ts";
 import { startThread } from "../../simulate/shared.ts";
+import { isAmong, type Signature } from "../../triage/signature.ts";
+import type { Trail } from "../../triage/trail.ts";
+import { Triage } from "../../triage/triage.ts";
+import { finishBy, type Lead, leadOf } from "./known-scout.ts";
 
 export interface SkimOptions {
   /** These are asked about every step, and the costly ones only about landmarks. */
@@ -15,22 +19,24 @@ export interface SkimOptions {
   /** A value of `performance.now()`. */
   readonly until: number;
   readonly maxBytes: number;
+  /** The violations that it goes past. */
+  readonly known?: readonly Signature[];
 }
 
 export type SkimResult =
   | { readonly ending: "complete" | "cut"; readonly steps: number }
   /** A violation or a fault. It has no state if the harness has failed. */
-  | { readonly ending: "suspect"; readonly state: Int32Array | undefined };
+  | { readonly ending: "suspect"; readonly state: Int32Array | undefined; readonly lead?: Lead };
 
 /** What a kept state takes besides its words. */
 const BYTES_PER_STATE = 320;
 
-const isViolation = (found: Found | undefined): boolean => found !== undefined && found.violated.length > 0;
+const violatedIn = (found: Found | undefined): readonly string[] => found?.violated ?? [];
 
 /** `undefined` if the instance cannot be skimmed. */
 export function skim(
   instance: Instance,
-  { cheap, costly, until, maxBytes }: SkimOptions,
+  { cheap, costly, until, maxBytes, known = [] }: SkimOptions,
 ): SkimResult | undefined {
   const first = pack(instance, initialStates(instance)[0]!);
   const skimmed = blackBoxOf(instance)?.skim(instance, first);
@@ -39,28 +45,72 @@ export function skim(
   const ofSteps = new PropertyMonitor(instance, cheap, activity);
   const ofLandmarks = new PropertyMonitor(instance, costly, activity);
   let source: Int32Array | undefined;
-  const violates = ({ action, before, after, isLandmark }: SkimmedStep): boolean => {
+  const trails = known.length > 0 ? new SkimTrails(instance, [...cheap, ...costly], known, until) : undefined;
+  const violatedBy = ({ action, before, after, isLandmark }: SkimmedStep): readonly string[] => {
     if (before !== source) ofSteps.source(before);
     source = before;
-    return (
-      isViolation(ofSteps.step(action, before, after)) ||
-      (isLandmark && isViolation(ofLandmarks.first(after)))
-    );
+    const violated = violatedIn(ofSteps.step(action, before, after));
+    const isAsked = violated.length === 0 && isLandmark && !trails?.isBehind(before);
+    return isAsked ? violatedIn(ofLandmarks.first(after)) : violated;
+  };
+  const suspectAfter = (step: Step, violated: readonly string[]): SkimResult | undefined => {
+    if (trails === undefined)
+      return violated.length > 0 ? { ending: "suspect", state: step.after } : undefined;
+    const lead = trails.add(step, violated);
+    return lead && { ending: "suspect", state: lead.state, lead };
   };
   const maxSteps = maxBytes / (first.byteLength + BYTES_PER_STATE);
   let steps = 0;
   let asked: Int32Array | undefined = first;
   try {
-    if (isViolation(ofSteps.first(first))) return { ending: "suspect", state: first };
+    const atStart = suspectAfter({ action: -1, after: first }, violatedIn(ofSteps.first(first)));
+    if (atStart !== undefined) return atStart;
     asked = undefined;
     for (const step of skimmed) {
       asked = step.after;
-      if (violates(step)) return { ending: "suspect", state: asked };
+      const suspect = suspectAfter(step, violatedBy(step));
+      if (suspect !== undefined) return suspect;
       asked = undefined;
       if (++steps > maxSteps || performance.now() > until) return { ending: "cut", steps };
     }
     return { ending: "complete", steps };
   } catch (error) {
     return error instanceof DictionaryFull ? { ending: "cut", steps } : { ending: "suspect", state: asked };
+  }
+}
+
+/** A step of a skim, or with the action −1 its first state. */
+type Step = Pick<SkimmedStep, "action" | "after"> & { readonly before?: Int32Array };
+
+/** Keeps the runs of a skim, so that its violations can be told from the known ones. */
+class SkimTrails {
+  readonly #triage: Triage;
+  readonly #known: readonly Signature[];
+  readonly #until: number;
+  /** A skim takes steps from the very arrays that its earlier steps have led to. */
+  readonly #trails = new WeakMap<Int32Array, Trail & { readonly isBehind: boolean }>();
+
+  constructor(instance: Instance, properties: readonly string[], known: readonly Signature[], until: number) {
+    this.#triage = new Triage(instance, properties, known);
+    this.#known = known;
+    this.#until = until;
+  }
+
+  /** Whether the run to a state has violated a property. */
+  isBehind(state: Int32Array): boolean {
+    return this.#trails.get(state)!.isBehind;
+  }
+
+  /** Notes a step, and the properties that it violates.  @returns a new violation, if it is one */
+  add({ action, before: source, after }: Step, violated: readonly string[]): Lead | undefined {
+    const before = source && this.#trails.get(source);
+    const wasBehind = before?.isBehind ?? false;
+    const trail = { state: after, before, action, isBehind: wasBehind || violated.length > 0 };
+    this.#trails.set(after, trail);
+    for (const property of violated) {
+      const distinct = finishBy(this.#triage.add(trail, property, wasBehind), this.#until)?.value;
+      if (distinct !== undefined && !isAmong(distinct.signature, this.#known)) return leadOf(distinct);
+    }
+    return undefined;
   }
 }

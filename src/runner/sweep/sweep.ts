@@ -1,4 +1,4 @@
-/** Carries out a sweep: searches one choice of bounds after another on each core, until one is violated or the time is up. */
+/** Carries out a sweep: searches one choice of bounds after another on each core, until it finds a new violation or time is up. */
 
 import { randomInt } from "node:crypto";
 import { entry } from "../../base/entry.ts";
@@ -25,8 +25,10 @@ import { yieldToEventLoop } from "../process/event-loop.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { startClock } from "../run/clock.ts";
 import type { Resources, RunSettings } from "../run/run-context.ts";
+import { Findings } from "./findings.ts";
 import { type Entry, KeptResults, type Result } from "./kept-results.ts";
-import { repeatViolation } from "./repeat-violation.ts";
+import { warningOf } from "./kept-violations.ts";
+import { recheck } from "./recheck.ts";
 import { Searches } from "./searches.ts";
 import { Shares } from "./shares.ts";
 import { switchesOf } from "./switches.ts";
@@ -70,6 +72,7 @@ class Sweeper {
   readonly #means: Means;
   readonly #frontier: Frontier;
   readonly #table: SweepTable;
+  readonly #findings: Findings;
   readonly #searches: Searches;
   readonly #underWay: SweepUnderWay;
   readonly #verdicts: Verdicts;
@@ -97,12 +100,14 @@ class Sweeper {
     const isLibrary = blackBoxOf(plan.instance) !== undefined;
     this.#table = new SweepTable(this.#sweep.axes, isLibrary ? LIBRARY_CHECK : MODEL_CHECK);
     this.#shares = new Shares(means.settings.workers, isLibrary ? "library" : "model", () => this.#seconds);
-    this.#searches = new Searches(means.settings, means.resources);
+    this.#findings = new Findings(plan.known, means.settings.limits.pastViolations === true);
+    this.#searches = new Searches(means.settings, means.resources, this.#findings);
     this.#clock = startClock(means.settings.limits);
     this.#underWay = {
       axes: this.#sweep.axes,
       reductions: this.#sweep.reductions,
       searches: this.#searches,
+      findings: this.#findings,
       kept: means.kept?.violations,
       interrupt: means.resources.signal,
       timeUp: this.#clock.signal,
@@ -128,7 +133,7 @@ class Sweeper {
     const progress = setInterval(show, PROGRESS_MILLISECONDS);
     const running = new Set<Promise<void>>();
     try {
-      await this.#repeatViolations();
+      await recheck(this.#underWay, verdicts, (choice, row) => this.#table.add(choice, row));
       for (;;) {
         while (running.size < settings.workers && !verdicts.ending.aborted && !verdicts.isPending) {
           const task: Promise<void> | undefined = this.#nextTask(running.size === 0)?.then(
@@ -137,7 +142,7 @@ class Sweeper {
           if (task === undefined) break;
           running.add(task);
         }
-        if (running.size === 0) return this.#result();
+        if (running.size === 0) return this.#findings.settle(this.#asOfWholeSweep(this.#result()));
         await Promise.race(running);
         // Short searches must not keep timers and signals waiting.
         await yieldToEventLoop();
@@ -148,17 +153,6 @@ class Sweeper {
       this.#clock.stop();
       await Promise.allSettled(running);
       await this.#searches.close();
-    }
-  }
-
-  async #repeatViolations(): Promise<void> {
-    const { kept } = this.#underWay;
-    for (const earlier of kept?.all ?? []) {
-      if (this.#verdicts.cancel.aborted) return;
-      const mended = await repeatViolation(earlier, this.#underWay, this.#verdicts);
-      if (mended === undefined) continue;
-      this.#table.add(mended.choice, mended.row);
-      kept!.drop(earlier);
     }
   }
 
@@ -209,10 +203,11 @@ class Sweeper {
   async #take(turn: Turn): Promise<Report> {
     const plan = this.#planAt(turn.choice);
     if (plan === undefined) return { ending: "refused", states: 0, seconds: 0 };
-    const kept = await this.#means.kept?.entryFor(plan, turn.isSkim);
+    const passed = this.#findings.passing?.signatures ?? [];
+    const kept = await this.#means.kept?.entryFor(plan, turn.isSkim, passed);
     const earlier = kept?.result;
     const isKnown = earlier !== undefined && answers(earlier, turn);
-    const result = isKnown ? earlier : await this.#search(plan, turn);
+    const result = isKnown ? earlier : await this.#searchPastFinds(plan, turn);
     const isVacuous = result.ending === "vacuous";
     if ((result.ending === "complete" || isVacuous) && !result.isReduced)
       entry(this.#searched, turn.choice.join(), () => ({ isRecalled: isKnown, isVacuous }));
@@ -220,7 +215,9 @@ class Sweeper {
     if (result.row !== undefined) this.#table.add(turn.choice, { ...result.row, repeat: plan.repeat });
     else if (result.ending === "complete" && !result.isChecked && !result.isReduced)
       this.#table.addScouted(turn.choice, result);
-    if (!isKnown) this.#keep(kept, result);
+    // A result holds only for the violations that its search has gone past.
+    if (!isKnown && passed.length === (this.#findings.passing?.signatures.length ?? 0))
+      this.#keep(kept, result);
     return result;
   }
 
@@ -249,7 +246,7 @@ class Sweeper {
     const result = await this.#shares.during("checks", seconds, () => this.#verdicts.check(plan, {}));
     if (result.row !== undefined) this.#table.add(choice, result.row);
     // A later sweep must guess from the scout's cost, as this one has.
-    const kept = await this.#means.kept?.entryFor(plan);
+    const kept = await this.#means.kept?.entryFor(plan, false, this.#findings.passing?.signatures);
     if (result.ending !== "cut")
       this.#keep(kept, { ...result, seconds: kept?.result?.seconds ?? result.seconds });
   }
@@ -263,9 +260,10 @@ class Sweeper {
 
   /** `undefined` if the model refuses these bounds. */
   #planAt(choice: Choice, departure?: Departure): PlannedRun | undefined {
+    const skip = departure?.isRandom ? this.#findings.unfitForRandomRuns : [];
     try {
       // It may build a harness, which takes minutes.
-      return this.#shares.excluding(() => this.#sweep.planAt(choice, departure));
+      return this.#shares.excluding(() => this.#sweep.planAt(choice, { ...departure, skip }));
     } catch (error) {
       // A harness that cannot be built is no refusal.
       if (!(error instanceof UsageError) || error instanceof ProgramError) throw error;
@@ -277,6 +275,17 @@ class Sweeper {
         this.#verdicts.fail({ ...broken, ...assignmentsOf(this.#sweep.axes, choice) });
       } else if (!isRestricted(this.#sweep.axes, choice)) this.#refusal ??= error.message;
       return undefined;
+    }
+  }
+
+  /** Repeats a search for as long as it stops at something that the next one can go past. */
+  async #searchPastFinds(plan: PlannedRun, turn: Turn): Promise<Result> {
+    for (;;) {
+      const passed = this.#findings.unsuspected.length;
+      const result = await this.#search(plan, turn);
+      const isStopped = result.ending === "failed" || (result.ending === "cut" && result.isChecked);
+      if (!isStopped || this.#verdicts.ending.aborted || this.#findings.unsuspected.length === passed)
+        return result;
     }
   }
 
@@ -305,6 +314,13 @@ class Sweeper {
     return { target, repeat, properties, seconds: this.#seconds, workers: this.#means.settings.workers };
   }
 
+  /** The result of one check may have skipped more than the user has, and its command repeats only its own violations. */
+  #asOfWholeSweep({ skipped: _, ...run }: Run): Run {
+    const { skipped, repeat } = this.#plan;
+    const isOfSeveral = this.#findings.isAll && run.failure === null;
+    return { ...run, ...(skipped && { skipped }), ...(isOfSeveral && { repeat }) };
+  }
+
   #result(): Run {
     const [{ rows }, { unconfirmed, worst }] = [this.#table, this.#verdicts];
     const [seconds, searched, refusal] = [this.#seconds, [...this.#searched.values()], this.#refusal];
@@ -320,15 +336,18 @@ class Sweeper {
     };
     if (worst !== undefined) return { ...worst, sweep };
     const { resources, kept } = this.#means;
-    const unsettled = kept?.violations.all.map(({ repeat }) => repeat) ?? [];
+    const unsettled = kept?.violations.all.filter(({ property }) => !this.#findings.hasNewOf(property)) ?? [];
+    const blank = blankRun(this.#plan.instance, this.#circumstances());
+    const warnings = [...(blank.warnings ?? []), ...unsettled.map(warningOf)];
     const assumptions = [...new Set(rows.flatMap((row) => row.assumptions))];
     return {
-      ...blankRun(this.#plan.instance, this.#circumstances()),
+      ...blank,
+      ...(warnings.length > 0 && { warnings }),
       ...fixedValues(this.#sweep.axes),
       theorem: null,
       limit: resources.signal.aborted ? "interrupted" : this.#clock.signal.aborted ? "time" : null,
       ...restingOn(assumptions),
-      sweep: { ...sweep, ...(unsettled.length > 0 && { unsettled }) },
+      sweep: { ...sweep, ...(unsettled.length > 0 && { unsettled: unsettled.map(({ repeat }) => repeat) }) },
     };
   }
 }

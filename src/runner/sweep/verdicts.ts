@@ -1,9 +1,13 @@
 /** Turns what the scouts and random runs of a sweep suspect into verdicts, by ordinary checks, and keeps those that are bad. */
 
+import { finish } from "../../explore/paths/interruptible.ts";
 import type { Choice, Usage } from "../../sweep/axes.ts";
 import { MIN_SHARE_SECONDS, type Turn } from "../../sweep/turn.ts";
-import { holdsFully, type Run } from "../../verdict/run.ts";
+import { hasOnlyKnown, lacksAnswer, type PropertyResult, type Run } from "../../verdict/run.ts";
+import { signRandomRun } from "../../verdict/sort-violations.ts";
+import { hasKnown } from "../../verdict/violations.ts";
 import type { Departure, PlannedRun, SweepPlan } from "../plan/plan.ts";
+import type { Findings } from "./findings.ts";
 import type { Result } from "./kept-results.ts";
 import type { KeptViolations, Way } from "./kept-violations.ts";
 import { Narrowing } from "./narrowing.ts";
@@ -19,6 +23,7 @@ const MAX_FAILURES = 5;
 
 export interface SweepUnderWay extends Pick<SweepPlan, "axes" | "reductions"> {
   readonly searches: Searches;
+  readonly findings: Findings;
   readonly kept: KeptViolations | undefined;
   readonly interrupt: AbortSignal;
   readonly timeUp: AbortSignal;
@@ -28,8 +33,13 @@ export interface SweepUnderWay extends Pick<SweepPlan, "axes" | "reductions"> {
   hasRows(): boolean;
 }
 
-const lacksTrace = ({ properties }: Run): boolean =>
-  properties.some(({ verdict, trace }) => verdict === "violated" && trace === null);
+const lacksTrace = ({ verdict, trace, isKnown }: PropertyResult): boolean =>
+  verdict === "violated" && trace === null && !isKnown;
+
+/** The limit of a check that is to see all runs of so many steps. To see that a run has ended takes a further level. */
+function depthFor({ instance }: PlannedRun, steps: number): Share {
+  return { depth: steps + Number(instance.properties.some(([, { kind }]) => kind === "atEnd")) };
+}
 
 export class Verdicts {
   /** Aborted by an answer or an interrupt, and the second also by the time limit. */
@@ -41,7 +51,8 @@ export class Verdicts {
   readonly #narrowing: Narrowing;
   readonly #answered = new AbortController();
   readonly #failures: Run[] = [];
-  #violation: Run | undefined;
+  /** By choice, what its latest suspicious scout has seen. */
+  readonly #leads = new Map<string, Suspect["lead"]>();
   #suspects = 0;
 
   constructor(sweep: SweepUnderWay) {
@@ -51,9 +62,9 @@ export class Verdicts {
     this.#narrowing = new Narrowing(sweep.axes, (turn) => this.#isSuspect(turn));
   }
 
-  /** The first violation, or else the first failure. */
+  /** The first new violation, or else the first failure. */
   get worst(): Run | undefined {
-    return this.#violation ?? this.#failures[0];
+    return this.#sweep.findings.violatedRun ?? this.#failures[0];
   }
 
   /** Whether a suspect is being checked. */
@@ -66,48 +77,69 @@ export class Verdicts {
     this.#answered.abort();
   }
 
-  /** Notes a run that is violated or has failed. */
-  fail(run: Run, way: Way = {}): void {
+  /** Notes a run that is violated or has failed.  @returns whether it has failed or is violated in a new way */
+  fail(run: Run, way: Way = {}): boolean {
+    const { findings, kept } = this.#sweep;
     if (run.failure !== null) this.#failures.push(run);
-    else if (this.#violation === undefined) {
-      this.#violation = run;
-      this.#sweep.kept?.add(run, way);
-    }
+    else if (findings.add(run) && !findings.isAccepting) kept?.add(run, way);
     const isHopeless = this.#failures.length >= MAX_FAILURES && !this.#sweep.hasRows();
-    if (this.#violation !== undefined || isHopeless) this.close();
+    if ((findings.hasNew && !findings.isAll) || isHopeless) this.close();
+    return run.failure !== null || !hasOnlyKnown(run);
   }
 
   async check(plan: PlannedRun, share: Share, signal = this.ending): Promise<Result> {
-    const { searches } = this.#sweep;
+    return this.#resultOf(await this.#tracedCheck(plan, share, signal));
+  }
+
+  /** A violation gets its trace even if the time runs out. */
+  async #tracedCheck(plan: PlannedRun, share: Share, signal: AbortSignal): Promise<Run> {
+    const { searches, findings } = this.#sweep;
     const run = await searches.check(plan, share, signal);
-    if (lacksTrace(run) && run.limit === "time") {
-      const whole = await searches.check(plan, {}, this.cancel);
-      if (whole.verdict === "violated") this.fail(whole);
-    }
-    const { bounds, faults, states, seconds, repeat, assumptions = [] } = run;
+    const untraced = run.properties.find(lacksTrace);
+    if (untraced === undefined || run.limit === "memory" || this.cancel.aborted) return run;
+    const limit = hasKnown(findings.passing) ? depthFor(plan, untraced.missingSteps ?? run.depth) : {};
+    const whole = await searches.check(plan, limit, this.cancel);
+    return whole.verdict === "violated" ? whole : run;
+  }
+
+  #resultOf(run: Run): Result {
+    const { bounds, faults, states, seconds, repeat, assumptions = [], violations = [] } = run;
     const cost = { states, seconds, isChecked: true };
-    if (run.failure !== null || run.verdict === "violated") {
-      this.fail(run);
+    if ((run.failure !== null || run.verdict === "violated") && this.fail(run))
       return { ...cost, ending: "failed" };
-    }
-    if (!holdsFully(run)) return { ...cost, ending: run.limit === null ? "vacuous" : "cut" };
-    return { ...cost, ending: "complete", row: { bounds, faults, states, seconds, repeat, assumptions } };
+    if (run.limit !== null) return { ...cost, ending: "cut" };
+    if (lacksAnswer(run) || run.vacuous.length > 0) return { ...cost, ending: "vacuous" };
+    const known = violations.length > 0 && { known: violations.length };
+    return {
+      ...cost,
+      ending: "complete",
+      row: { bounds, faults, states, seconds, ...known, repeat, assumptions },
+    };
   }
 
   /** Checks what a scout has found, even if the time runs out meanwhile.  @param turn has the time for each further scout */
-  ofScout(turn: Turn, { isReduced, usage }: Suspect): Promise<Result> {
+  ofScout(turn: Turn, { isReduced, usage, lead }: Suspect): Promise<Result> {
+    this.#leads.set(turn.choice.join(), lead);
     if (!isReduced) return this.#pending(() => this.#checkSuspect(turn, usage));
     const share = { seconds: REDUCED_PATIENCE * turn.seconds };
     return this.#pending(() => this.checkOtherwise(turn.choice, { reductions: ["symmetry"] }, share));
   }
 
-  ofRandomRun(plan: PlannedRun, choice: Choice, random: RandomRun): Promise<void> {
+  ofRandomRun(plan: PlannedRun, choice: Choice, random: RandomRun, signal = this.cancel): Promise<void> {
+    const { searches, findings } = this.#sweep;
     return this.#pending(async () => {
-      const run = await this.#sweep.searches.repeat(plan, random, this.cancel);
+      const run = await searches.repeat(plan, random, signal);
       // A search would give a shortest trace.
       const fitted = await this.#narrowing.ofRun(run, choice);
+      const passed = findings.passing?.signatures.length;
       if (fitted !== undefined) await this.#checkSuspect(fitted);
-      if (run.verdict === "violated" || run.failure !== null) this.fail(run, { random });
+      const known = findings.passing;
+      if (run.failure !== null || (run.verdict === "violated" && known === undefined))
+        this.fail(run, { random });
+      else if (run.verdict === "violated" && known!.signatures.length === passed) {
+        const properties = [...plan.properties, ...findings.unfitForRandomRuns];
+        this.fail(finish(signRandomRun(plan.instance, run, { known: known!, properties })), { random });
+      }
     });
   }
 
@@ -122,6 +154,7 @@ export class Verdicts {
     const signal = isSkim && sweep.secondsLeft() > -SKIM_OVERTIME_SECONDS / 2 ? this.cancel : this.ending;
     const plan = signal.aborted ? undefined : sweep.planAt(choice);
     const report = plan && (await sweep.searches.scout(plan, { seconds, isSkim }, signal));
+    if (report?.ending === "suspect") this.#leads.set(choice.join(), report.lead);
     return report?.ending === "suspect";
   }
 
@@ -129,9 +162,20 @@ export class Verdicts {
     const least = await this.#narrowing.leastChoice(suspect, usage);
     const checkAt = async (choice: Choice): Promise<Result> => {
       const plan = this.#sweep.planAt(choice)!;
+      const lead = this.#leads.get(choice.join());
       const seconds = Math.max(MIN_SHARE_SECONDS, this.#sweep.secondsLeft() + SKIM_OVERTIME_SECONDS);
-      const result = await this.check(plan, suspect.isSkim ? { seconds } : {}, this.cancel);
-      if (result.ending === "cut" && !this.#answered.signal.aborted) this.unconfirmed.add(plan.repeat);
+      // A check that goes past known violations does not end at a new one, so it needs a limit.
+      const isEndless = lead === undefined && hasKnown(this.#sweep.findings.passing);
+      const share = {
+        ...((suspect.isSkim || isEndless) && { seconds }),
+        ...(lead && depthFor(plan, lead.steps)),
+      };
+      const run = await this.#tracedCheck(plan, share, this.cancel);
+      const result = this.#resultOf(run);
+      if (result.ending === "failed") return result;
+      if (lead !== undefined && (run.limit === "depth" || run.limit === null))
+        this.#sweep.findings.dismiss(lead.signature);
+      else if (result.ending === "cut" && !this.#answered.signal.aborted) this.unconfirmed.add(run.repeat);
       return result;
     };
     const result = await checkAt(least);
@@ -144,14 +188,15 @@ export class Verdicts {
     choice: Choice,
     departure: Departure & Required<Pick<Way, "reductions">>,
     share: Share,
+    signal = this.cancel,
   ): Promise<Result> {
     const plan = this.#sweep.planAt(choice, departure);
     if (plan === undefined) return { ending: "refused", states: 0, seconds: 0, isChecked: false };
-    const run = await this.#sweep.searches.check(plan, share, this.cancel);
+    const run = await this.#sweep.searches.check(plan, share, signal);
     const result = { states: run.states, seconds: run.seconds, isChecked: false, isReduced: true };
-    if (run.failure !== null || run.verdict !== "violated" || lacksTrace(run))
-      return { ...result, ending: run.limit === null ? "complete" : "cut" };
-    this.fail(run, { reductions: departure.reductions });
-    return { ...result, ending: "failed" };
+    const counts = run.failure === null && run.verdict === "violated" && !run.properties.some(lacksTrace);
+    if (counts && this.fail(run, { reductions: departure.reductions }))
+      return { ...result, ending: "failed" };
+    return { ...result, ending: run.limit === null ? "complete" : "cut" };
   }
 }

@@ -86,7 +86,7 @@ describe.concurrent("muchado sweep", () => {
     const cwd = project({ "m.js": model.replace("budget: 0", "budget: 1") });
     expect((await swept(cwd)).verdict).toBe("violated");
     const { repeat } = await swept(cwd, "--results", "kept", "--bound", "top=4");
-    expect((await swept(cwd, "--results", "kept", "--max-seconds", "0.001")).repeat).toBe(repeat);
+    expect(await swept(cwd, "--results", "kept")).toMatchObject({ repeat, sweep: { searched: 0 } });
   });
 
   test("goes on from kept results, unless the model has changed", async () => {
@@ -140,37 +140,48 @@ describe.concurrent("muchado sweep", () => {
 
   test("repeats a kept violation first, until the model is mended", async () => {
     const cwd = project({ "m.js": counter(DEEP) });
-    const found = await swept(cwd, "--results", "kept");
-    const atOnce = ["--results", "kept", "--max-seconds", "0.001"];
-    expect(await swept(cwd, ...atOnce)).toMatchObject({ verdict: "violated", repeat: found.repeat });
-    expect((await swept(cwd, ...atOnce, "--bound", "top=..2")).sweep!.unsettled).toEqual([found.repeat]);
-    writeFileSync(join(cwd, "m.js"), counter("true").replaceAll("twice", "renamed"));
-    expect((await swept(cwd, ...atOnce)).sweep!.unsettled).toContain(found.repeat);
+    const words = ["--results", "kept", "--faults", "reset=..1"];
+    const { repeat } = await swept(cwd, ...words);
     writeFileSync(join(cwd, "m.js"), counter(`${DEEP} || s.count > 9`));
-    expect((await swept(cwd, ...atOnce)).verdict).toBe("violated");
+    expect(await swept(cwd, ...words)).toMatchObject({ verdict: "violated", repeat, sweep: { searched: 0 } });
     writeFileSync(join(cwd, "m.js"), counter("true"));
-    expect(rowsOf(await swept(cwd, ...atOnce))).toEqual([{ ...found.bounds, ...found.faults }]);
+    expect((await swept(cwd, ...words)).sweep!.unsettled).toBeUndefined();
+    expect(readdirSync(join(cwd, "kept"))).toEqual(["m.js.sweep.jsonl"]);
+  });
+
+  test("warns of a kept violation that it cannot settle, until that is forgotten", async () => {
+    const cwd = project({ "m.js": counter(DEEP) });
+    const { repeat } = await swept(cwd, "--results", "kept");
+    const smaller = ["--results", "kept", "--bound", "top=..2", "--faults", "reset=..1"];
+    const run = await swept(cwd, ...smaller);
+    expect([run.exitCode, run.sweep!.unsettled]).toEqual([0, [repeat]]);
+    expect((await swept(cwd, "--results", "kept", "--max-seconds", "0.001")).sweep!.unsettled).toEqual([
+      repeat,
+    ]);
+    const [, id] = /--forget (\S+);/.exec(run.warnings![0]!)!;
+    expect((await swept(cwd, ...smaller, "--forget", id!)).warnings).toBeUndefined();
     expect(readdirSync(join(cwd, "kept"))).toEqual(["m.js.sweep.jsonl"]);
   });
 
   test("knows a kept violation from any folder and among other models, and apart from a file of the same name", async () => {
     const cwd = project({ "a/m.js": counter(DEEP), "b/m.js": counter("true") });
-    const atOnce = ["--max-seconds", "0.001"];
     await swept(join(cwd, "a"), "--results", "../kept");
-    await swept(join(cwd, "b"), "--results", "../kept", ...atOnce);
+    await swept(join(cwd, "b"), "--results", "../kept", "--faults", "reset=0");
     writeFileSync(join(cwd, "a/m.js"), `${counter(DEEP)} export { default as other } from "../b/m.js";`);
-    const words = ["sweep", `${join(cwd, "a/m.js")}:default`, "--results", "kept", ...atOnce];
-    expect((await muchado(words, { cwd })).exitCode).toBe(1);
+    const words = ["sweep", `${join(cwd, "a/m.js")}:default`, "--results", "kept", "--json"];
+    const [run] = JSON.parse((await muchado(words, { cwd })).stdout).runs;
+    expect(run).toMatchObject({ verdict: "violated", sweep: { searched: 0 } });
   });
 
   test("keeps the violation of each property", async () => {
     const withSecond = (test: string): string =>
       counter(test).replace("properties: {", `properties: { second: always((s) => ${DEEP}),`);
     const cwd = project({ "m.js": withSecond(DEEP) });
-    const atOnce = ["--results", "kept", "--max-seconds", "0.001"];
     await swept(cwd, "--results", "kept");
-    expect((await swept(cwd, ...atOnce, "--property", "fine")).verdict).toBe("violated");
-    expect((await swept(cwd, ...atOnce, "--property", "second")).verdict).toBe("violated");
+    const kept: { property: string }[] = JSON.parse(
+      readFileSync(join(cwd, "kept/m.js.violations.json"), "utf8"),
+    );
+    expect(kept.map(({ property }) => property)).toEqual(["second", "fine"]);
   });
 
   test("repeats a kept violation with its reductions, and with a fault that smaller bounds lack", async () => {
@@ -178,27 +189,7 @@ describe.concurrent("muchado sweep", () => {
     const cwd = project({ "m.js": model });
     const found = await swept(cwd, "--results", "kept", "--bound", "top=4,twice=0", "--reduce", "all");
     expect(found.repeat).toMatch(/reset=2 --reduce all/);
-    expect((await swept(cwd, "--results", "kept", "--max-seconds", "0.001")).repeat).toBe(found.repeat);
-  });
-
-  test("repeats a kept random run", async () => {
-    const cwd = project({ "m.js": counter(DEEP) });
-    const kept = {
-      target: "m.js",
-      property: "fine",
-      bounds: { top: 4, twice: 0 },
-      faults: { reset: 4 },
-      states: 0,
-      repeat: "",
-    };
-    const runs = Array.from({ length: 20 }, (_, number) => ({ ...kept, random: { seed: 1, number } }));
-    writeFileSync(join(cwd, "m.js.violations.json"), JSON.stringify(runs));
-    const run = await swept(cwd, "--results", ".", "--max-seconds", "0.001");
-    expect([run.verdict, run.repeat]).toEqual([
-      "violated",
-      expect.stringMatching(/^muchado simulate .*--seed 1/),
-    ]);
-    expect((await swept(cwd, "--results", ".", "--max-seconds", "0.001")).repeat).toBe(run.repeat);
+    expect((await swept(cwd, "--results", "kept")).repeat).toBe(found.repeat);
   });
 
   test("looks at the bounds of a kept random run if its seed now stands for another run", async () => {

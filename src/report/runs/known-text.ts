@@ -1,0 +1,49 @@
+/** Words what a run has passed over: known violations, and skipped properties. */
+
+import { NO_REASON } from "../../model/violation.ts";
+import type { Run } from "../../verdict/run.ts";
+import type { KnownSummary, Violation } from "../../verdict/violations.ts";
+import { count, plural } from "../text/figures.ts";
+
+export const nothingViolated = ({ violations = [] }: Run): string =>
+  violations.length > 0 ? "nothing new is violated" : "nothing is violated";
+
+/** The lines are neither indented nor printable yet. */
+export function knownLines({ violations = [], known, skipped, expected, repeat }: Run): string[] {
+  const passing = violations.filter(({ isKnown }) => isKnown);
+  const fresh = violations.length - passing.length;
+  const wordFor = ({ id }: Violation): string =>
+    known?.accepted?.includes(id) ? "accepted" : expected === "violated" || !known ? "expected" : "known";
+  // A model in hand has no name by which a file could know it.
+  const isCommand = repeat.startsWith("muchado");
+  const isOfRuns = ({ kind }: Violation): boolean => !["always", "atEnd", "step", "refines"].includes(kind);
+  const mayHide = passing.filter(isOfRuns).map(({ signature }) => signature.property);
+  return [
+    ...passing.map(
+      (one) => `${wordFor(one)} ${one.id}: ${(one.explanation?.[0] ?? one.why ?? NO_REASON).split("\n")[0]}`,
+    ),
+    ...(known?.gone ?? []).map((id) => `gone ${id}`),
+    ...mayHide.map((name) => `only one violation of ${name} was sought, so a new one may lie behind it`),
+    ...(skipped ? [`skipped, so not checked: ${skipped.join(", ")}`] : []),
+    ...(known ? [tally(known, passing.length, fresh)] : []),
+    ...(!known && fresh > 0 && expected === "holds" && isCommand
+      ? [
+          `${plural(fresh, "distinct violation")}; --accept lets ${fresh === 1 ? "it" : "them"} pass from now on`,
+        ]
+      : []),
+  ];
+}
+
+/** `muchado.known.json: 1 new, 2 known, 1 gone; --accept updates it` */
+function tally({ file, gone, unmet, accepted }: KnownSummary, passing: number, fresh: number): string {
+  const parts = [
+    [fresh, "new"],
+    [accepted?.length ?? 0, "added"],
+    [passing - (accepted?.length ?? 0), "known"],
+    [gone.length, accepted ? "gone and removed" : "gone"],
+    [unmet.length, "neither met nor ruled out"],
+  ] as const;
+  const counts = parts.flatMap(([number, what]) => (number > 0 ? `${count(number)} ${what}` : []));
+  const remedy = !accepted && fresh + gone.length > 0 ? "; --accept updates it" : "";
+  return `${file}: ${counts.join(", ") || "nothing to add"}${remedy}`;
+}

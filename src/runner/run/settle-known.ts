@@ -1,0 +1,86 @@
+/** Holds a finished run against the violations that are known or expected, and updates their file if that is asked for. */
+
+import type { KnownViolation } from "../../gate/known-violations.ts";
+import type { Instance } from "../../model/instance.ts";
+import { NO_REASON } from "../../model/violation.ts";
+import { isAmong } from "../../triage/signature.ts";
+import type { Run } from "../../verdict/run.ts";
+import { resultAmong } from "../../verdict/sort-violations.ts";
+import { missingViolation } from "../../verdict/vacuity.ts";
+import { includesRunsAt, isNamed, type Violation } from "../../verdict/violations.ts";
+import type { KnownPlan } from "../plan/known-plan.ts";
+import type { Plan } from "../plan/plan-model.ts";
+
+/** Whether a check has decided a known violation's property in all runs at the bounds where that was found. */
+export function decides(instance: Instance, run: Run, entry: KnownViolation): boolean {
+  const result = run.properties.find(({ name }) => name === entry.signature.property);
+  const isComplete = run.limit === null && run.failure === null;
+  return (
+    isComplete && result !== undefined && result.verdict !== "inconclusive" && includesRunsAt(instance, entry)
+  );
+}
+
+/** The result of a check in the light of what its plan skips, knows and expects. */
+export function settleCheck({ known, instance, skipped }: Plan, result: Run): Run {
+  const run = skipped ? { ...result, skipped } : result;
+  if (known === undefined) return run;
+  // A new violation is the answer of its run, as if the search had ended there.
+  const hasNew = run.violations?.some(({ isKnown }) => !isKnown) && !known.source?.file.accepts;
+  return againstNames(
+    settleKnown(known, hasNew ? { ...run, vacuous: [] } : run, (entry) => decides(instance, run, entry)),
+    known.expected,
+  );
+}
+
+/**
+ * Says which entries of the file are gone, and accepts the new violations if that is asked for.
+ * @param isDecided whether the run would have met the entry, if it were still there
+ */
+export function settleKnown(
+  { source }: KnownPlan,
+  run: Run,
+  isDecided: (entry: KnownViolation) => boolean,
+): Run {
+  if (source === undefined) return run;
+  const { file, target, entries } = source;
+  const { violations = [] } = run;
+  const met = violations.map(({ signature }) => signature);
+  const absent = entries.filter(({ signature }) => !isAmong(signature, met));
+  const gone = absent.filter(isDecided);
+  const ids = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
+  const known = { file: file.path, gone: ids(gone), unmet: ids(absent.filter((one) => !gone.includes(one))) };
+  if (!file.accepts) return { ...run, known };
+  const fresh = violations.filter(({ isKnown }) => !isKnown);
+  const present = entries.filter((one) => !absent.includes(one));
+  file.update([...present, ...fresh.map((one) => entryOf(target, one))], gone);
+  const passing = violations.map((one) => ({ ...one, isKnown: true }));
+  return {
+    ...run,
+    ...(run.violations && { violations: passing }),
+    properties: run.properties.map((result) => resultAmong(result, passing)),
+    known: { ...known, accepted: ids(fresh) },
+  };
+}
+
+function entryOf(
+  target: string,
+  { id, signature, why, explanation, bounds, faults }: Violation,
+): KnownViolation {
+  return {
+    target,
+    id,
+    signature,
+    why: (explanation?.[0] ?? why ?? NO_REASON).split("\n")[0]!,
+    bounds,
+    faults,
+  };
+}
+
+/** A run that names the violations which it expects fails with any other, and is vacuous without one of them. */
+function againstNames(run: Run, names: readonly string[] = []): Run {
+  const { violations = [], verdict, limit } = run;
+  if (names.length === 0 || verdict !== "violated") return run;
+  if (violations.some(({ isKnown }) => !isKnown)) return { ...run, expected: "holds" };
+  const lacking = names.filter((name) => !violations.some(({ signature }) => isNamed(signature, name)));
+  return limit === null ? { ...run, vacuous: [...run.vacuous, ...lacking.map(missingViolation)] } : run;
+}
