@@ -35,11 +35,13 @@ export function settleCheck({ known, instance, skipped }: Plan, result: Run): Ru
 /**
  * Says which entries of the file are gone, and accepts the new violations if that is asked for.
  * @param isDecided whether the run would have met the entry, if it were still there
+ * @param placeOf the bounds at which later runs are to look for a new violation
  */
 export function settleKnown(
   { source }: KnownPlan,
   run: Run,
   isDecided: (entry: KnownViolation) => boolean,
+  placeOf: (violation: Violation) => Pick<Violation, "bounds" | "faults"> = (violation) => violation,
 ): Run {
   if (source === undefined) return run;
   const { file, target, entries } = source;
@@ -52,7 +54,7 @@ export function settleKnown(
   if (!file.accepts) return { ...run, known };
   const fresh = violations.filter(({ isKnown }) => !isKnown);
   const present = entries.filter((one) => !absent.includes(one));
-  file.update([...present, ...fresh.map((one) => entryOf(target, one))], gone);
+  file.update([...present, ...fresh.map((one) => entryOf(target, { ...one, ...placeOf(one) }))], gone);
   const passing = violations.map((one) => ({ ...one, isKnown: true }));
   return {
     ...run,

@@ -1,12 +1,14 @@
 /** The violations that a sweep has met, and those that its searches go past: the known ones, and with `--all` those found so far. */
 
 import type { KnownViolation } from "../../gate/known-violations.ts";
+import type { Axis } from "../../sweep/axes.ts";
 import { isAmong, isBare, NO_TRAP, type Signature } from "../../triage/signature.ts";
 import type { PropertyResult, Run } from "../../verdict/run.ts";
 import type { Known, Violation } from "../../verdict/violations.ts";
 import type { KnownPlan } from "../plan/known-plan.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { decides, settleKnown } from "../run/settle-known.ts";
+import { leastPlaceOf } from "./narrowing.ts";
 
 const isNew = (result?: PropertyResult): boolean => result?.verdict === "violated" && !result.isKnown;
 
@@ -100,12 +102,14 @@ export class Findings {
   }
 
   /** The result of the sweep with all violations that it has met, and with what follows for the known ones. */
-  settle(result: Run): Run {
+  settle(result: Run, axes: readonly Axis[]): Run {
     if (this.passing === undefined) return result;
     const all = [...this.#met.values()];
     const told = all.flatMap(({ signature }) => (isBare(signature) ? [] : signature));
     const violations = all.filter(({ signature }) => !isBare(signature) || !isAmong(signature, told));
     const run = { ...result, violations };
-    return this.#known ? settleKnown(this.#known, run, (entry) => this.#decided.has(entry)) : run;
+    if (this.#known === undefined) return run;
+    const isDecided = (entry: KnownViolation): boolean => this.#decided.has(entry);
+    return settleKnown(this.#known, run, isDecided, (violation) => leastPlaceOf(axes, violation));
   }
 }

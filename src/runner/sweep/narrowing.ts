@@ -1,9 +1,19 @@
 /** Finds small bounds at which a check can repeat what a scout or a random run has found. */
 
+import type { Assignments } from "../../model/assignments.ts";
 import { isSame } from "../../schema/plain/same.ts";
-import { type Axis, type Choice, fittedTo, isFeature, type Usage } from "../../sweep/axes.ts";
+import {
+  type Axis,
+  assignmentsOf,
+  type Choice,
+  choiceOf,
+  fittedTo,
+  isFeature,
+  type Usage,
+} from "../../sweep/axes.ts";
 import type { Turn } from "../../sweep/turn.ts";
 import type { Run } from "../../verdict/run.ts";
+import type { Violation } from "../../verdict/violations.ts";
 
 /** The time for a search of a violation that a random run has found. */
 const FITTED_SECONDS = 4;
@@ -41,6 +51,20 @@ export class Narrowing {
     if (usage !== undefined) await tryWith(keepingFeatures(axes, least, fittedTo(axes, least, usage)));
     return least;
   }
+}
+
+/** The bounds of a violation with only the budgets that its trace has used. A check can then rule out one that a random run has found. */
+export function leastPlaceOf(
+  axes: readonly Axis[],
+  violation: Violation,
+): Pick<Violation, "bounds" | "faults"> {
+  const { bounds, faults, trace } = violation;
+  const [choice, usage] = [choiceOf(axes, bounds, faults), trace?.steps.at(-1)?.state];
+  if (choice === undefined || usage === undefined) return { bounds, faults };
+  const least = assignmentsOf(axes, keepingFeatures(axes, choice, fittedTo(axes, choice, usage)));
+  const lowered = (all: Assignments, to: Assignments): Assignments =>
+    Object.fromEntries(Object.entries(all).map(([name, value]) => [name, to[name] ?? value]));
+  return { bounds: lowered(bounds, least.bounds), faults: lowered(faults, least.faults) };
 }
 
 const keepingFeatures = (axes: readonly Axis[], choice: Choice, fitted: Choice): Choice =>

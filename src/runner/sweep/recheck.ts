@@ -23,6 +23,10 @@ interface Slot {
 
 type Place = { readonly bounds: Assignments; readonly faults: Assignments };
 
+/** A rough measure, so that a check that cannot end does not take the time of those that can. */
+const sizeOf = ({ bounds, faults }: Place): number =>
+  [...Object.values(bounds), ...Object.values(faults)].reduce((sum, value) => sum + value, 0);
+
 /** @param addRow gets the checks that are complete and find nothing new */
 export async function recheck(
   sweep: SweepUnderWay,
@@ -45,9 +49,11 @@ export async function recheck(
     if (row !== undefined && !findings.hasNewOf(earlier.property) && rulesOut(row, earlier, sweep))
       kept!.drop(earlier);
   });
-  const ofKnown = findings.entries.map((entry) => async (slot: Slot) => {
-    if (!findings.isSettled(entry)) await check(entry, slot);
-  });
+  const ofKnown = findings.entries
+    .toSorted((a, b) => sizeOf(a) - sizeOf(b))
+    .map((entry) => async (slot: Slot) => {
+      if (!findings.isSettled(entry)) await check(entry, slot);
+    });
   const tasks = [...ofKept, ...ofKnown];
   const leftAtEnd = (1 - TIME_PART) * sweep.secondsLeft();
   for (const [i, task] of tasks.entries()) {

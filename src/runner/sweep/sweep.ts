@@ -142,7 +142,8 @@ class Sweeper {
           if (task === undefined) break;
           running.add(task);
         }
-        if (running.size === 0) return this.#findings.settle(this.#asOfWholeSweep(this.#result()));
+        if (running.size === 0)
+          return this.#findings.settle(this.#asOfWholeSweep(this.#result()), this.#sweep.axes);
         await Promise.race(running);
         // Short searches must not keep timers and signals waiting.
         await yieldToEventLoop();

@@ -5,7 +5,8 @@ import { sweepLines } from "../../../report/runs/sweep-text.ts";
 import type { Axis, Choice } from "../../../sweep/axes.ts";
 import { blankRun } from "../../../verdict/blank-run.ts";
 import { lacksAnswer } from "../../../verdict/run.ts";
-import { Narrowing } from "../../sweep/narrowing.ts";
+import type { Violation } from "../../../verdict/violations.ts";
+import { leastPlaceOf, Narrowing } from "../../sweep/narrowing.ts";
 import { skim } from "../../sweep/skim-scout.ts";
 
 const UNLIMITED = { cheap: [], costly: [], until: Infinity, maxBytes: Infinity };
@@ -44,6 +45,21 @@ test("budgets fall to what a run has used, even if it needs a feature whose time
   const narrowing = new Narrowing(axes, async ({ choice }) => isViolated(choice));
   const used = { election: 1, lease: 0, transfer: 0 };
   expect(await narrowing.leastChoice({ choice: [3, 3, 3], seconds: 1 }, { used })).toEqual([1, 1, 0]);
+});
+
+test("an accepted violation gets the budgets that its trace has used, and keeps its features", () => {
+  const axes: Axis[] = [
+    { name: "election", kind: "budget", isFault: false, min: 0, max: 9, usual: 2 },
+    { name: "lease", kind: "feature", isFault: false, min: 0, max: 9, usual: 0 },
+    { name: "crash", kind: "budget", isFault: true, min: 0, max: 9, usual: 0 },
+  ];
+  const trace = { steps: [{ state: { used: { election: 2, lease: 0 }, spent: { crash: 1 } } }] };
+  const violation = {
+    bounds: { election: 6, lease: 2 },
+    faults: { crash: 4 },
+    trace,
+  } as unknown as Violation;
+  expect(leastPlaceOf(axes, violation)).toEqual({ bounds: { election: 2, lease: 1 }, faults: { crash: 1 } });
 });
 
 test("a sweep without a row tells a lack of time from vacuous choices", () => {
