@@ -23,7 +23,7 @@ const CHANGES = {
 
 export const featureTimers = { checkQuorum: "off", transfer: "off", ...CHANGES } as const;
 
-const optional = (max: number, about: string): Bound => ({
+export const optional = (max: number, about: string): Bound => ({
   default: 0,
   min: 0,
   max,

@@ -12,6 +12,9 @@ const PRECAUTIONS = {
   skipsOldSnapshots: true,
   matchesOwnSnapshot: true,
   leavesOddVoters: true,
+  queuesHeartbeats: true,
+  givesUpTransfers: true,
+  overrulesStaleEntry: true,
   snapshotsAtLeader: true,
 };
 
@@ -57,6 +60,21 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
     lacks: "leavesOddVoters",
     needs: { nodes: 3, removeVoter: 1, removeLeader: 1, checkQuorum: 1, recovers: 1, prepared: 1 },
   },
+  "fast-heartbeat": {
+    about: "a heartbeat on the fast path raises a candidate's term, and a late vote makes it lead that term",
+    lacks: "queuesHeartbeats",
+    needs: { nodes: 3, election: 2, heartbeat: 1, fastPath: 1 },
+  },
+  "stuck-transfer": {
+    about: "a second transfer of leadership never ends, and the node refuses all writes when it leads again",
+    lacks: "givesUpTransfers",
+    needs: { transfer: 2, transferTimeout: 1, checkQuorum: 1, recovers: 1 },
+  },
+  "snapshot-conflict": {
+    about: "a follower keeps a stale entry at the index of its snapshot, and gets that snapshot for ever",
+    lacks: "overrulesStaleEntry",
+    needs: { nodes: 3, election: 2, request: 2, snapshot: 1, trailing: 1, recovers: 1, deviations: 1 },
+  },
 };
 
 function optionsWithout(lacking?: Precaution): NodeOptions {
@@ -68,13 +86,13 @@ function optionsWithout(lacking?: Precaution): NodeOptions {
   };
 }
 
-// The precaution against `refused-newcomer` does not work with pre-votes.
-const { preVote: _, ...bounds } = options.bounds!;
+// The precaution against `refused-newcomer` does not work with pre-votes, and that against `fast-heartbeat` closes the fast path.
+const { preVote: _, fastPath: __, ...bounds } = options.bounds!;
 
 const withPrecautions = nodeModel({
   ...optionsWithout(),
   name: "hashicorp-raft/all-avoided",
-  about: "hashicorp-raft without pre-votes, and with all precautions in docs/findings.md",
+  about: "hashicorp-raft without pre-votes and the fast path, and with all precautions in docs/findings.md",
   bounds,
 });
 

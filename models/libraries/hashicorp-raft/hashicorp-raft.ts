@@ -4,9 +4,11 @@ import { goProgram, type NodeOptions, nodeModel } from "../../../src/nodes/nodes
 import {
   type Bounds,
   budget,
+  feature,
   featureBounds,
   featuresAt,
   featureTimers,
+  optional,
   register,
   sourceFolderOf,
 } from "../features.ts";
@@ -14,10 +16,10 @@ import {
 export const harness = { folder: sourceFolderOf(import.meta.url), goroutines: true };
 
 const { outside, reads, preVote, recovers } = featureBounds;
-const { checkQuorum, addLearner, addVoter, removeVoter, removeLeader } = featureTimers;
+const { checkQuorum, transfer, addLearner, addVoter, removeVoter, removeLeader } = featureTimers;
 
 /** With any of these, the goroutines that wait for a deposed leader's appends can still do something. */
-const OUTLASTING = ["heartbeat", "commit", "reads", "sendFailed", "recovers"];
+const OUTLASTING = ["heartbeat", "commit", "reads", "sendFailed", "recovers", "transfer"];
 
 export const recoveryWith =
   ({ snapshotsAtLeader }: { readonly snapshotsAtLeader: boolean }) =>
@@ -26,6 +28,7 @@ export const recoveryWith =
       "heartbeat",
       "commit",
       ...(snapshotsAtLeader && at.snapshot! > 0 ? ["snapshot"] : []),
+      ...(at.transfer! > 0 ? ["transferTimeout"] : []),
     ];
     return at.recovers === 1 ? { elects: "election", keepsAlive } : undefined;
   };
@@ -45,20 +48,18 @@ export const options: NodeOptions = {
     addVoter,
     removeVoter,
     removeLeader,
+    transfer,
+    transferTimeout: "off",
   },
   sendFailed: "off",
   bounds: {
-    order: {
-      default: 0,
-      min: 0,
-      max: 7,
-      isOptional: true,
-      about: "which order goroutines take within an input",
-    },
+    order: optional(7, "which order goroutines take within an input"),
     outside,
     reads,
     preVote,
     recovers,
+    fastPath: feature("heartbeats bypass the main loop, as with NetworkTransport"),
+    trailing: optional(8, "entries that stay in the log after a snapshot"),
   },
   settings: (at) => {
     const { voters, showsMembers, hasPreVote } = featuresAt(at);
@@ -66,7 +67,14 @@ export const options: NodeOptions = {
     return {
       order: at.order!,
       callsFail: at.sendFailed! > 0 || at.recovers === 1,
-      features: { voters, showsMembers, hasPreVote, keepsOldAppends },
+      features: {
+        voters,
+        showsMembers,
+        hasPreVote,
+        hasFastPath: at.fastPath === 1,
+        trailingLogs: at.trailing!,
+        keepsOldAppends,
+      },
       precautions: {},
     };
   },
