@@ -23,9 +23,18 @@ func (h *Host) Fails(name string) bool {
 func (h *Host) Point() {
 	requireGoroutines("Point")
 	if h.points.isOpen(pauseFault) && h.points.pass(pauseFault, ownStack().pointName()) {
-		resumed := make(chan struct{})
-		current.paused = append(current.paused, resumed)
-		<-resumed
+		current.pause()
+	}
+}
+
+// PauseIfResuming holds this goroutine until a further resume, if this input is one. A resume runs all
+// inputs that have waited for it, so call this where the node must be observed before it goes on.
+// It does not count as a fault.
+func (h *Host) PauseIfResuming() {
+	requireGoroutines("PauseIfResuming")
+	if current.isResuming {
+		h.Later(resumeQueue, ownStack().pointName())
+		current.pause()
 	}
 }
 
@@ -70,8 +79,16 @@ func (p *points) pass(kind, name string) bool {
 	return p.wanted == fault{kind, point}
 }
 
+// pause holds the goroutine that calls it.
+func (w *world) pause() {
+	resumed := make(chan struct{})
+	w.paused = append(w.paused, resumed)
+	<-resumed
+}
+
 // resume lets the goroutine go on that was paused first.
 func (w *world) resume() {
+	w.isResuming = true
 	if len(w.paused) > 0 {
 		close(w.paused[0])
 		w.paused = w.paused[1:]

@@ -49,6 +49,14 @@ describe.skipIf(lacksGo)("a paused goroutine", () => {
     });
   });
 
+  test("stops once more at PauseIfResuming, which no other input does", () => {
+    const host = hostWith([{ text: "host.Point()", by: "host.Point(); host.PauseIfResuming()" }]);
+    const { effects } = Object(host.run([start, election]));
+    expect(effects).toContainEqual({ kind: "store", values: { voted: true } });
+    expect(host.run([start, paused, resume])).toMatchObject({ effects: [resume] });
+    expect(host.run([start, paused, resume, resume])).toMatchObject({ effects });
+  });
+
   test("does no harm under a lock, and lets a node vote twice once the lock is given up", async () => {
     const unlocked = [
       {
