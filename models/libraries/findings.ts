@@ -7,7 +7,7 @@ import type { Bounds } from "./features.ts";
 export interface Finding<Precaution> {
   readonly about: string;
   readonly lacks: Precaution;
-  /** Bounds and crashes. Unless given, there are two nodes, one election and no request. */
+  /** Bounds, and the faults `crash` and `fail`. Unless given, there are two nodes, one election and no request. */
   readonly needs: Bounds;
   /** Properties that another finding violates first. */
   readonly without?: NodeOptions["without"];
@@ -36,9 +36,9 @@ export function targetsOf<Precaution extends string>(
 }
 
 /** A model with these defaults, for searches and for random runs. */
-function modelAt({ crash = 0, ...needs }: Bounds, options: NodeOptions): Model {
+function modelAt({ crash = 0, fail, ...needs }: Bounds, options: NodeOptions): Model {
   const defaults: Bounds = { nodes: 2, election: 1, request: 0, ...needs };
-  const model = nodeModel({ ...options, faults: { crash } });
+  const model = nodeModel({ ...options, faults: { crash, ...(fail !== undefined && { fail }) } });
   const bounds = Object.entries(model.bounds).map(([name, { simulated: _, ...bound }]) => [
     name,
     { ...bound, default: defaults[name] ?? bound.default },

@@ -15,6 +15,7 @@ const PRECAUTIONS = {
   queuesHeartbeats: true,
   givesUpTransfers: true,
   overrulesStaleEntry: true,
+  retriesAfterTruncation: true,
   snapshotsAtLeader: true,
 };
 
@@ -73,7 +74,12 @@ const FINDINGS: { readonly [name: string]: Finding<Precaution> } = {
   "snapshot-conflict": {
     about: "a follower keeps a stale entry at the index of its snapshot, and gets that snapshot for ever",
     lacks: "overrulesStaleEntry",
-    needs: { nodes: 3, election: 2, request: 2, snapshot: 1, trailing: 1, recovers: 1, deviations: 1 },
+    needs: { nodes: 3, election: 2, request: 1, snapshot: 1, trailing: 1, recovers: 1, deviations: 1 },
+  },
+  "failed-write": {
+    about: "a follower whose write fails after it has truncated its log refuses all later appends",
+    lacks: "retriesAfterTruncation",
+    needs: { nodes: 3, election: 2, fail: 1, recovers: 1, deviations: 1 },
   },
 };
 

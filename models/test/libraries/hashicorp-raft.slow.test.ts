@@ -32,6 +32,13 @@ describe.skipIf(lacksGo)("hashicorp/raft", () => {
     const repeated = Array.from({ length: 10_000 }, (_, i) => calls[i % calls.length]!);
     expect(repeated.filter(([inputs, reply]) => JSON.stringify(host.run(inputs)) !== reply)).toEqual([]);
   });
+
+  test.for([
+    ["fast-heartbeat", /^one-leader, 8 steps/],
+    ["stuck-transfer", /^recovers, 7 steps/],
+  ] as const)("is violated by %s", ([name, violation]) => {
+    expect(outcome(check(findingOf(name)))).toMatch(violation);
+  });
 });
 
 describe.skipIf(lacksGo || !isLong)("hashicorp/raft, at length,", () => {
@@ -48,16 +55,42 @@ describe.skipIf(lacksGo || !isLong)("hashicorp/raft, at length,", () => {
     ["endless-snapshots", /^recovers, 11 steps/],
     ["older-snapshot", /^agreement, 13 steps/],
     ["removed-longest-log", /^recovers, 13 steps/],
+    ["snapshot-conflict", /^recovers, 14 steps/],
+    ["failed-write", /^recovers, 13 steps/],
   ] as const)("is violated by %s", ([name, violation]) => {
     expect(outcome(check(findingOf(name)))).toMatch(violation);
   });
 
-  test.for(["endless-snapshots", "older-snapshot", "removed-longest-log"])(
-    "holds with the precaution against %s",
-    (name) => {
-      expect(check(findingOf(`${name}-avoided`)).verdict).toBe("holds");
-    },
-  );
+  test.for([
+    "endless-snapshots",
+    "older-snapshot",
+    "removed-longest-log",
+    "fast-heartbeat",
+    "stuck-transfer",
+    "snapshot-conflict",
+    "failed-write",
+  ])("holds with the precaution against %s", (name) => {
+    expect(check(findingOf(`${name}-avoided`)).verdict).toBe("holds");
+  });
+
+  test("lets a term fall if a heartbeat on the fast path is paused before it writes its term", () => {
+    const run = check(findingOf("fast-heartbeat"), { faults: { pause: 1 }, properties: ["term-grows"] });
+    expect(outcome(run)).toMatch(/^term-grows, 8 steps/);
+  });
+
+  test.for([
+    [{ election: 2 }, { pause: 1, fail: 1 }],
+    // In this order, a leader that resumes takes a request before it steps down.
+    [{ election: 2, order: 7 }, { pause: 1 }],
+    [{ request: 2, reads: 1, snapshot: 1 }, { pause: 1 }],
+    [{ election: 2 }, { crash: 1, fail: 1 }],
+  ])("holds with all precautions on two nodes, with %o and the faults %o", ([bounds, faults]) => {
+    const run = check(findingOf("all-avoided"), {
+      bounds: { nodes: 2, election: 1, ...bounds },
+      faults: { crash: 0, ...faults },
+    });
+    expect(run.verdict).toBe("holds");
+  });
 
   test.for([
     { election: 2, request: 0, preVote: 1 },
@@ -68,6 +101,8 @@ describe.skipIf(lacksGo || !isLong)("hashicorp/raft, at length,", () => {
     { outside: 1, addVoter: 1, removeVoter: 1, request: 0 },
     { sendFailed: 1, commit: 1 },
     { order: 7, crash: 1 },
+    { transfer: 1, transferTimeout: 1, request: 0 },
+    { snapshot: 1, trailing: 1, crash: 1 },
   ])("holds with %o", (bounds) => {
     expect(outcome(check(hashicorpRaft, at(bounds)))).toEqual(expect.any(Array));
   });
