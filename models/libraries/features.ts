@@ -43,6 +43,9 @@ export const featureBounds = {
   recovers: feature("the property recovers is checked"),
 } satisfies { [name: string]: Bound };
 
+/** The bound of a library that says which of its writes need a sync. */
+export const unsynced = feature("writes are synced only if the library asks for it");
+
 /** What a node is told of its features. */
 export function featuresAt(bounds: Bounds) {
   const voters = bounds.nodes! - bounds.outside!;

@@ -1,7 +1,15 @@
 /** The target `etcd-raft`: the small harness, or the one in `deployed` once a bound switches on a feature. */
 
 import { goProgram, type Host, type NodeOptions } from "../../../src/nodes/nodes.ts";
-import { feature, featureBounds, featuresAt, featureTimers, register, smallOrDeployed } from "../features.ts";
+import {
+  feature,
+  featureBounds,
+  featuresAt,
+  featureTimers,
+  register,
+  smallOrDeployed,
+  unsynced,
+} from "../features.ts";
 import { options as small } from "./etcd-raft.ts";
 
 /** How the harness avoids the defects in docs/findings.md. */
@@ -25,6 +33,7 @@ const bounds = {
   upgrade: feature("a node begins to use pre-votes when it restarts"),
   slowApplier: feature("committed entries are applied later"),
   demote: feature("voters that are removed stay as learners"),
+  unsynced,
 };
 
 const folder = new URL("deployed", import.meta.url);
@@ -46,6 +55,7 @@ export function deployedOptions(lacking?: Precaution): NodeOptions & { readonly 
         hasSlowApplier: at.slowApplier === 1,
         leavesJointByHand: at.leaveJoint! > 0,
         demotesToLearners: at.demote === 1,
+        skipsSyncs: at.unsynced === 1,
       },
       precautions: { ...PRECAUTIONS, ...(lacking && { [lacking]: false }) },
     }),

@@ -9,6 +9,7 @@ import {
   featuresAt,
   featureTimers,
   smallOrDeployed,
+  unsynced,
 } from "../features.ts";
 import { basic } from "./raft-rs.ts";
 
@@ -29,6 +30,7 @@ const bounds = {
   ...featureBounds,
   learners: { default: 0, min: 0, max: 15, about: "nodes that begin as learners", isOptional: true },
   slowApplier: feature("committed entries are applied later"),
+  unsynced,
 } satisfies { [name: string]: Bound };
 
 const WORKAROUNDS =
@@ -48,6 +50,7 @@ function settingsAt(at: Bounds) {
     showsMembers: showsMembers || at.learners! > 0 || at.demoteLeader! > 0,
     leavesJointByHand: at.leaveJoint! > 0,
     hasSlowApplier: at.slowApplier === 1,
+    skipsSyncs: at.unsynced === 1,
   };
 }
 

@@ -1,7 +1,9 @@
 import { describe, expect, test } from "vitest";
+import { goProgram, nodeModel } from "../../../src/nodes/nodes.ts";
 import { lacksGo } from "../../../src/nodes/test/process/fixtures/go.ts";
-import { sampleOf } from "../../../src/test/fixtures/tiers.ts";
+import { isLong, sampleOf } from "../../../src/test/fixtures/tiers.ts";
 import etcdRaft, { deployedOptions } from "../../libraries/etcd-raft/deployed.ts";
+import { folder } from "../../libraries/etcd-raft/etcd-raft.ts";
 import { check, outcome } from "../fixtures/check.ts";
 import { watchedModel } from "./calls.ts";
 import { features, runs } from "./etcd-features.ts";
@@ -25,4 +27,18 @@ test.skipIf(lacksGo)("a slow applier goes on after a joint configuration is left
   const change = { nodes: 2, outside: 1, election: 1, request: 0, addVoter: 1, leaveJoint: 1 };
   const bounds = { ...change, window: 1, slowApplier: 1, recovers: 1 };
   expect(check(etcdRaft, { bounds, faults: { crash: 0 } }).verdict).toBe("holds");
+});
+
+describe.skipIf(lacksGo || !isLong).each([0, 1])("etcd's raft with slowDisk=%i", (slowDisk) => {
+  const at = { bounds: { nodes: 2, election: 1, request: 1, slowDisk, unsynced: 1 }, faults: { crash: 1 } };
+
+  test("needs no sync that it does not ask for", () => {
+    expect(check(etcdRaft, at).verdict).toBe("holds");
+  });
+
+  test("loses a committed entry if entries are not synced", () => {
+    const replace = [{ text: "mustSync = mustSync ||", by: "mustSync = mustSync && len(entries) == 0 ||" }];
+    const host = goProgram({ folder: new URL("deployed", folder), replace });
+    expect(outcome(check(nodeModel({ ...deployedOptions(), host }), at))).toMatch(/^committed-on-quorum/);
+  });
 });

@@ -35,6 +35,17 @@ describe.skipIf(lacksCargo || !isLong)("the deployed raft-rs", () => {
     expect(await violationWithout(null)).toBeUndefined();
   });
 
+  test.for([0, 1])("leaves writes unsynced, and needs no sync of them, with slowDisk=%i", (slowDisk) => {
+    const { model, calls } = watchedModel(withFeatures());
+    const bounds = { nodes: 2, election: 1, request: 1, slowDisk, unsynced: 1 };
+    expect(check(model, { bounds, faults: { crash: 1 } }).verdict).toBe("holds");
+    const effects = calls.flatMap((call) => call.effects);
+    const unsynced = effects.flatMap((one) =>
+      one.kind === "store" && one.unsynced ? Object.keys(one.values) : [],
+    );
+    expect(new Set(unsynced)).toEqual(new Set(["state"]));
+  });
+
   describe.each(runs)("with $title", ({ names, at }) => {
     // Without `recovers`, whose own calls would count too.
     test("uses these features", () => {

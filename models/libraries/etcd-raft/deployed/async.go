@@ -35,7 +35,8 @@ func (s *server) Work(_ string, job node.Job) {
 
 func (s *server) finish(job *pb.Message) {
 	if job.GetTo() == raft.LocalAppendThread {
-		s.save(job.Snapshot, job.Entries, stateIn(job))
+		// Raft asks for a sync by having responses wait for the write.
+		s.save(job.Snapshot, job.Entries, stateIn(job), len(job.Responses) > 0)
 	} else {
 		s.apply(job.Entries)
 	}

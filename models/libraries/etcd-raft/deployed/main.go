@@ -17,7 +17,7 @@ type features struct {
 	// Voters are the first voters.
 	Voters                                             []int
 	HasPreVote, Upgrades, ChecksQuorum, Forwards       bool
-	HasSlowDisk, HasSlowApplier                        bool
+	HasSlowDisk, HasSlowApplier, SkipsSyncs            bool
 	ShowsMembers, LeavesJointByHand, DemotesToLearners bool
 	// Window is 0 for no limit.
 	Window int

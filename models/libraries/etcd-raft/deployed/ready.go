@@ -21,7 +21,7 @@ func (s *server) follow(ready raft.Ready) {
 		s.dispatch(s.withVotesHeld(ready.Messages))
 		return
 	}
-	s.save(ready.Snapshot, ready.Entries, ready.HardState)
+	s.save(ready.Snapshot, ready.Entries, ready.HardState, ready.MustSync)
 	for _, message := range ready.Messages {
 		s.send(message)
 	}

@@ -30,8 +30,10 @@ func (s *server) load() bool {
 	return hasState
 }
 
-// save makes a snapshot, entries and the hard state durable. Each of them may be empty.
-func (s *server) save(snapshot *pb.Snapshot, entries []*pb.Entry, state *pb.HardState) {
+// save writes a snapshot, entries and the hard state. Each of them may be empty.
+func (s *server) save(snapshot *pb.Snapshot, entries []*pb.Entry, state *pb.HardState, mustSync bool) {
+	// Ready.MustSync speaks only of the entries and the hard state.
+	mustSync = mustSync || !raft.IsEmptySnap(snapshot)
 	values := node.Values{}
 	if !raft.IsEmptySnap(snapshot) {
 		must(s.storage.ApplySnapshot(snapshot))
@@ -43,14 +45,25 @@ func (s *server) save(snapshot *pb.Snapshot, entries []*pb.Entry, state *pb.Hard
 		values["entries"] = s.storedEntries()
 	}
 	if !s.WritesAtomically {
-		s.host.Store(values)
+		s.store(values, mustSync)
 		values = node.Values{}
 	}
 	if !raft.IsEmptyHardState(state) {
 		must(s.storage.SetHardState(proto.CloneOf(state)))
 		values["state"] = state
 	}
-	s.host.Store(values)
+	s.store(values, mustSync)
+}
+
+func (s *server) store(values node.Values, mustSync bool) {
+	switch {
+	case s.SkipsSyncs && !mustSync:
+		s.host.StoreUnsynced(values)
+	case s.SkipsSyncs && len(values) == 0:
+		s.host.Sync() // The responses wait for earlier writes.
+	default:
+		s.host.Store(values)
+	}
 }
 
 func (s *server) storedEntries() []*pb.Entry {

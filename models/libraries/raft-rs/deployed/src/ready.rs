@@ -3,7 +3,7 @@
 use muchado_node::World;
 use raft::prelude::*;
 
-use crate::Server;
+use crate::{disk, Server};
 
 impl Server {
     /// Does all the work that Raft has for the node.
@@ -30,13 +30,13 @@ impl Server {
     /// Returns the entries that the write has committed.
     fn write_now(&mut self, mut ready: Ready, world: &mut World) -> Vec<Entry> {
         if let Some(values) = self.raw.mut_store().take_in(&ready) {
-            world.store_all(values);
+            disk::store(values, self.syncs(ready.must_sync()), world);
         }
         self.send(ready.take_messages(), world);
         self.send(ready.take_persisted_messages(), world);
         let mut light = self.raw.advance_append(ready);
         if let Some(commit) = light.commit_index() {
-            world.store_all(self.raw.mut_store().set_commit(commit));
+            disk::store(self.raw.mut_store().set_commit(commit), self.syncs(false), world);
         }
         self.send(light.take_messages(), world);
         light.take_committed_entries()

@@ -16,6 +16,7 @@ pub struct Settings {
     pub forwards: bool,
     pub has_slow_disk: bool,
     pub has_slow_applier: bool,
+    pub skips_syncs: bool,
     /// 0 for no limit.
     pub window: usize,
     has_pre_vote: bool,
@@ -42,6 +43,7 @@ impl Settings {
             forwards: is_on("forwards"),
             has_slow_disk: is_on("hasSlowDisk"),
             has_slow_applier: is_on("hasSlowApplier"),
+            skips_syncs: is_on("skipsSyncs"),
             window: from_value(start.settings["window"].clone()).unwrap(),
             has_pre_vote: is_on("hasPreVote"),
             checks_quorum: is_on("checksQuorum"),

@@ -8,7 +8,7 @@ use crate::Server;
 impl Server {
     pub fn compact(&mut self, world: &mut World) {
         match self.raw.mut_store().compact() {
-            Some(values) if self.settings.has_slow_disk => self.begin_write(values, world),
+            Some(values) if self.settings.has_slow_disk => self.begin_write(values, true, world),
             Some(values) => world.store_all(values),
             None => {}
         }
