@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import type { PinnedRun } from "../../../src/index.ts";
 import { folderAt } from "../../../src/nodes/hosts/process/toolchain.ts";
-import { type Host, type Input, nodeModel } from "../../../src/nodes/nodes.ts";
+import { goProgram, type Host, type Input, nodeModel } from "../../../src/nodes/nodes.ts";
 import { lacksGo } from "../../../src/nodes/test/process/fixtures/go.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
 import { findings } from "../../libraries/hashicorp-raft/findings.ts";
@@ -76,6 +76,17 @@ describe.skipIf(lacksGo || !isLong)("hashicorp/raft, at length,", () => {
   test("lets a term fall if a heartbeat on the fast path is paused before it writes its term", () => {
     const run = check(findingOf("fast-heartbeat"), { faults: { pause: 1 }, properties: ["term-grows"] });
     expect(outcome(run)).toMatch(/^term-grows, 8 steps/);
+  });
+
+  test("serves a stale read after VerifyLeader, unless the harness waits for a paused state machine", () => {
+    const verdictOn = (host: Host) => {
+      const requests = (id: number) => [id === 1 ? ["swap", "v1"] : ["read"]];
+      const bounds = { nodes: 2, election: 2, request: 2, reads: 1, prepared: 1 };
+      return check(nodeModel({ ...options, host, requests }), { bounds, faults: { crash: 1, pause: 1 } })
+        .verdict;
+    };
+    const hasty = goProgram({ ...harness, replace: [{ text: " || s.machine.isBehind", by: "" }] });
+    expect([verdictOn(hasty), verdictOn(host)]).toEqual(["violated", "holds"]);
   });
 
   test.for([
