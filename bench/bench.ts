@@ -14,6 +14,11 @@ const BENCHMARKS: readonly (readonly [usage: string, about: string, run: () => P
   ["reductions", "what each reduction saves", () => import("./reductions.ts")],
   ["race", "--reduce all, beside no reduction", () => import("./race.ts")],
   ["simulations", "how soon random runs find a defect", () => import("./simulations.ts")],
+  [
+    "sweeps [--held-out] [--against COMMIT] [--simulate]",
+    "how soon a sweep finds a defect",
+    () => import("./sweeps/measure-sweeps.ts"),
+  ],
   ["liveness [PARTICIPANTS…]", "what a liveness property costs", () => import("./liveness.ts")],
   ["composition", "programs on the ADO and over protocols", () => import("./composition.ts")],
   ["effort", "lines and times of models and proofs", () => import("./effort.ts")],
