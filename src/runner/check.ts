@@ -10,6 +10,7 @@
 
 import type { LoadCatalog } from "../model/catalog.ts";
 import { planCheckpoints, withResumedTheorems } from "./checkpoints/checkpoints.ts";
+import { MACHINES } from "./plan/defaults.ts";
 import type { PlannedRun } from "./plan/plan.ts";
 import { planRuns } from "./plan/plan.ts";
 import type { CheckSettings } from "./plan/settings.ts";
@@ -22,7 +23,8 @@ import { checkOrSweep } from "./sweep/check-or-sweep.ts";
 /** A Redis server that shares each search among several processes. */
 export interface Queue {
   readonly url: string;
-  readonly machines: number;
+  /** How many there are. A sweep takes all that come. */
+  readonly machines?: number;
 }
 
 /**
@@ -37,10 +39,15 @@ export function checkTargets(
   const { queue } = settings;
   const planJobs = async (): Promise<Job[]> => {
     const plans = await planRuns(
-      { ...settings, hasMachines: queue !== undefined, mayStayPlain: true },
+      {
+        ...settings,
+        hasMachines: queue !== undefined && settings.sweeping === undefined,
+        mayStayPlain: true,
+      },
       loadCatalog,
     );
-    return queue === undefined ? localJobs(plans, settings) : queueJobs(plans, settings, queue);
+    if (queue === undefined) return localJobs(plans, settings);
+    return settings.sweeping ? sharedSweeps(plans, settings, queue.url) : queueJobs(plans, settings, queue);
   };
   return runJobs(planJobs, settings, listener);
 }
@@ -61,9 +68,24 @@ async function queueJobs(
   queue: Queue,
 ): Promise<Job[]> {
   const { planSharedSearches } = await import("./queue/lead-search.ts");
-  const searches = await planSharedSearches(plans, settings, queue.url, queue.machines);
+  const searches = await planSharedSearches(plans, settings, queue.url, queue.machines ?? MACHINES);
   return plans.map((plan, i) => ({
     plan,
     carryOut: (resources) => carryOut(plan, { ...settings, machines: searches[i]! }, resources),
+  }));
+}
+
+async function sharedSweeps(
+  plans: readonly PlannedRun[],
+  settings: CheckSettings,
+  url: string,
+): Promise<Job[]> {
+  const { Server } = await import("./queue/server.ts");
+  const { planToShareSweep } = await import("./queue/lead-sweep.ts");
+  const server = await Server.connect("--queue", url);
+  const shares = await Promise.all(plans.map((plan) => planToShareSweep(plan, settings.stepSeconds, server)));
+  return plans.map((plan, i) => ({
+    plan,
+    carryOut: (resources) => checkOrSweep(plan, { ...settings, shareScouts: shares[i] }, resources),
   }));
 }

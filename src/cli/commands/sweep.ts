@@ -21,5 +21,7 @@ export async function sweep(typed: Typed, loadCatalog: LoadCatalog): Promise<num
     forgets,
   };
   const options = { ...checkOptions(typed, { bounds: {}, faults: {} }), known, sweeping, isSequential: true };
-  return printRuns(options, (listener) => checkTargets(options, loadCatalog, listener));
+  const url = typed.value("queue");
+  const settings = { ...options, ...(url !== undefined && { queue: { url } }) };
+  return printRuns(options, (listener) => checkTargets(settings, loadCatalog, listener));
 }

@@ -89,6 +89,10 @@ export const commands = {
       bound: text("NAME=N", "fix a bound, or limit it as in nodes=3..5 or request=..2 (repeatable)"),
       faults: text("NAME=N,…", "fix or limit how often each fault can happen (repeatable)"),
       results: text("FOLDER", "keep the results in this folder, and go on from those that it has"),
+      queue: text(
+        "URL",
+        "share the searches and random runs with `muchado worker --queue URL` processes, through the Redis server at this address",
+      ),
       all: flag("go on after a violation until the time is up, and report each distinct one"),
       ...known,
       skip: runs.skip,

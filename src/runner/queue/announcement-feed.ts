@@ -1,4 +1,4 @@
-/** A worker's list of the simulations and searches that are announced at a server. */
+/** A worker's list of the simulations, searches and sweeps that are announced at a server. */
 
 import { once } from "node:events";
 import { ANNOUNCEMENTS, type Announcement, readAnnouncement } from "./announcement.ts";

@@ -1,5 +1,5 @@
 /**
- * Announces a simulation or a search to workers, and lets them verify that they have the same model. Models are named
+ * Announces a simulation, a search or a sweep to workers, and lets them verify that they have the same model. Models are named
  * and never sent, so a worker runs only the code in its own folder.
  */
 
@@ -59,10 +59,18 @@ export interface SearchAnnouncement extends NamedRun {
   readonly resumeFrom?: string | undefined;
 }
 
-export type Announcement = SimulationAnnouncement | SearchAnnouncement;
+/** Its bounds are the usual ones. Each task of the sweep has its own. */
+export interface SweepAnnouncement extends NamedRun {
+  readonly id: string;
+  readonly isSweep: true;
+}
 
-export const kindOf = (announcement: Announcement): "search" | "simulation" =>
-  "partitions" in announcement ? "search" : "simulation";
+export type Announcement = SimulationAnnouncement | SearchAnnouncement | SweepAnnouncement;
+
+export function kindOf(announcement: Announcement): "search" | "simulation" | "sweep" {
+  if ("isSweep" in announcement) return "sweep";
+  return "partitions" in announcement ? "search" : "simulation";
+}
 
 const ANNOUNCEMENT_MILLISECONDS = 1000;
 
@@ -152,6 +160,7 @@ const isWhole = ajv.compile<Announcement>({
   anyOf: [
     { required: ["seed", "strategy", "steps"] },
     { required: ["partitions", "shape", "groups", "habits"] },
+    { required: ["isSweep"] },
   ],
   properties: {
     digest: { type: "string" },
@@ -165,6 +174,7 @@ const isWhole = ajv.compile<Announcement>({
     steps: { type: "integer", minimum: 1 },
     stepSeconds: { type: "number", exclusiveMinimum: 0 },
     partitions: { type: "integer", minimum: 1, maximum: MAX_MACHINES },
+    isSweep: { const: true },
     shape: { type: "string" },
     groups: {
       type: "array",

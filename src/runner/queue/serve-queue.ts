@@ -1,4 +1,4 @@
-/** A worker of a queue: joins the simulations and searches that are announced there, one after another. */
+/** A worker of a queue: joins the simulations, searches and sweeps that are announced there, one after another. */
 
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { plural } from "../../report/text/figures.ts";
@@ -7,12 +7,18 @@ import { IdleThreads } from "../../simulate/idle-threads.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { remark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
-import type { Announcement, SearchAnnouncement, SimulationAnnouncement } from "./announcement.ts";
+import type {
+  Announcement,
+  SearchAnnouncement,
+  SimulationAnnouncement,
+  SweepAnnouncement,
+} from "./announcement.ts";
 import { kindOf, OTHER_DATABASE, planAnnounced, refusalsOf } from "./announcement.ts";
 import { AnnouncementFeed } from "./announcement-feed.ts";
 import type { Participant } from "./batch-list.ts";
 import { joinSearch } from "./join-search.ts";
 import { joinSimulation } from "./join-simulation.ts";
+import { joinSweep } from "./join-sweep.ts";
 import type { Server } from "./server.ts";
 
 export interface QueueWorker {
@@ -29,17 +35,33 @@ export async function serveQueue(worker: QueueWorker, loadCatalog: LoadCatalog):
   const { server, by, ending, tell } = worker;
   const feed = await AnnouncementFeed.of(server);
   tell(
-    `waits for simulations and searches at ${server.name} with ${plural(by.threads, "thread")}; Ctrl-C ends it`,
+    `waits for simulations, searches and sweeps at ${server.name} with ${plural(by.threads, "thread")}; Ctrl-C ends it`,
   );
   while (!ending.aborted) {
     const announcement = await feed.next(ending);
     if (announcement === undefined) break;
     const plan = await planOrRefuse(announcement, loadCatalog, server, by);
     if (plan === undefined) continue;
-    await ("partitions" in announcement
-      ? search(announcement, plan, worker)
-      : simulate(announcement, plan, worker, feed.endOf(announcement.id)));
+    const over = feed.endOf(announcement.id);
+    if ("isSweep" in announcement) await sweep(announcement, plan, worker, over);
+    else if ("partitions" in announcement) await search(announcement, plan, worker);
+    else await simulate(announcement, plan, worker, over);
   }
+}
+
+async function sweep(
+  announcement: SweepAnnouncement,
+  plan: PlannedRun,
+  { server, by, maxBytes, ending, tell }: QueueWorker,
+  over: AbortSignal,
+): Promise<void> {
+  tell(`takes part in the sweep of ${announcement.target}`);
+  const done = await joinSweep(server, announcement, plan, {
+    by,
+    maxBytes,
+    signal: AbortSignal.any([ending, over]),
+  });
+  tell(`did ${plural(done, "turn")} of the sweep of ${announcement.target}`);
 }
 
 async function simulate(

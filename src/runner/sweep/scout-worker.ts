@@ -59,6 +59,8 @@ export interface Suspect {
   readonly lead?: Omit<Lead, "state">;
 }
 
+export type ScoutAnswer = Report | Suspect | RandomReport;
+
 /** How much memory finished turns may keep. With a library's calls on the heap, a collection takes longer than most turns. */
 const MAX_LEFT_BYTES = 2 ** 28;
 /** The garbage that a turn leaves, besides its states. */
@@ -69,7 +71,7 @@ const MIN_PERMUTATIONS = 6;
 
 let leftBytes = 0;
 
-export default async function scout(task: ScoutTask): Promise<Report | Suspect | RandomReport> {
+export default async function scout(task: ScoutTask): Promise<ScoutAnswer> {
   const instance = await instanceFor(task);
   if (task.random !== undefined) return runAtRandom(instance, task, task.random);
   return (task.isSkim ? trySkim(instance, task) : undefined) ?? search(instance, task);

@@ -4,8 +4,6 @@
  */
 
 import { randomInt } from "node:crypto";
-import type { Piscina } from "piscina";
-import { workerPool } from "../../explore/threads/worker-pool.ts";
 import { MAX_SEED } from "../../simulate/shared.ts";
 import type { Report } from "../../sweep/turn.ts";
 import type { Run } from "../../verdict/run.ts";
@@ -16,7 +14,8 @@ import { NO_PROGRESS } from "../run/progress.ts";
 import { type Resources, type RunSettings, wholeMachine } from "../run/run-context.ts";
 import { simulateOne } from "../run/simulate-one.ts";
 import type { Findings } from "./findings.ts";
-import type { RandomReport, ScoutTask, Suspect } from "./scout-worker.ts";
+import type { RandomReport, ScoutAnswer, ScoutTask, Suspect } from "./scout-worker.ts";
+import type { Scouts } from "./scouts.ts";
 
 /** No search fills more memory in a second. */
 const BYTES_PER_SECOND = 2 ** 27;
@@ -36,23 +35,37 @@ export interface RandomRun {
   readonly number: number;
 }
 
+/** What a sweep runs with. */
+export interface Means {
+  readonly settings: RunSettings;
+  readonly resources: Resources;
+  readonly scouts: Scouts;
+}
+
 const silently = (signal: AbortSignal): Resources => wholeMachine(signal, NO_PROGRESS.begin(""));
 
 /** Each search has one thread, and its part of the memory. */
 export class Searches {
+  checksUnderWay = 0;
   readonly #settings: RunSettings;
   readonly #maxBytes: number;
   readonly #findings: Findings;
-  #scouts: Promise<Piscina> | undefined;
+  readonly #scouts: Scouts;
   #leftBytes = 0;
 
-  constructor(settings: RunSettings, { maxBytes }: Resources, findings: Findings) {
+  constructor({ settings, resources: { maxBytes }, scouts }: Means, findings: Findings) {
+    this.#scouts = scouts;
     this.#findings = findings;
     this.#settings = settings;
     this.#maxBytes = Math.floor(Math.min(maxBytes, settings.limits.maxBytes) / settings.workers);
   }
 
-  async check(plan: PlannedRun, share: Share, signal: AbortSignal): Promise<Run> {
+  check(plan: PlannedRun, share: Share, signal: AbortSignal): Promise<Run> {
+    this.checksUnderWay++;
+    return this.#check(plan, share, signal).finally(() => this.checksUnderWay--);
+  }
+
+  async #check(plan: PlannedRun, share: Share, signal: AbortSignal): Promise<Run> {
     if (this.#leftBytes > MAX_LEFT_BYTES) {
       this.#leftBytes = 0;
       await releaseMemory();
@@ -102,43 +115,21 @@ export class Searches {
   }
 
   /** `undefined` if the scout has broken, hung or been stopped. */
-  async #ask<Answer>(
-    plan: PlannedRun,
+  #ask<Answer extends ScoutAnswer>(
+    { reference, properties, instance }: PlannedRun,
     asked: Pick<ScoutTask, "seconds" | "mayReduce" | "isSkim" | "random">,
     signal: AbortSignal,
   ): Promise<Answer | undefined> {
-    const { seconds } = asked;
-    const { reference, properties, instance } = plan;
-    const { workers: threads, stepSeconds } = this.#settings;
-    const module = new URL("./scout-worker.js", import.meta.url);
-    this.#scouts ??= workerPool({ module, threads, keepsIdle: true });
-    const { bounds, budgets: faults } = instance;
-    const known = this.#findings.unsuspected;
     const task: ScoutTask = {
-      known,
-      reference,
-      bounds,
-      faults,
-      properties,
       ...asked,
-      maxBytes: this.#bytesFor(seconds),
+      reference,
+      bounds: instance.bounds,
+      faults: instance.budgets,
+      properties,
+      known: this.#findings.unsuspected,
+      maxBytes: this.#bytesFor(asked.seconds),
     };
-    const stuck = new AbortController();
-    const timer = setTimeout(
-      () => stuck.abort(),
-      1000 * ((known.length > 0 ? 2 : 1) * seconds + stepSeconds),
-    );
-    try {
-      return await (await this.#scouts).run(task, { signal: AbortSignal.any([signal, stuck.signal]) });
-    } catch {
-      return undefined;
-    } finally {
-      clearTimeout(timer);
-    }
-  }
-
-  async close(): Promise<void> {
-    await (await this.#scouts)?.destroy();
+    return this.#scouts.ask(task, signal) as Promise<Answer | undefined>;
   }
 
   #settingsFor({ seconds = Infinity, depth }: Share): RunSettings {

@@ -18,6 +18,7 @@ export class Shares {
   /** The seconds of all workers together. */
   readonly #used = { surveys: 0, random: 0, checks: 0 };
   #excludedSeconds = 0;
+  #borrowedSeconds = 0;
 
   /** @param now the seconds since the sweep began */
   constructor(workers: number, target: keyof typeof RANDOM_PARTS, now: () => number) {
@@ -53,6 +54,11 @@ export class Shares {
     return seconds <= part * this.#rest - this.#used.checks || 2 * seconds >= left;
   }
 
+  /** Adds time that threads of other machines have given. */
+  borrow(seconds: number): void {
+    this.#borrowedSeconds += seconds;
+  }
+
   charge(use: Use, seconds: number): void {
     this.#used[use] += seconds;
   }
@@ -79,7 +85,7 @@ export class Shares {
   }
 
   get #shared(): number {
-    return this.#workers * (this.#now() - this.#excludedSeconds);
+    return this.#workers * (this.#now() - this.#excludedSeconds) + this.#borrowedSeconds;
   }
 
   get #rest(): number {

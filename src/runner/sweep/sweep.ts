@@ -1,6 +1,7 @@
 /** Carries out a sweep: searches one choice of bounds after another on each core, until it finds a new violation or time is up. */
 
 import { randomInt } from "node:crypto";
+import { setTimeout as wait } from "node:timers/promises";
 import { entry } from "../../base/entry.ts";
 import { Random } from "../../base/random.ts";
 import { restingOn } from "../../explain/assumptions.ts";
@@ -29,7 +30,8 @@ import { Findings } from "./findings.ts";
 import { type Entry, KeptResults, type Result } from "./kept-results.ts";
 import { warningOf } from "./kept-violations.ts";
 import { recheck } from "./recheck.ts";
-import { Searches } from "./searches.ts";
+import { LocalScouts } from "./scouts.ts";
+import { type Means, Searches } from "./searches.ts";
 import { Shares } from "./shares.ts";
 import { switchesOf } from "./switches.ts";
 import { type CheckCost, type Scouted, SweepTable } from "./table.ts";
@@ -37,7 +39,7 @@ import { type SweepUnderWay, Verdicts } from "./verdicts.ts";
 
 /** While other searches wait, a check must be worth this part of the largest row of its size. */
 const MIN_WORTH = 1 / 20;
-/** With a longer share, a model gets a check at once. That is then as quick as a scout, and quicker with reductions. */
+/** With a longer share, a model gets a check at once, unless other machines help. That is then as quick as a scout, and quicker with reductions. */
 const MAX_SCOUT_SECONDS = 8;
 /** A library's harness is tested with thousands of further calls. */
 const LIBRARY_CHECK: CheckCost = { seconds: 5, timesScout: 5 };
@@ -50,7 +52,13 @@ export async function sweep(plan: PlannedRun, settings: RunSettings, resources: 
   if (foreignCodeIn(plan.instance.root).length > 0) brokerAddress();
   const { folder } = plan.sweep!;
   const kept = folder === undefined ? undefined : await KeptResults.open(folder, plan);
-  return new Sweeper(plan, { settings, resources, kept }).run();
+  const local = new LocalScouts(settings.workers, settings.stepSeconds);
+  const scouts = (await settings.shareScouts?.(local)) ?? local;
+  try {
+    return await new Sweeper(plan, { settings, resources, scouts, kept }).run();
+  } finally {
+    await scouts.close();
+  }
 }
 
 /** Scouts try no symmetry if the user has chosen reductions, or foreign code keeps the ids. */
@@ -60,16 +68,14 @@ const allowsSymmetry = ({ instance, reductions, isChosen }: PlannedRun): boolean
   blackBoxOf(instance) === undefined &&
   foreignCodeIn(instance.root).length === 0;
 
-interface Means {
-  readonly settings: RunSettings;
-  readonly resources: Resources;
+interface SweepMeans extends Means {
   readonly kept: KeptResults | undefined;
 }
 
 class Sweeper {
   readonly #plan: PlannedRun;
   readonly #sweep: SweepPlan;
-  readonly #means: Means;
+  readonly #means: SweepMeans;
   readonly #frontier: Frontier;
   readonly #table: SweepTable;
   readonly #findings: Findings;
@@ -89,7 +95,7 @@ class Sweeper {
   #surveys: Surveys | undefined;
   #spotChecks: Turn[] | undefined;
 
-  constructor(plan: PlannedRun, means: Means) {
+  constructor(plan: PlannedRun, means: SweepMeans) {
     this.#plan = plan;
     this.#sweep = plan.sweep!;
     this.#means = means;
@@ -101,7 +107,7 @@ class Sweeper {
     this.#table = new SweepTable(this.#sweep.axes, isLibrary ? LIBRARY_CHECK : MODEL_CHECK);
     this.#shares = new Shares(means.settings.workers, isLibrary ? "library" : "model", () => this.#seconds);
     this.#findings = new Findings(plan.known, means.settings.limits.pastViolations === true);
-    this.#searches = new Searches(means.settings, means.resources, this.#findings);
+    this.#searches = new Searches(means, this.#findings);
     this.#clock = startClock(means.settings.limits);
     this.#underWay = {
       axes: this.#sweep.axes,
@@ -128,14 +134,16 @@ class Sweeper {
   }
 
   async run(): Promise<Run> {
-    const [{ settings, resources }, verdicts] = [this.#means, this.#verdicts];
-    const show = (): void => resources.line.showCount(this.#searched.size, "choice", this.#seconds);
-    const progress = setInterval(show, PROGRESS_MILLISECONDS);
+    const [{ settings, resources, scouts }, verdicts] = [this.#means, this.#verdicts];
+    const progress = setInterval(() => {
+      resources.line.showCount(this.#searched.size, "choice", this.#seconds);
+      this.#shares.borrow(((scouts.threads - settings.workers) * PROGRESS_MILLISECONDS) / 1000);
+    }, PROGRESS_MILLISECONDS);
     const running = new Set<Promise<void>>();
     try {
       await recheck(this.#underWay, verdicts, (choice, row) => this.#table.add(choice, row));
       for (;;) {
-        while (running.size < settings.workers && !verdicts.ending.aborted && !verdicts.isPending) {
+        while (running.size < scouts.threads && !verdicts.ending.aborted && !verdicts.isPending) {
           const task: Promise<void> | undefined = this.#nextTask(running.size === 0)?.then(
             () => void running.delete(task!),
           );
@@ -144,7 +152,8 @@ class Sweeper {
         }
         if (running.size === 0)
           return this.#findings.settle(this.#asOfWholeSweep(this.#result()), this.#sweep.axes);
-        await Promise.race(running);
+        // Threads of other machines may come while all turns are long.
+        await Promise.race([...running, wait(1000, undefined, { ref: false })]);
         // Short searches must not keep timers and signals waiting.
         await yieldToEventLoop();
       }
@@ -153,7 +162,6 @@ class Sweeper {
       clearInterval(progress);
       this.#clock.stop();
       await Promise.allSettled(running);
-      await this.#searches.close();
     }
   }
 
@@ -163,7 +171,12 @@ class Sweeper {
     const left = this.#left;
     const allowed = this.#table.isEmpty ? left : shares.savedForChecks(left);
     const best = this.#table.bestScouted(Math.min(left, allowed), MIN_WORTH);
-    if (best !== undefined && shares.isCheckDue(best.seconds, { left, isFirst: this.#table.isEmpty }))
+    const hasRoom = this.#searches.checksUnderWay < this.#means.settings.workers;
+    if (
+      best !== undefined &&
+      hasRoom &&
+      shares.isCheckDue(best.seconds, { left, isFirst: this.#table.isEmpty })
+    )
       return this.#confirm(best);
     const survey = hasCandidates ? this.#dueSurvey() : undefined;
     if (survey !== undefined) return this.#survey(survey);
@@ -294,7 +307,8 @@ class Sweeper {
     const { choice, seconds, isSkim = false } = turn;
     const verdicts = this.#verdicts;
     const mayReduce = turn.mayReduce === true && allowsSymmetry(plan);
-    if (blackBoxOf(plan.instance) === undefined && seconds > MAX_SCOUT_SECONDS && !mayReduce)
+    const isAlone = this.#means.scouts.threads === this.#means.settings.workers;
+    if (blackBoxOf(plan.instance) === undefined && seconds > MAX_SCOUT_SECONDS && !mayReduce && isAlone)
       return verdicts.check(plan, { seconds });
     const start = this.#seconds;
     const report = await this.#searches.scout(plan, { seconds, mayReduce, isSkim }, verdicts.ending);

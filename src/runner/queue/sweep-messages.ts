@@ -1,0 +1,20 @@
+/** What a sweep and its workers tell each other. They use channels alone, so a sweep that is killed leaves nothing at the server. */
+
+import type { ScoutAnswer, ScoutTask } from "../sweep/scout-worker.ts";
+
+export const BEAT_MILLISECONDS = 1000;
+
+/** A task names no file. A worker runs it on the model that it has loaded from its own folder. */
+export interface SentTask {
+  readonly number: number;
+  readonly task: Omit<ScoutTask, "reference">;
+}
+
+export type WorkerReport = { readonly name: string } & (
+  | { readonly kind: "here"; readonly threads: number; readonly working: readonly number[] }
+  | { readonly kind: "done"; readonly number: number; readonly answer: ScoutAnswer | undefined }
+);
+
+export const reportsOf = (sweep: string): string => `scouts:${sweep}`;
+
+export const tasksOf = (sweep: string, worker: string): string => `scouts:${sweep}:${worker}`;
