@@ -76,13 +76,24 @@ export function exceptionIn(why: string): { readonly exception: string; readonly
   return { exception, lines: text.match(PLACE)?.join() ?? "" };
 }
 
+/** A word or an identifier, and the mark that may end its sentence. One with a digit is taken for a value. */
+const WORD = /^(\p{L}(?:[\p{L}_'.-]*\p{L})?)[.!?]?$/u;
+/** A clause with fewer words is a label, such as `account 2:`, and the reason comes after it. */
+const CLAUSE_WORDS = 3;
+
 /**
- * The words that stay the same whenever a property fails for the same reason: those of its first clause, without values. Each counts
- * once, so that a longer list of values adds none.
+ * The words that stay the same whenever a property fails for the same reason: those up to the end of its first clause, without values.
+ * Each counts once, so that a longer list of values adds none.
  */
 export function reasonIn(why: string): Pick<Signature, "reason"> {
   if (why === NO_REASON) return {};
-  const [clause = ""] = withoutAll(firstLine(why), BRACKETS_AND_QUOTES).split(/[:;] /, 1);
-  const words = clause.split(/[\s,]+/).filter((word) => /^\p{L}[\p{L}'-]*$/u.test(word) && word !== "and");
-  return words.length === 0 ? {} : { reason: [...new Set(words)].join(" ") };
+  const words = new Set<string>();
+  for (const clause of withoutAll(firstLine(why), BRACKETS_AND_QUOTES).split(/[:;] /)) {
+    for (const part of clause.split(/[\s,]+/)) {
+      const word = WORD.exec(part)?.[1];
+      if (word !== undefined && word !== "and") words.add(word);
+    }
+    if (words.size >= CLAUSE_WORDS) break;
+  }
+  return words.size === 0 ? {} : { reason: [...words].join(" ") };
 }

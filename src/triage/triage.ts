@@ -61,7 +61,8 @@ export class Triage {
     );
     const scheduling = blackBoxOf(instance)?.schedulingActions ?? [];
     this.#instance = instance;
-    this.#known = known;
+    // A violation is the costliest one that it matches, so that a cheaper one is gone once it is fixed.
+    this.#known = known.toSorted((a, b) => (b.cost ?? 0) - (a.cost ?? 0));
     this.#referee = new Referee(instance);
     this.#omission = new Omission(instance);
     this.#properties = asked.map(([name]) => name);
@@ -152,16 +153,20 @@ export class Triage {
     return least;
   }
 
-  /** A trail to the same violation that has only the actions of one of these lists. */
+  /**
+   * A trail to the same violation that has only the actions of one of these lists. It ends with the same kind of step. Otherwise an
+   * old bug could take the place of a new one wherever both are enabled.
+   */
   *#within(
-    { signature: { property, reason }, trail }: Distinct,
+    { signature: { property, reason, at }, trail }: Distinct,
     lists: readonly (readonly string[])[],
   ): Interruptible<Trail | undefined> {
     const referee = this.#referee;
     const judge = (other: Trail): "same" | "other" | "none" => {
-      if (referee.isViolated(property, other))
-        return reasonIn(referee.why(property, other)).reason === reason ? "same" : "other";
-      return this.#cheap.some((name) => referee.isViolated(name, other)) ? "other" : "none";
+      if (!referee.isViolated(property, other))
+        return this.#cheap.some((name) => referee.isViolated(name, other)) ? "other" : "none";
+      const hasReason = reasonIn(referee.why(property, other)).reason === reason;
+      return hasReason && this.#kindOfLastStep(other) === at ? "same" : "other";
     };
     for (const width of WIDTHS)
       for (const kinds of lists) {
@@ -191,10 +196,15 @@ export class Triage {
   }
 }
 
-/** What those of the signatures need that have the same property and reason, and need less. */
-function lesserNeeds({ property, reason, needs = [] }: Signature, others: readonly Signature[]): string[][] {
+/** What those of the signatures need that have the same property, reason and last step, and need less. */
+function lesserNeeds(
+  { property, reason, at, needs = [] }: Signature,
+  others: readonly Signature[],
+): string[][] {
   const lists = others.flatMap((other) =>
-    other.property === property && other.reason === reason && other.needs ? [[...other.needs]] : [],
+    other.property === property && other.reason === reason && other.at === at && other.needs
+      ? [[...other.needs]]
+      : [],
   );
   const lesser = lists.filter(
     (list) => list.length < needs.length && list.every((kind) => needs.includes(kind)),

@@ -29,7 +29,18 @@ test.for([
 test("a reason has its words, however many values it lists", () => {
   expect(reasonIn('[1:["write",2]] is held only by n1')).toEqual({ reason: "is held only by" });
   expect(reasonIn("[1:r1, 2:r2] is held only by n1, n2 and n4")).toEqual({ reason: "is held only by" });
-  expect(reasonIn("PullPre: parent (0,0) < committed (1,1)")).toEqual({ reason: "PullPre" });
+  expect(reasonIn("PullPre: parent (0,0) < committed (1,1)")).toEqual({ reason: "PullPre parent committed" });
+  expect(reasonIn("no order explains it: c1 [read] = null")).toEqual({ reason: "no order explains it" });
+});
+
+test.for([
+  ["n1: term went back", "n1: log shrank"],
+  ["account 2: overdrawn", "account 2: frozen"],
+  ["The stock is negative.", "The stock is oversold."],
+  ["commit_index went back", "last_applied went back"],
+  ["log.length is too large", "queue.length is too large"],
+] as const)("reasons differ after a label, and by any word: %s", ([one, other]) => {
+  expect(reasonIn(one)).not.toEqual(reasonIn(other));
 });
 
 test("a violation is a known one if it costs no less, and a bare one if its property has any", () => {

@@ -69,6 +69,24 @@ describe("the violations of a model", () => {
     expect([run.limit, exitCodeOf([run])]).toEqual(["memory", 2]);
   });
 
+  test("differ by their last steps, although one could take the place of the other", async () => {
+    const shop = model({
+      name: "shop",
+      about: "oversells in two ways",
+      bounds: {},
+      system: () =>
+        system({ sold: range(0, 2), held: range(0, 1) }, ({ action, always }) => ({
+          actions: {
+            hold: action({}, (s) => s.held === 0 && s.sold < 2 && void s.held++),
+            sell: action({}, (s) => s.sold < 2 && void s.sold++),
+            swap: action({}, (s) => s.sold === 1 && s.held === 1 && void s.sold++),
+          },
+          properties: { stocked: always((s) => s.sold + s.held <= 2) },
+        })),
+    });
+    expect(signaturesOf(await check(shop, { all: true })).map(({ at }) => at)).toEqual(["sell", "swap"]);
+  });
+
   test("are told apart for properties of steps, of ends and of runs", async () => {
     const falling = model({
       name: "falling",
@@ -105,6 +123,11 @@ describe("a known violation of a library", () => {
   const library = smallRaft("commits-alone");
   const least = { election: 1, request: 1 };
   const known = signaturesOf(sorted(instantiate(library, least), []));
+
+  test("is not taken for a cheaper one, which can then be gone", () => {
+    const cheaper = { ...known[0]!, cost: known[0]!.cost! - 1 };
+    expect(signaturesOf(sorted(instantiate(library, least), [cheaper, ...known]))).toEqual(known);
+  });
 
   test.for([
     [{ nodes: 2 }, { crash: 1 }],
