@@ -38,7 +38,11 @@ export async function* runWithinBudget(
       async carryOut(resources) {
         const { exhausted } = tracker;
         if (exhausted !== undefined) return notBegun(plan, exhausted, workers);
-        const options = { workers, isFresh, limits: tracker.limits(budget), stepSeconds: callSeconds() };
+        const limits = {
+          ...tracker.limits(budget),
+          pastViolations: plan.known?.source?.file.accepts === true,
+        };
+        const options = { workers, isFresh, limits, stepSeconds: callSeconds() };
         const run = await checkOrSweep(plan, options, resources);
         tracker.add(run);
         return run;
