@@ -25,4 +25,6 @@ export interface KnownViolation {
   /** Where it was found. Only a complete check of at least these shows that it is gone. */
   readonly bounds: Assignments;
   readonly faults: Assignments;
+  /** The properties that were left out then. It may lie behind their violations. */
+  readonly unchecked?: readonly string[];
 }

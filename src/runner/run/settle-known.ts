@@ -1,9 +1,10 @@
 /** Holds a finished run against the violations that are known or expected, and updates their file if that is asked for. */
 
 import type { KnownViolation } from "../../gate/known-violations.ts";
-import type { Instance } from "../../model/instance.ts";
+import { type Instance, propertiesNamed } from "../../model/instance.ts";
+import { isOfRuns } from "../../model/property.ts";
 import { NO_REASON } from "../../model/violation.ts";
-import { isAmong } from "../../triage/signature.ts";
+import { isAmong, isBare } from "../../triage/signature.ts";
 import type { Run } from "../../verdict/run.ts";
 import { resultAmong } from "../../verdict/sort-violations.ts";
 import { missingViolation } from "../../verdict/vacuity.ts";
@@ -11,12 +12,23 @@ import { includesRunsAt, isNamed, type Violation } from "../../verdict/violation
 import type { KnownPlan } from "../plan/known-plan.ts";
 import type { Plan } from "../plan/plan-model.ts";
 
-/** Whether a check has decided a known violation's property in all runs at the bounds where that was found. */
+/** Whether a check would have met a known violation, if that were still there. */
 export function decides(instance: Instance, run: Run, entry: KnownViolation): boolean {
   const result = run.properties.find(({ name }) => name === entry.signature.property);
-  const isComplete = run.limit === null && run.failure === null;
+  const isComplete = run.limit === null && run.failure === null && includesRunsAt(instance, entry);
+  if (!isComplete || result === undefined || result.verdict === "inconclusive") return false;
+  return result.verdict !== "violated" || !mayHide(instance, run, entry);
+}
+
+/** Whether a known violation may lie behind those of a run that violates its property. */
+function mayHide(instance: Instance, { violations = [] }: Run, entry: KnownViolation): boolean {
+  const { property } = entry.signature;
+  const met = violations.map(({ signature }) => signature);
+  // A check finds only one violation of a liveness property.
+  if (propertiesNamed(instance, [property]).some(([, one]) => isOfRuns(one))) return true;
   return (
-    isComplete && result !== undefined && result.verdict !== "inconclusive" && includesRunsAt(instance, entry)
+    met.filter((one) => one.property === property).every(isBare) ||
+    met.some((one) => entry.unchecked?.includes(one.property))
   );
 }
 
@@ -54,7 +66,12 @@ export function settleKnown(
   if (!file.accepts) return { ...run, known };
   const fresh = violations.filter(({ isKnown }) => !isKnown);
   const present = entries.filter((one) => !absent.includes(one));
-  file.update([...present, ...fresh.map((one) => entryOf(target, { ...one, ...placeOf(one) }))], gone);
+  const unchecked = run.uncheckedProperties ?? run.skipped;
+  const added = fresh.map((one) => ({
+    ...entryOf(target, { ...one, ...placeOf(one) }),
+    ...(unchecked && { unchecked }),
+  }));
+  file.update([...present, ...added], gone);
   const passing = violations.map((one) => ({ ...one, isKnown: true }));
   return {
     ...run,
