@@ -28,16 +28,18 @@ export function checkOptions(typed: Typed, values?: Pick<CheckSettings, "bounds"
   for (const [option, needed] of NEEDS)
     if (typed.value(option) !== undefined && typed.value(needed) === undefined)
       throw new UsageError(`--${option} needs --${needed}`);
+  const pastViolations = typed.has("all") || typed.has("accept");
   const limits: CheckLimits = {
     maxStates: wholeNumber(typed, "max-states", { min: 1 }),
     maxDepth: wholeNumber(typed, "max-depth", { min: 0 }),
     maxSeconds: seconds(typed, "max-seconds"),
     maxBytes: memoryOf(typed),
     disk: diskLimits(typed),
-    pastViolations: typed.has("all") || typed.has("accept"),
+    pastViolations,
     typed: [
       ...asTyped(typed, ["max-states", "max-depth", "max-seconds", "max-memory", "disk", "max-disk"]),
-      ...["all", "ignore-known"].filter((name) => typed.has(name)).map((name) => `--${name}`),
+      ...(pastViolations ? ["--all"] : []),
+      ...(typed.has("ignore-known") ? ["--ignore-known"] : []),
     ],
   };
   const [checkpoint, resume] = [typed.value("checkpoint"), typed.value("resume")];

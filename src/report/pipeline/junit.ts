@@ -94,6 +94,9 @@ function suiteOfRun(run: Run, failures: readonly GateFailure[]): Suite {
   const asked = results.map((property): Case => {
     return { name: property.name, classname, seconds: 0, end: endOf(property, run) };
   });
+  const skipped = (run.skipped ?? []).map((name): Case => {
+    return { name, classname, seconds: 0, end: { kind: "skipped", type: "skip", text: "not checked" } };
+  });
   const gates = [...new Set(failures.map(({ gate }) => gate))].map((gate): Case => {
     const text = failures.filter((failure) => failure.gate === gate).map(({ message }) => message);
     const end: End = { kind: "failure", type: gate, text: text.join("\n") };
@@ -113,6 +116,7 @@ function suiteOfRun(run: Run, failures: readonly GateFailure[]): Suite {
         end: endOfSearch(run),
       },
       ...asked,
+      ...skipped,
       ...gates,
     ],
     seconds: run.seconds,

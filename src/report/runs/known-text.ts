@@ -8,8 +8,15 @@ import { count, plural } from "../text/figures.ts";
 export const nothingViolated = ({ violations = [] }: Run): string =>
   violations.length > 0 ? "nothing new is violated" : "nothing is violated";
 
+const PAST_VIOLATION =
+  "to let a violation pass, the search goes on behind it, so the model must work there too: widen the type, or disable the action in such states";
+
+const hasFailedPastViolation = ({ failure, properties }: Run): boolean =>
+  failure?.blame !== undefined && properties.some(({ verdict }) => verdict === "violated");
+
 /** The lines are neither indented nor printable yet. */
-export function knownLines({ violations = [], known, skipped, expected, repeat }: Run): string[] {
+export function knownLines(run: Run): string[] {
+  const { violations = [], known, skipped, expected, repeat } = run;
   const passing = violations.filter(({ isKnown }) => isKnown);
   const fresh = violations.length - passing.length;
   const wordFor = ({ id }: Violation): string =>
@@ -25,7 +32,8 @@ export function knownLines({ violations = [], known, skipped, expected, repeat }
     ...(known?.gone ?? []).map((id) => `gone ${id}`),
     ...mayHide.map((name) => `only one violation of ${name} was sought, so a new one may lie behind it`),
     ...(skipped ? [`skipped, so not checked: ${skipped.join(", ")}`] : []),
-    ...(known ? [tally(known, passing.length, fresh)] : []),
+    ...(known && hasFailedPastViolation(run) ? [PAST_VIOLATION] : []),
+    ...(known && run.failure === null ? [tally(known, passing.length, fresh)] : []),
     ...(!known && fresh > 0 && expected === "holds" && isCommand
       ? [
           `${plural(fresh, "distinct violation")}; --accept lets ${fresh === 1 ? "it" : "them"} pass from now on`,

@@ -46,6 +46,15 @@ export default nodeModel({
 });
 `;
 
+/** A counter from 0 to 3 with these properties. It has the action `up`, unless that is replaced. */
+const counter = (properties: string, actions = "up: action({}, (s) => s.n < 3 && void s.n++)"): string => `
+import { model, range, system } from "muchado";
+export default model({
+  name: "counter", about: "counts", bounds: {},
+  system: () => system({ n: range(0, 3) }, ({ action, always, eventually }) => ({ actions: { ${actions} }, properties: { ${properties} } })),
+});
+`;
+
 const run = (cwd: string, command: string) => muchado(command.split(" "), { cwd });
 
 async function resultOf(cwd: string, command: string): Promise<Run & { exitCode: number | null }> {
@@ -101,6 +110,48 @@ describe.concurrent("known violations", () => {
     expect((await run(cwd, "check m.js")).stdout).toMatch(/^holds .*1 gone; --accept updates it/s);
     await run(cwd, "sweep m.js --accept");
     expect(JSON.parse(readFileSync(join(cwd, "muchado.known.json"), "utf8")).violations).toEqual([]);
+  });
+
+  test("are not gone while another violation may hide them", async () => {
+    const low = "low: always((s) => s.n < 2)";
+    const up = "up: action({}, (s) => s.n < 3 && void s.n++)";
+    const leap = "leap: action({}, (s) => s.n === 0 && void (s.n = 2))";
+    const lands = "lands: eventually((s) => s.n === 3)";
+    const goneAfter = async (before: string, options: string, after: string) => {
+      const cwd = project({ "m.js": before });
+      await run(cwd, `check m.js --accept${options}`);
+      writeFileSync(join(cwd, "m.js"), after);
+      return (await resultOf(cwd, "check m.js")).known!.gone.length;
+    };
+    const both = counter(`${low}, even: always((s) => s.n !== 1)`, `${up}, ${leap}`);
+    const gone = await Promise.all([
+      goneAfter(counter(low), "", counter(`${low}, zero: always((s) => s.n === 0)`)),
+      goneAfter(both, " --skip even", both),
+      goneAfter(
+        counter(lands, leap),
+        "",
+        counter(lands, `${leap}, hop: action({}, (s) => s.n === 2 && void s.n--)`),
+      ),
+      goneAfter(counter(low, `${up}, ${leap}`), "", counter(low, leap)),
+    ]);
+    expect(gone).toEqual([0, 0, 0, 1]);
+  });
+
+  test.for(["runs", "sweeps"])("are all accepted by the first ci --accept of %s", async (list) => {
+    const config = JSON.stringify({ [list]: [{ target: "m.js" }] });
+    const cwd = project({ "m.js": turns("early", "late"), "muchado.config.json": config });
+    expect((await resultOf(cwd, "ci --accept")).known!.accepted).toHaveLength(2);
+    expect((await run(cwd, "ci")).exitCode).toBe(0);
+  });
+
+  test("need a model that works behind them, and the report says so", async () => {
+    const cwd = project({
+      "m.js": counter("low: always((s) => s.n < 2)", "up: action({}, (s) => void s.n++)"),
+    });
+    expect(await run(cwd, "check m.js --accept")).toMatchObject({
+      exitCode: 70,
+      stdout: expect.stringMatching(/goes on behind it.*repeat: muchado check m.js --all/s),
+    });
   });
 
   test("do not pass for a renamed model, and the report says why", async () => {
@@ -209,7 +260,9 @@ describe.concurrent("an entry that names its violation", () => {
 });
 
 test.concurrent("--skip leaves a property out, and the verdict says so", async () => {
-  const cwd = project({ "m.js": turns("early") });
+  const config = JSON.stringify({ runs: [{ target: "m.js", skip: ["whole"] }] });
+  const cwd = project({ "m.js": turns("early"), "muchado.config.json": config });
+  expect((await run(cwd, "ci --reporter junit")).stdout).toMatch(/name="whole".*\s*<skipped>not checked/);
   expect((await run(cwd, "check m.js --skip whole")).stdout).toMatch(
     /^holds .*skipped, so not checked: whole/s,
   );
