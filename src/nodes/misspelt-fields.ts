@@ -17,6 +17,7 @@ const DERIVED = new Map([
   ["promise", "term"],
   ["accepted", "acceptedIn"],
   ["slots", "log"],
+  ["proposer", "proposedLog"],
   ["decided", "committed"],
 ]);
 

@@ -38,27 +38,44 @@ interface Acceptor {
   readonly acceptedIn: number | readonly number[];
 }
 
+/** A node that leads a term. */
+interface Proposer {
+  readonly node: number;
+  readonly term: number;
+  /** Its values from the first slot on. */
+  readonly proposals: readonly Entry[];
+  /** Whether a slot shows the decided value, which need not be the one that the node has proposed. */
+  readonly isLearnt: (slot: number) => boolean;
+}
+
 /** The observer after it has seen one node whose observation comes from a `PaxosReport`. */
 export function observePaxosNode(before: Observed, node: number, seen: Observation): Observed {
-  const { term = 0, compacted = 0, acceptedIn = 0 } = seen;
+  const { term = 0, compacted = 0, acceptedIn = 0, proposedIn, proposedLog } = seen;
+  const led = proposedIn ?? (seen.leads ? term : undefined);
   const who = showOwner(node);
   // A leader can commit and compact in one step.
-  const known = compacted > before.committed.length ? logOf(before.rounds, term) : before.committed;
+  const known = compacted > before.committed.length ? logOf(before.rounds, led ?? term) : before.committed;
   if (compacted > known.length) {
     const why = `${who} has compacted ${compacted} entries, which no node has committed`;
     const refused = withObjection(objectToCommit(before, why), "log-match", why);
-    return seen.leads ? observeOwner(before, refused, { node, term }) : refused;
+    return led === undefined ? refused : observeOwner(before, refused, { node, term: led });
   }
-  const log = [...known.slice(0, compacted), ...(seen.log ?? [])];
+  const snapshot = known.slice(0, compacted);
+  const log = [...snapshot, ...(seen.log ?? [])];
   const ballots = typeof acceptedIn === "number" ? acceptedIn : [...Array(compacted).fill(0), ...acceptedIn];
   const acceptor = { node, term, log, acceptedIn: ballots };
   const count = committedCount(seen);
   const held = log.slice(0, count).filter((entry) => entry.term === NO_TERM);
-  let observed = seen.leads ? observeProposer(before, acceptor, compacted + countProposed(seen)) : before;
+  const own = proposedLog?.map((value) => paxosEntry(value));
+  const proposals = [...snapshot, ...(own ?? log.slice(compacted, compacted + countProposed(seen)))];
+  const isLearnt = (i: number): boolean =>
+    typeof ballots !== "number" && (own ? i < compacted : ballots[i] === 0);
+  let observed =
+    led === undefined ? before : observeProposer(before, { node, term: led, proposals, isLearnt });
   if (held.length < count)
     return objectToCommit(observed, `${who} has committed ${count} entries, and holds only ${held.length}`);
   observed = observeCommitted(observeDecision(observed, acceptor, held), node, held);
-  const unproposed = whatNoLeaderProposed(observed.rounds, acceptor, count);
+  const unproposed = whatNoLeaderProposed(observed, acceptor, count);
   if (unproposed !== undefined)
     observed = withObjection(
       observed,
@@ -68,15 +85,14 @@ export function observePaxosNode(before: Observed, node: number, seen: Observati
   return checkLearners(observeApplied(observed, node, { ...seen, log }));
 }
 
-/** Pulls the round of a leader, and invokes what it has proposed: the first `length` entries of its log. */
-function observeProposer(before: Observed, leader: Acceptor, length: number): Observed {
-  const { node: owner, term, acceptedIn } = leader;
+/** Pulls the round of a leader, and invokes what it has proposed. */
+function observeProposer(before: Observed, leader: Proposer): Observed {
+  const { node: owner, term, proposals, isLearnt } = leader;
   const { rounds } = before;
   const was = roundAt(rounds, term);
   const proposed = was?.owner === owner ? logOf(rounds, term) : [];
   // A leader that does not know of its successor may learn a value in place of the one that it has proposed.
-  const isLearnt = (i: number): boolean => typeof acceptedIn !== "number" && acceptedIn[i] === 0;
-  const log = leader.log.slice(0, length).map((entry, i) => (isLearnt(i) && proposed[i]) || entry);
+  const log = proposals.map((entry, i) => (isLearnt(i) && proposed[i]) || entry);
   const parent =
     was && startsWith(log, logTo(rounds, was.parent)) ? was.parent : latestPrefix(rounds, term, log);
   const methods = log.slice(logTo(rounds, parent).length).map(methodOf);
@@ -142,14 +158,16 @@ function commitIn(
 
 /** Words the undecided entries of a node that the leader of their ballot has not proposed; `undefined` if there are none. */
 function whatNoLeaderProposed(
-  rounds: AdoR,
+  { rounds, strays }: Observed,
   { term, log, acceptedIn }: Acceptor,
   decided: number,
 ): string | undefined {
-  const blame = (ballot: number): string =>
-    roundAt(rounds, ballot)
-      ? `as accepted in term ${ballot}, whose leader has not proposed that`
-      : `as accepted in term ${ballot}, which no node was seen to lead`;
+  const blame = (ballot: number): string => {
+    const accepted = `as accepted in term ${ballot}`;
+    if (roundAt(rounds, ballot)) return `${accepted}, whose leader has not proposed that`;
+    const wasLed = strays.some(({ round }) => round === ballot);
+    return `${accepted}, which ${wasLed ? "has no valid leader" : "no node was seen to lead"}`;
+  };
   if (typeof acceptedIn === "number") {
     // A node may get the log of the leader whom it has promised before it notes that ballot as accepted.
     const isSource = ({ round }: Round): boolean =>

@@ -15,7 +15,7 @@ export type Ballot = number | readonly number[] | null;
 export interface PaxosReport {
   /** The highest ballot that it has promised. */
   readonly promise: Ballot;
-  /** Whether it leads that ballot. */
+  /** Whether it leads that ballot, or that of `proposer`. */
   readonly leads: boolean;
   /** The ballot in which it has accepted its whole log, as in Sequence Paxos. */
   readonly accepted?: Ballot;
@@ -23,6 +23,8 @@ export interface PaxosReport {
   readonly log?: readonly Method[];
   /** What it has accepted in each slot after the compacted ones, as in Multi-Paxos. `null` is an empty slot. */
   readonly slots?: readonly ({ readonly ballot?: Ballot; readonly value?: Method } | null)[];
+  /** Beside `slots`, for a proposer that is separate from the node's acceptor: its ballot, and its values after the compacted ones. */
+  readonly proposer?: { readonly ballot: Ballot; readonly log: readonly Method[] } | null;
   /** How many entries a snapshot has replaced. */
   readonly compacted?: number;
   /** How many entries are decided, the compacted ones included. */
@@ -42,10 +44,13 @@ interface Derived {
   readonly compacted?: number;
   readonly committed: number;
   readonly acceptedIn: number | readonly number[];
+  readonly proposedIn?: number;
+  readonly proposedLog?: readonly Method[];
 }
 
 type Counts = Pick<Derived, "compacted" | "committed">;
 type Accepted = Pick<Derived, "log" | "acceptedIn">;
+type Proposed = Required<Pick<Derived, "proposedIn" | "proposedLog">>;
 
 /** The term of every entry of a Paxos node. Such entries are equal if their values are. */
 export const NO_TERM = 0;
@@ -57,7 +62,7 @@ export const paxosEntry = (value: Method = null): Entry => ({ term: NO_TERM, val
 
 type Fields = { readonly [name: string]: unknown };
 
-const FIELDS = ["promise", "leads", "accepted", "log", "slots", "compacted", "decided"];
+const FIELDS = ["promise", "leads", "accepted", "log", "slots", "proposer", "compacted", "decided"];
 
 /** The fields of an observation that a report replaces, with their names in the report. */
 const REPLACED = {
@@ -87,27 +92,44 @@ export function readPaxosReport(observation: Fields): Derived {
   const report = observation.paxos as Fields;
   refuseFieldsBeside(observation);
   requireKnownFields("paxos", report, FIELDS);
-  const { promise, leads, accepted, slots, decided } = report;
+  const { promise, leads, slots, proposer, decided } = report;
   const compacted = report.compacted ?? undefined;
   if (typeof leads !== "boolean") refuse("the observed paxos.leads", leads, "true or false");
   requireWhole(decided, 0, "the observed paxos.decided");
   if (compacted !== undefined) requireWhole(compacted, 0, "the observed paxos.compacted");
   const counts = { ...(compacted !== undefined && { compacted }), committed: decided } as Counts;
   const promised = termOf(promise, "promise");
-  if (leads && promised === 0)
-    throw new TypeError(
-      `a node leads, and its paxos.promise is ${show(promise)}, which is no ballot: if ballots begin at 0, add 1 to their first part`,
-    );
+  const proposed = leads && (proposer ?? null) !== null ? readProposer(report) : undefined;
+  if (leads && !proposed && promised === 0) refuseLeaderOfNoBallot(promise, "promise");
   const { log, acceptedIn } = (slots ?? null) === null ? readLog(report) : readSlots(report, counts);
-  // To accept in a ballot is also to promise it, and some libraries do not write that down.
-  const term = Math.max(promised, ...[acceptedIn].flat());
+  const isWhole = typeof acceptedIn === "number";
+  // To accept a whole log in a ballot is also to promise it, and some libraries do not write that down. The ballot of a slot is no
+  // such promise: it binds that slot alone, and ends with its decision.
+  const term = isWhole ? Math.max(promised, acceptedIn) : promised;
+  const seen = { term, leads, log, ...counts, acceptedIn };
+  if (proposed) return { ...seen, leads: proposed.proposedIn === term, ...proposed };
   // The log of a leader that still collects promises is that of an earlier ballot.
-  const isPrepared = Array.isArray(acceptedIn)
-    ? term === promised
-    : termOf(accepted, "accepted") === promised;
-  const seen = { term, leads: leads && isPrepared, log, ...counts, acceptedIn };
-  if (seen.leads) refuseGap(seen);
-  return seen;
+  const isInOffice = isWhole ? acceptedIn === promised : acceptedIn.every((ballot) => ballot <= promised);
+  if (leads && isInOffice) refuseGap(seen);
+  return { ...seen, leads: leads && isInOffice };
+}
+
+function refuseLeaderOfNoBallot(ballot: unknown, path: string): never {
+  throw new TypeError(
+    `a node leads, and its paxos.${path} is ${show(ballot)}, which is no ballot: if ballots begin at 0, add 1 to their first part`,
+  );
+}
+
+function readProposer({ promise, slots, proposer }: Fields): Proposed {
+  if ((slots ?? null) === null)
+    throw new TypeError("the observed paxos has proposer and no slots: give a ballot for each slot");
+  if (!isObject(proposer)) refuse("the observed paxos.proposer", proposer, "{ ballot, log }");
+  requireKnownFields("paxos.proposer", proposer, ["ballot", "log"]);
+  const { ballot, log } = proposer;
+  if (!Array.isArray(log)) refuse("the observed paxos.proposer.log", log, "a list of values");
+  const proposedIn = termLike(promise, ballot, "proposer.ballot");
+  if (proposedIn === 0) refuseLeaderOfNoBallot(ballot, "proposer.ballot");
+  return { proposedIn, proposedLog: log };
 }
 
 function refuseFieldsBeside(observation: Fields): void {
@@ -169,7 +191,7 @@ function refuseGap(leader: Derived): void {
   const later = [leader.acceptedIn].flat().indexOf(leader.term, gap + 1);
   if (later >= 0)
     throw new TypeError(
-      `a leader has its own ballot in paxos.slots[${later}] and not in paxos.slots[${gap}]: show all that it has proposed, also what its own acceptor has not got yet`,
+      `a leader has its own ballot in paxos.slots[${later}] and not in paxos.slots[${gap}]: show all that it has proposed, there or in paxos.proposer`,
     );
 }
 

@@ -27,6 +27,9 @@ export interface Observation {
   readonly paxos?: PaxosReport;
   /** Derived from `paxos`: the term in which the log was accepted, or that of each undecided entry. */
   readonly acceptedIn?: number | readonly number[];
+  /** Derived from `paxos.proposer`, while the node leads: the term of its ballot, and its values. */
+  readonly proposedIn?: number;
+  readonly proposedLog?: readonly Method[];
 }
 
 /** An entry of a node's replicated log. */
@@ -72,10 +75,12 @@ export function asObservation(given: unknown, nodes: number): Observation {
   return { ...seen, members: asMembers(members, nodes) };
 }
 
+const OF_PAXOS = ["paxos", "acceptedIn", "proposedIn", "proposedLog"];
+
 /** What is derived from the field `paxos`, with `applied` and the harness's own fields. */
 function asPaxosObservation(fields: { readonly [name: string]: unknown }, nodes: number): Observation {
   const derived = readPaxosReport(fields);
-  const own = Object.entries(fields).filter(([name]) => ![...OBSERVED, "paxos", "acceptedIn"].includes(name));
+  const own = Object.entries(fields).filter(([name]) => ![...OBSERVED, ...OF_PAXOS].includes(name));
   for (const [name, value] of own) refuseNearMiss(name, value, { ...fields, ...derived });
   return { ...derived, ...asObservation({ applied: fields.applied }, nodes), ...Object.fromEntries(own) };
 }

@@ -38,12 +38,14 @@ export function observe(
   { reaccepts = false, isHeldByAll = false, quorum = majorityOf }: Partial<Context> = {},
 ): Observed {
   // In one step of a model, followers may already hold what their leader appends.
-  const leadersFirst = nodes.toSorted(([, a], [, b]) => Number(b.leads ?? false) - Number(a.leads ?? false));
+  const leadersFirst = nodes.toSorted(([, a], [, b]) => Number(proposes(b)) - Number(proposes(a)));
   let observed = { ...(interrupted ? trackLeftConfigurations(before, interrupted) : before), wrong };
   for (const [node, seen] of leadersFirst)
     observed = observeNode(observed, node, seen, { reaccepts, isHeldByAll, quorum });
   return observed;
 }
+
+const proposes = ({ leads, proposedIn }: Observation): boolean => leads === true || proposedIn !== undefined;
 
 /** Whether the ADO has refused a step that commits more entries. Such a commit may still be safe, if all nodes hold the entries. */
 export const mayBeExcused = (before: Observed, after: Observed): boolean =>

@@ -25,20 +25,18 @@ export function sightOf(locals: LocalType, parts: readonly PartialCall[]): Sight
     const seen = observationOf(after);
     if (failure !== undefined) wrong["no-trap"] = `${showOwner(node)} failed: ${failure}`;
     if (seen === undefined || isSame(seen, observationOf(before))) continue;
-    const { term, leads, log, compacted, acceptedIn } = seen;
+    const { term, leads, log, compacted, acceptedIn, proposedIn, proposedLog } = seen;
     if ((term ?? Infinity) < (before.term ?? 0))
       wrong["term-grows"] = `the term of ${showOwner(node)} falls from ${before.term} to ${term}`;
     const fall = fallOfCommits(before, seen);
     if (fall !== undefined) wrong["commit-grows"] = `${showOwner(node)} takes back a commit: ${fall}`;
     if (effects === call.effects.length) nodes.push([node, seen]);
     // What an interrupted leader has committed may rest on a store that never came.
-    else if (leads && mayHaveLasted(locals, parts[i]!, parts[i + 1])) {
+    else if ((leads || proposedIn) && mayHaveLasted(locals, parts[i]!, parts[i + 1])) {
       // A change of members would seem too early without the commit that allows it.
       const members = committedCount(after) === committedCount(before) ? membersOf(seen) : undefined;
-      nodes.push([
-        node,
-        { term, leads, log, compacted, acceptedIn, ...(members && { members }) } as Observation,
-      ]);
+      const optional = { ...(members && { members }), ...(proposedIn && { proposedIn, proposedLog }) };
+      nodes.push([node, { term, leads, log, compacted, acceptedIn, ...optional } as Observation]);
     }
   }
   const interrupted = parts.flatMap((part) => interruptedCommit(locals, part));

@@ -85,6 +85,24 @@ describe.each(["sequence", "slots"] as const)("Paxos with %s", (kind) => {
   });
 });
 
+test("a separate proposer is seen though a crash interrupts it and its acceptor has a higher promise", async () => {
+  const host = plainHost({
+    start: () => ({ leads: false, slots: [] as { ballot: number; value: string }[] }),
+    step(self, input, effects) {
+      if (input.kind === "message") self.slots = [{ ballot: 1, value: "a" }];
+      else {
+        self.leads = true;
+        effects.push({ kind: "send", to: 1, message: "accept" }, { kind: "store", values: { led: 1 } });
+      }
+    },
+    observe: ({ leads, slots }) => ({
+      paxos: { promise: 2, leads, slots, decided: 0, proposer: { ballot: 1, log: ["a"] } },
+    }),
+  });
+  const model = nodeModel({ name: "roles", about: "", host, timers: { election: 1 }, faults: { crash: 1 } });
+  expect((await check(model, { properties: ["log-match"] })).verdict).toBe("holds");
+});
+
 test("a property that reads the report, and not what is derived from it, is named", async () => {
   const model = nodeModel({
     name: "paxos",

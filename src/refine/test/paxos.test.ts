@@ -113,6 +113,56 @@ test("a leader may not replace what it has proposed, unless it learns another va
   );
 });
 
+test("a slot may have a higher ballot than the promise, which stays the term", () => {
+  expect([0, 1].map((decided) => read(acceptor(1, "2a", decided)).term)).toEqual([1, 1]);
+});
+
+test("the slots of a leader that the ADO refuses are blamed on that leader", () => {
+  const { wrong } = after([0, acceptor(1, "1a", 1, true)], [1, acceptor(2, "2b", 0, true)]);
+  expect(wrong["log-match"]).toContain("as accepted in term 2, which has no valid leader");
+});
+
+const proposer = (ballot: number, log: string, own: PaxosReport): PaxosReport => ({
+  ...own,
+  leads: true,
+  proposer: { ballot, log: [...log] },
+});
+
+test("a separate proposer may go on after its own acceptor has promised a higher ballot", () => {
+  const steps: Step[] = [
+    [1, proposer(2, "b", acceptor(2, "-"))],
+    [0, proposer(1, "a", acceptor(2, "2b"))],
+  ];
+  expect(after(...steps, [2, acceptor(1, "1a")]).wrong).toEqual({});
+  expect(after(...steps, [2, acceptor(1, "1b")]).wrong).toHaveProperty("log-match");
+});
+
+test("a separate proposer may propose in a slot that a higher ballot has decided, and compact that slot", () => {
+  const steps: Step[] = [
+    [1, proposer(2, "b", acceptor(2, "2b", 1))],
+    [0, proposer(1, "a", acceptor(1, "0b", 1))],
+    [2, acceptor(1, "1a")],
+    [0, proposer(1, "c", { ...acceptor(1, "1c", 1), compacted: 1 })],
+  ];
+  expect(after(...steps).wrong).toEqual({});
+});
+
+test("a separate proposer is judged by its own ballot", () => {
+  const first: Step = [0, proposer(1, "a", acceptor(1, "1a", 1))];
+  expect(after(first, [1, proposer(2, "b", acceptor(3, "-"))]).wrong).toHaveProperty("refines-ado");
+  expect(after(first, [1, proposer(1, "a", acceptor(3, "-"))]).wrong).toHaveProperty("one-leader");
+});
+
+test("a separate proposer does not count until it leads", () => {
+  const candidate = { ...proposer(2, "", acceptor(2, "-")), leads: false };
+  expect(after([0, acceptor(1, "1a", 1, true)], [1, candidate]).wrong).toEqual({});
+});
+
+test("a separate proposer is observed before the acceptors of the same step", () => {
+  const nodes = [acceptor(1, "1a"), proposer(1, "a", acceptor(2, "-"))].map((one) => read(one));
+  expect(observe(NOTHING_OBSERVED, { nodes: [...nodes.entries()] }).wrong).toEqual({});
+});
+
 test("compacted entries are the committed ones", () => {
   const snapshot = (log: string, compacted: number): Step => [
     1,
@@ -178,6 +228,9 @@ test.for<[object, object, string]>([
   [{ promise: [0, 0] }, {}, "if ballots begin at 0, add 1 to their first part"],
   [{ accepted: undefined }, {}, "has log and no accepted"],
   [{ log: undefined }, {}, "paxos.log is undefined, and must be a list of values"],
+  [{ proposer: { ballot: 1, log: [] } }, {}, "has proposer and no slots"],
+  [{ slots: [], proposer: { ballot: 1 } }, {}, "paxos.proposer.log is undefined"],
+  [{ slots: [], proposer: { ballot: 0, log: [] } }, {}, "paxos.proposer.ballot is 0, which is no ballot"],
   [{ slots: [] }, {}, "slots, which take the place of accepted and log"],
   [{ accepted: null, log: null, slots: ["a"] }, {}, "must be { ballot, value }, or null"],
   [{ accepted: null, log: null, slots: [{ term: 1 }] }, {}, "paxos.slots[0] has no field term"],
