@@ -45,10 +45,11 @@ export function sightOf(locals: LocalType, parts: readonly PartialCall[]): Sight
 
 /**
  * How a node shows fewer commits than before, if it does. Without a count of commits, what it has applied stands for them. In many
- * forms of Paxos only a leader keeps that count, so it may end with the office.
+ * forms of Paxos only a leader keeps that count, so it may end with the office. Go shows 0 for a node that keeps none.
  */
 function fallOfCommits(before: Observation, after: Observation): string | undefined {
-  const hasCount = after.committed !== undefined && !(before.leads && !after.leads && after.committed === 0);
+  const mayLackCount = before.committed === 0 || (before.leads && !after.leads);
+  const hasCount = after.committed !== undefined && !(mayLackCount && after.committed === 0);
   if (!hasCount && after.applied === undefined) return undefined;
   const countOf = hasCount ? committedCount : appliedCount;
   const [was, is] = [countOf(before), countOf(after)];
