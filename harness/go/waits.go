@@ -16,6 +16,8 @@ type wait struct {
 	text string
 	// sent are the items that a goroutine wants to send.
 	sent []reflect.Value
+	// locals are those that it shows.
+	locals []reflect.Value
 }
 
 func compareWaits(a, b wait) int {
@@ -32,15 +34,21 @@ func (d *dump) waits(w *world) {
 	}
 	slices.SortStableFunc(all, compareWaits)
 	d.number(uint64(len(all)))
-	d.within = "an item that a goroutine sends"
+	d.within = "an item that a goroutine sends or shows"
 	d.words.enterField(".(waits)")
 	for i, one := range all {
 		d.words.enterItem(i)
 		d.text(one.text)
 		d.words.say("", one.text)
+		d.number(uint64(len(one.locals)))
 		for j, item := range one.sent {
 			d.learn(item.Type())
 			d.item(j, item)
+		}
+		for _, locals := range one.locals {
+			d.words.enterField(".(locals)")
+			d.value(locals)
+			d.words.leave()
 		}
 		d.words.leave()
 	}
@@ -57,7 +65,7 @@ func (d *dump) goroutines(w *world) (all []wait) {
 		}
 		// The runtime lists the channels of a select by their addresses.
 		slices.SortStableFunc(parts, compareWaits)
-		joined := wait{text: stackOf(g.id).text}
+		joined := wait{text: stackOf(g.id).text, locals: w.localsOf(g.id)}
 		for _, part := range parts {
 			joined.text += ", " + part.text
 			joined.sent = append(joined.sent, part.sent...)

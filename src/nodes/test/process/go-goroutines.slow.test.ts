@@ -196,6 +196,13 @@ describe.skipIf(lacksGo)("the dump", () => {
     expect(dump(queues, alice, bob)).toBe(dump(queues, bob, alice));
   });
 
+  test("shows the locals that a goroutine names, until it ends", () => {
+    const [tally, mark] = [trial("tally"), trial("mark")];
+    expect(dump(tally, mark)).not.toBe(dump(tally));
+    expect(host.describe!([START, tally, mark])).toMatch(/\(waits\)\[\d\]\.\(locals\) = 1/);
+    expect(dump(tally, mark, mark)).toBe(dump());
+  });
+
   test("does not show how much time has passed", () => {
     expect(dump(trial("ticker"), timer("ticker"))).toBe(dump(trial("ticker")));
   });
