@@ -74,6 +74,7 @@ export const options: NodeOptions = {
         hasFastPath: at.fastPath === 1,
         trailingLogs: at.trailing!,
         keepsOldAppends,
+        hasFailedSends: at.sendFailed! > 0,
       },
       precautions: {},
     };

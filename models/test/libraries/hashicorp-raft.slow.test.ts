@@ -34,6 +34,13 @@ describe.skipIf(lacksGo)("hashicorp/raft", () => {
   });
 
   test.for([
+    ["the heartbeat that a deposed leader owes to a second read", { request: 2, reads: 1, checkQuorum: 1 }],
+    ["the entries that a leader sends after a failed call", { request: 3, sendFailed: 1, commit: 1 }],
+  ] as const)("has a dump that shows %s", ([, bounds]) => {
+    expect(outcome(check(hashicorpRaft, at({ nodes: 2, ...bounds })))).toEqual(expect.any(Array));
+  });
+
+  test.for([
     ["fast-heartbeat", /^one-leader, 8 steps/],
     ["stuck-transfer", /^recovers, 7 steps/],
   ] as const)("is violated by %s", ([name, violation]) => {
