@@ -9,7 +9,7 @@ import (
 type PaxosReport struct {
 	// Promise is the highest ballot that the node has promised.
 	Promise Ballot
-	// Leads tells whether it leads that ballot.
+	// Leads tells whether it leads that ballot, or that of Proposer.
 	Leads bool
 	// Accepted is the ballot in which it has accepted its whole log, as in Sequence Paxos.
 	Accepted Ballot
@@ -18,6 +18,8 @@ type PaxosReport struct {
 	// Slots has what it has accepted in each slot after the compacted ones, as in Multi-Paxos. An
 	// empty slot is nil. A node without any gives an empty slice, and not nil.
 	Slots []*Slot
+	// Proposer is set beside Slots if the node's proposer goes on apart from its acceptor.
+	Proposer *Proposer
 	// Compacted counts the entries that a snapshot has replaced.
 	Compacted uint64
 	// Decided counts the decided entries, the compacted ones included.
@@ -36,6 +38,12 @@ type Slot struct {
 	Value any `json:"value"`
 }
 
+// Proposer has a ballot, and the value that it proposes for each slot after the compacted ones.
+type Proposer struct {
+	Ballot Ballot `json:"ballot"`
+	Log    []any  `json:"log"`
+}
+
 // observedPaxos encodes an observation that has a report. Muchado names the fields that must not
 // stand beside each other, so all that are filled in are passed on.
 func (h *Host) observedPaxos(observation Observation) json.RawMessage {
@@ -46,6 +54,10 @@ func (h *Host) observedPaxos(observation Observation) json.RawMessage {
 	}
 	if paxos.Log == nil && paxos.Slots == nil {
 		report["log"] = []any{}
+	}
+	if proposer := paxos.Proposer; proposer != nil {
+		report["proposer"] = Proposer{proposer.Ballot, append([]any{}, proposer.Log...)}
+		h.lost.find(proposer.Log, "Proposer.Log", compared)
 	}
 	for _, value := range paxos.Log {
 		h.lost.find(value, "PaxosReport.Log", compared)

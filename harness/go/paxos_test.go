@@ -15,6 +15,9 @@ func TestAReportOfPaxosReplacesTheFieldsOfRaft(t *testing.T) {
 			Paxos: &PaxosReport{Promise: Ballot{3}, Slots: []*Slot{nil, {Ballot{2}, "a"}}},
 			Term:  3,
 		},
+		`{"paxos":{"accepted":null,"compacted":0,"decided":0,"leads":true,"log":null,"promise":[3],"proposer":{"ballot":[2],"log":[]},"slots":[]}}`: {
+			Paxos: &PaxosReport{Promise: Ballot{3}, Leads: true, Slots: []*Slot{}, Proposer: &Proposer{Ballot: Ballot{2}}},
+		},
 	} {
 		if text := string(new(Host).observed(observation)); text != expected {
 			t.Errorf("%s is not %s", text, expected)

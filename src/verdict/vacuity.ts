@@ -16,7 +16,7 @@ export const missing = {
 
 const IS_MISSING = "is expected, and there is none";
 
-export const NO_COUNTEREXAMPLE = `a counterexample ${IS_MISSING}`;
+export const NO_COUNTEREXAMPLE = "a counterexample is expected, and there is none";
 
 export const missingViolation = (name: string): string => `the violation ${name} ${IS_MISSING}`;
 

@@ -49,6 +49,12 @@ public final class PaxosReport {
     return this;
   }
 
+  /** A proposer that goes on apart from the acceptor, with its value for each slot. */
+  public PaxosReport proposer(Ballot ballot, List<?> values) {
+    fields.put("proposer", Json.object("ballot", partsOf(ballot), "log", values));
+    return this;
+  }
+
   /** How many entries a snapshot has replaced. */
   public PaxosReport compacted(long count) {
     fields.put("compacted", count);

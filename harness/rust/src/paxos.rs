@@ -11,10 +11,12 @@ pub type PaxosBallot = Vec<u64>;
 pub struct PaxosReport {
     /// The highest ballot that the node has promised.
     pub promise: PaxosBallot,
-    /// Whether it leads that ballot.
+    /// Whether it leads that ballot, or that of `proposer`.
     pub leads: bool,
     /// What it has accepted, without the compacted entries.
     pub accepted: PaxosLog,
+    /// Beside slots, the ballot and the values of a proposer that goes on apart from the acceptor.
+    pub proposer: Option<(PaxosBallot, Vec<Value>)>,
     /// How many entries a snapshot has replaced.
     pub compacted: usize,
     /// How many entries are decided, the compacted ones included.
@@ -32,7 +34,7 @@ pub enum PaxosLog {
 
 impl Serialize for PaxosReport {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let PaxosReport { promise, leads, accepted, compacted, decided } = self;
+        let PaxosReport { promise, leads, accepted, proposer, compacted, decided } = self;
         let mut report =
             json!({ "promise": promise, "leads": leads, "compacted": compacted, "decided": decided });
         match accepted {
@@ -46,6 +48,9 @@ impl Serialize for PaxosReport {
                 report["slots"] = slots.iter().map(|slot| slot.as_ref().map(shown)).collect();
             }
         }
+        if let Some((ballot, values)) = proposer {
+            report["proposer"] = json!({ "ballot": ballot, "log": values });
+        }
         report.serialize(serializer)
     }
 }
@@ -55,9 +60,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_empty_slot_is_null() {
+    fn a_report_has_empty_slots_and_a_proposer() {
         let accepted = PaxosLog::Slots(vec![None, Some((vec![1, 3], json!("a")))]);
-        let report = PaxosReport { promise: vec![2, 1], leads: false, accepted, compacted: 0, decided: 0 };
+        let proposer = Some((vec![1, 3], vec![json!("b")]));
+        let report =
+            PaxosReport { promise: vec![2, 1], leads: true, accepted, proposer, compacted: 0, decided: 0 };
         assert_eq!(json!(report)["slots"], json!([null, { "ballot": [1, 3], "value": "a" }]));
+        assert_eq!(json!(report)["proposer"], json!({ "ballot": [1, 3], "log": ["b"] }));
     }
 }

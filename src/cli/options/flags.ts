@@ -31,6 +31,12 @@ export interface CommandInfo {
 
 const targets = (about: string): Operand => ({ name: "target", isMany: true, about });
 
+const queue = (work: string): Option =>
+  text(
+    "URL",
+    `distribute ${work} among \`muchado worker --queue URL\` processes, through the Redis server at this address, such as redis://127.0.0.1:6379`,
+  );
+
 const traceFile: Operand = {
   name: "trace",
   isMany: false,
@@ -72,10 +78,7 @@ export const commands = {
         `also write the checkpoint every N seconds; by default ${CHECKPOINT_SECONDS}`,
       ),
       resume: text("PATH", "continue from the checkpoint in this file, or from those in this folder"),
-      queue: text(
-        "URL",
-        "distribute the states among `muchado worker --queue URL` processes, through the Redis server at this address",
-      ),
+      queue: queue("the states"),
       machines: text("N", `how many processes share the states, including this one; by default ${MACHINES}`),
       ...runs,
       ...output,
@@ -89,10 +92,7 @@ export const commands = {
       bound: text("NAME=N", "fix a bound, or limit it as in nodes=3..5 or request=..2 (repeatable)"),
       faults: text("NAME=N,…", "fix or limit how often each fault can happen (repeatable)"),
       results: text("FOLDER", "keep the results in this folder, and go on from those that it has"),
-      queue: text(
-        "URL",
-        "share the searches and random runs with `muchado worker --queue URL` processes, through the Redis server at this address",
-      ),
+      queue: queue("the searches and random runs"),
       all: flag("go on after a violation until the time is up, and report each distinct one"),
       ...known,
       skip: runs.skip,
@@ -161,10 +161,7 @@ export const commands = {
       strategy: text("NAME", `how steps are chosen: ${STRATEGIES.join(", ")}`),
       seed: text("N", "repeat the runs of this seed"),
       path: text("PATH", "repeat only this run of the seed"),
-      queue: text(
-        "URL",
-        "distribute the runs among `muchado worker --queue URL` processes, through the Redis server at this address, such as redis://127.0.0.1:6379",
-      ),
+      queue: queue("the runs"),
       "step-seconds": search["step-seconds"],
       workers: search.workers,
       quiet: search.quiet,

@@ -86,7 +86,7 @@ export const GO = {
     sentence:
       "the locals of a blocked goroutine hold no state beyond where and for what it waits, and a call that the harness says no longer matters changes nothing",
     example: "A candidate counts votes in a local variable, so one vote and two look alike.",
-    remedy: "Keep a copy of the variable in a field of the harness.",
+    remedy: "Keep a copy of the variable in a field of the harness, or pass it to `host.ShowLocals`.",
   },
   "goroutine-calls-fail-together": {
     contracts: ["goroutines"],

@@ -12,7 +12,6 @@ import type { RunCheckpoints } from "../checkpoints/checkpoints.ts";
 import { DiskFile } from "../files/disk-file.ts";
 import type { Plan } from "../plan/plan-model.ts";
 import type { CheckSettings } from "../plan/settings.ts";
-import type { Scouts } from "../sweep/scouts.ts";
 import type { Clock } from "./clock.ts";
 import { startClock, startTraceClock, withGrace } from "./clock.ts";
 import { finishInSlices } from "./in-slices.ts";
@@ -25,8 +24,6 @@ export interface RunSettings extends Pick<CheckSettings, "workers" | "limits" | 
   readonly seeksViolations?: boolean;
   readonly checkpoints?: RunCheckpoints | undefined;
   readonly machines?: SearchOnMachines;
-  /** Adds the threads of other machines to those of a sweep. */
-  readonly shareScouts?: ((local: Scouts) => Promise<Scouts>) | undefined;
 }
 
 /** Searches on several machines, in place of this one's threads. */

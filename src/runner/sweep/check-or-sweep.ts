@@ -4,11 +4,12 @@ import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { carryOut } from "../run/carry-out.ts";
 import type { Resources, RunSettings } from "../run/run-context.ts";
+import type { Sharing } from "./scouts.ts";
 
 /** A check does not load the code of sweeps.  @throws UsageError */
 export async function checkOrSweep(
   plan: PlannedRun,
-  settings: RunSettings,
+  settings: RunSettings & Sharing,
   resources: Resources,
 ): Promise<Run> {
   if (plan.sweep === undefined) return carryOut(plan, settings, resources);

@@ -12,6 +12,11 @@ export interface Scouts {
   close(): Promise<void>;
 }
 
+export interface Sharing {
+  /** Adds the threads of other machines to a sweep's own. */
+  readonly shareScouts?: ((local: Scouts) => Promise<Scouts>) | undefined;
+}
+
 /** Threads of this process. They start on first use. */
 export class LocalScouts implements Scouts {
   readonly threads: number;

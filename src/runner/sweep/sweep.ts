@@ -30,7 +30,7 @@ import { Findings } from "./findings.ts";
 import { type Entry, KeptResults, type Result } from "./kept-results.ts";
 import { warningOf } from "./kept-violations.ts";
 import { recheck } from "./recheck.ts";
-import { LocalScouts } from "./scouts.ts";
+import { LocalScouts, type Sharing } from "./scouts.ts";
 import { type Means, Searches } from "./searches.ts";
 import { Shares } from "./shares.ts";
 import { switchesOf } from "./switches.ts";
@@ -47,7 +47,11 @@ const MODEL_CHECK: CheckCost = { seconds: 0.5, timesScout: 1.5 };
 const PROGRESS_MILLISECONDS = 200;
 
 /** @returns the check that is violated or has failed, or else an inconclusive run; either has `sweep`  @throws UsageError */
-export async function sweep(plan: PlannedRun, settings: RunSettings, resources: Resources): Promise<Run> {
+export async function sweep(
+  plan: PlannedRun,
+  settings: RunSettings & Sharing,
+  resources: Resources,
+): Promise<Run> {
   // Other bounds may need a compiler when the searches have reserved too much memory for this process to start one.
   if (foreignCodeIn(plan.instance.root).length > 0) brokerAddress();
   const { folder } = plan.sweep!;

@@ -98,6 +98,7 @@ impl Node for Server {
             promise: parts(paxos.get_promise()),
             leads: paxos.get_current_leader() == Some((paxos.get_pid(), true)),
             accepted: PaxosLog::Whole(parts(disk.accepted.unwrap_or_default()), values),
+            proposer: None,
             compacted: disk.trimmed,
             decided: paxos.get_decided_idx(),
         };
