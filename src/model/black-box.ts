@@ -20,6 +20,8 @@ export interface BlackBox {
   readonly hasOwnProperties: boolean;
   /** The actions that only depart from a schedule. The same run without that restriction has no such steps. */
   readonly schedulingActions: readonly string[];
+  /** The faults in which a node still handles its message, so that a trace shows it as received. */
+  readonly receivingFaults: readonly string[];
   /** Its settings and queues, as a text. */
   readonly setup: string;
   /** From now on, calls may take their outcomes from other instances on this thread. Such a search can give no verdict. */

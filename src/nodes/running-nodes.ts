@@ -112,6 +112,10 @@ export class RunningNodes implements BlackBox {
     return this.#rules.deviations > 0 ? ["delay", "isolate", "heal"] : [];
   }
 
+  get receivingFaults(): readonly string[] {
+    return this.#rules.pointFaults;
+  }
+
   get setup(): string {
     return JSON.stringify([this.#nodes.settings, this.#nodes.queues, ...this.#nodes.pointFaults]);
   }

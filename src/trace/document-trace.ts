@@ -174,7 +174,7 @@ class MessageTracker {
     const transfers = this.#transfers.of({
       before,
       after,
-      isFault,
+      isFault: isFault && !blackBoxOf(this.#instance)?.receivingFaults.includes(action),
       nodeAt: ({ network }) => this.#nearest(network, nodes),
       taken: (mailbox) => [
         ...(mailbox.kind === "channel" ? [] : messagesInParameters(mailbox, transition, choice)),

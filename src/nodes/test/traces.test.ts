@@ -8,6 +8,8 @@ import { documentTrace } from "../../trace/document-trace.ts";
 import { replay } from "../../trace/replay.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
 import { findingsOf } from "../../verdict/run.ts";
+import { nodeModel } from "../node-model.ts";
+import { plainHost } from "./fixtures/plain-host.ts";
 import { smallRaft } from "./fixtures/small-raft.ts";
 
 /** The document of a shortest trace that violates a property. */
@@ -96,4 +98,19 @@ test("a step is one line, with the node, its input and the effect", async () => 
 test("the line of a crash tells what the node does not get to do", async () => {
   const document = await violationOf(smallRaft("sends-first", { symmetric: true }), "committed-on-quorum");
   expect(shown(document)).toMatch(/ crash during .* crashes before it stores .*log/);
+});
+
+test("a message whose write fails is received, and not lost", async () => {
+  const host = plainHost({
+    start: () => ({}),
+    points: (_, { kind }) => (kind === "message" ? { fail: ["log"] } : {}),
+    step(_, { kind, fault }, effects) {
+      if (fault) throw new Error("the disk is full");
+      if (kind === "timer") effects.push({ kind: "send", to: 1, message: "write" });
+    },
+    observe: () => ({}),
+  });
+  const model = nodeModel({ name: "t", about: "", host, timers: { tick: 1 }, faults: { fail: 1 } });
+  const { trace } = await violationOf(model, "no-trap");
+  expect(trace.steps.at(-1)).toMatchObject({ isFault: true, transfers: [{ kind: "received" }] });
 });
