@@ -54,7 +54,7 @@ const assumptionsIf = (applies: boolean | undefined, ...assumptions: string[]): 
 /** What the search assumes whatever its host. */
 function assumptionsOf(calls: Calls, rules: ClusterRules, given: RunFacts): string[] {
   const { host, count, settings } = calls.nodes;
-  const hasUnsynced = [...calls.all()].some(({ effects }) => effects.some(isUnsyncedWrite));
+  const hasUnsynced = rules.canCrash && [...calls.all()].some(({ effects }) => effects.some(isUnsyncedWrite));
   const { canSendsFail, recovery, read, own, hasUntoldBounds } = given;
   const seesSteps = Object.values(own).some(({ kind }) => kind === "step" || kind === "refines");
   const seesProgress = Object.values(own).some(isOfProgress);

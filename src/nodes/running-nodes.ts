@@ -24,7 +24,8 @@ import { Skim } from "./skim/skim.ts";
 import { Actions } from "./steps/actions.ts";
 import { Cluster, type ClusterRules, isRestricted } from "./steps/cluster.ts";
 import { DeviatingSteps } from "./steps/deviating-steps.ts";
-import { downAfter, type NodeMove, remainsAfter } from "./steps/moves.ts";
+import { DEVIATIONS } from "./steps/deviations.ts";
+import { downAfter, downsBetweenCalls, type NodeMove } from "./steps/moves.ts";
 import { generateSteps } from "./steps/packed-steps.ts";
 import { SiteSteps } from "./steps/site-steps.ts";
 import { type Draft, fieldsOf } from "./steps/state.ts";
@@ -109,7 +110,7 @@ export class RunningNodes implements BlackBox {
   }
 
   get schedulingActions(): readonly string[] {
-    return this.#rules.deviations > 0 ? ["delay", "isolate", "heal"] : [];
+    return this.#rules.deviations > 0 ? DEVIATIONS : [];
   }
 
   get receivingFaults(): readonly string[] {
@@ -207,14 +208,11 @@ export class RunningNodes implements BlackBox {
   #successorsOf(local: number): number[] {
     const { calls } = this;
     const known = [...(calls.known.get(local)?.values() ?? [])];
-    const between = remainsAfter(calls, local, undefined).map((_, lost) =>
-      downAfter(calls, local, undefined, lost),
-    );
     const within = (call: RememberedCall): number[] =>
       this.cluster.moves
         .cutsOf(call)
         .map(({ effects, lostWrites }) => downAfter(calls, local, { call, effects }, lostWrites));
-    const downs = this.#rules.canCrash ? [...between, ...known.flatMap(within)] : [];
+    const downs = this.#rules.canCrash ? [...downsBetweenCalls(calls, local), ...known.flatMap(within)] : [];
     return [...new Set([...known.map(({ next }) => next), ...downs])];
   }
 

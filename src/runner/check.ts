@@ -24,7 +24,7 @@ import { checkOrSweep } from "./sweep/check-or-sweep.ts";
 export interface Queue {
   readonly url: string;
   /** How many there are. A sweep takes all that come. */
-  readonly machines?: number;
+  readonly machines?: number | undefined;
 }
 
 /**

@@ -3,7 +3,7 @@
 import type { LoadCatalog } from "../../model/catalog.ts";
 import type { Queue } from "../../runner/check.ts";
 import { checkTargets } from "../../runner/check.ts";
-import { MACHINES, MAX_MACHINES } from "../../runner/plan/defaults.ts";
+import { MAX_MACHINES } from "../../runner/plan/defaults.ts";
 import { remark } from "../../runner/process/notices.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { MAX_SEED } from "../../simulate/shared.ts";
@@ -27,7 +27,7 @@ export async function check(typed: Typed, loadCatalog: LoadCatalog): Promise<num
 
 /** @throws UsageError for options that do not go with `--queue` */
 function queueOf(url: string, typed: Typed, options: CheckOptions): Queue {
-  const machines = wholeNumber(typed, "machines", { min: 2, max: MAX_MACHINES }) ?? MACHINES;
+  const machines = wholeNumber(typed, "machines", { min: 2, max: MAX_MACHINES });
   if (options.targets.length === 0)
     throw new UsageError("--queue needs a target; `muchado ci --shard` splits a suite");
   if (options.limits.disk !== undefined)

@@ -24,9 +24,11 @@ interface Worker {
   readonly tasks: Map<number, OpenTask>;
 }
 
+type Ending = ScoutAnswer | undefined | "lost";
+
 interface OpenTask {
   silentBeats: number;
-  end(answer: ScoutAnswer | undefined | "lost"): void;
+  end(ending: Ending): void;
 }
 
 /** @returns what adds the workers' threads to those of a sweep  @throws UsageError for a model that others would not find */
@@ -82,18 +84,15 @@ class SharedScouts implements Scouts {
 
   async #askWorker(worker: Worker, { reference: _, ...task }: ScoutTask, signal: AbortSignal) {
     const number = this.#sent++;
-    const answer = await new Promise<Parameters<OpenTask["end"]>[0]>((end) => {
-      const abandon = (): void => end(undefined);
-      signal.addEventListener("abort", abandon);
-      const finish: OpenTask["end"] = (result) => {
-        signal.removeEventListener("abort", abandon);
-        end(result);
-      };
-      worker.tasks.set(number, { silentBeats: 0, end: finish });
+    const abandon = (): void => worker.tasks.get(number)?.end(undefined);
+    signal.addEventListener("abort", abandon);
+    const ending = await new Promise<Ending>((end) => {
+      worker.tasks.set(number, { silentBeats: 0, end });
       void this.#server.say(tasksOf(this.#id, worker.name), { number, task } satisfies SentTask);
     });
+    signal.removeEventListener("abort", abandon);
     worker.tasks.delete(number);
-    return answer;
+    return ending;
   }
 
   hear(report: WorkerReport): void {
