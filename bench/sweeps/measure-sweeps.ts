@@ -110,8 +110,10 @@ async function measureDefect(defect: Defect, contender: Contender, libraries: st
   // The build of a harness is not measured.
   if (defect.group !== "model") await run("check", "--max-states", "1");
   const results: Result[] = [];
-  for (let left = repetitions("--rounds", values.rounds); left > 0; left--) {
-    const { cpuSeconds, output } = await run(contender.command, "--max-seconds", values.seconds);
+  for (let round = 1; round <= repetitions("--rounds", values.rounds); round++) {
+    // The sweep of an older commit may take no seed.
+    const seed = contender.build === root ? ["--seed", String(round)] : [];
+    const { cpuSeconds, output } = await run(contender.command, "--max-seconds", values.seconds, ...seed);
     const [{ verdict }] = (JSON.parse(output) as { runs: [{ verdict: string }] }).runs;
     const seconds = verdict === "violated" ? cpuSeconds : Infinity;
     say([secondsText(seconds), contender.name, defect.group, defect.name].join("\t"));

@@ -74,6 +74,7 @@ const RULES: {
     reduce: text,
     maxBytes: whole(1),
     results: text,
+    seed: whole(0),
     all: flag,
     skip,
     known: text,

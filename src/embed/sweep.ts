@@ -17,7 +17,7 @@ export async function sweep(model: URL | string, options: SweepOptions = {}): Pr
   if (!isNamed(model))
     throw new TypeError("sweep takes the URL of a model file, since other threads load the model");
   requireOptions("sweep", options, model);
-  const { bounds = {}, faults = {}, results: folder, ...rest } = options;
+  const { bounds = {}, faults = {}, results: folder, seed, ...rest } = options;
   const { checkResult } = await import("./check-result.ts");
-  return checkResult(await runOf(model, { ...rest, sweeping: { bounds, faults, folder } }));
+  return checkResult(await runOf(model, { ...rest, sweeping: { bounds, faults, folder, seed } }));
 }

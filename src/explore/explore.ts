@@ -138,11 +138,11 @@ export function* exploreInterruptibly(
   instance: Instance,
   options: ExploreHereOptions,
 ): Interruptible<Exploration> {
-  const { until = Infinity, auditWork, trustsSymmetry } = options;
+  const { until = Infinity, isSpent, auditWork, isTrusting } = options;
   let earlierStates = 0;
   for (let attempt = options, patience = PATIENCE_MILLISECONDS; ; ) {
     const setting = prepareSearch(instance, attempt, 1);
-    const search = new Search(instance, { ...setting, worker: 0, until, auditWork, trustsSymmetry });
+    const search = new Search(instance, { ...setting, worker: 0, until, isSpent, auditWork, isTrusting });
     let found: SearchReport;
     try {
       found = unite(instance, [yield* search.runInSlices(setting.dead?.rules.length ? patience : Infinity)]);

@@ -32,10 +32,12 @@ export interface ExploreOptions extends Partial<Limits> {
 export interface ExploreHereOptions extends ExploreOptions {
   /** When to stop, on the clock of `performance.now()`. */
   readonly until?: number;
+  /** @internal Ends it as `until` does, once this is true. It gets the number of steps so far, where that is known. */
+  readonly isSpent?: ((steps?: number) => boolean) | undefined;
   /** @internal All states are audited if that takes at most this much work. */
   readonly auditWork?: number;
-  /** @internal Leaves out the tests of symmetry. Only a search that gives no verdict may do that. */
-  readonly trustsSymmetry?: boolean;
+  /** @internal Leaves out the tests of symmetry, and takes no step twice. Only a search that gives no verdict may do that. */
+  readonly isTrusting?: boolean;
 }
 
 /** Options of a search on worker threads. */

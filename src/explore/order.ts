@@ -86,7 +86,7 @@ export function findIndependence(
     groups,
     order: stubborn.order,
     auditWork: 0,
-    trustsSymmetry: true,
+    isTrusting: true,
     maxStates: statesTried,
     maxBytes: BYTES_TRIED,
     until: performance.now() + MAX_MILLISECONDS,

@@ -82,6 +82,8 @@ export interface ConfiguredSweep extends Pick<ConfiguredRun, "target" | "propert
   readonly faults?: Ranges;
   /** The folder in which results are kept for the next sweep, relative to the configuration. */
   readonly results?: string;
+  /** With one worker, it fixes the order of the searches. Without it, each sweep tries other choices. @minimum 0 */
+  readonly seed?: number;
   /** It takes five minutes unless `seconds` says otherwise. */
   readonly budget?: Pick<Budget, "seconds" | "memory">;
 }

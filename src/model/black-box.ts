@@ -37,8 +37,8 @@ export interface BlackBox {
   /** From now on, the first timer fires at any node, as in a search that has refuted `symmetric`.  @returns whether that is new */
   forgoSymmetry(): boolean;
   stepper(instance: Instance): Stepper;
-  /** The steps of a search that leaves out most states; `undefined` with deviations. */
-  skim(instance: Instance, first: Int32Array): Iterable<SkimmedStep> | undefined;
+  /** The steps of a novelty search, which leaves out most states; `undefined` with deviations. */
+  novelSteps(instance: Instance, first: Int32Array): Iterable<NovelStep> | undefined;
   /** Names the fields of a node that have the most distinct values, if its host can. */
   variedFields(): string | undefined;
   /** Whether two plain states differ at most in the texts of failures, which may have times or addresses. */
@@ -66,7 +66,7 @@ export interface Stepper {
 }
 
 /** A step between packed states. */
-export interface SkimmedStep {
+export interface NovelStep {
   readonly action: number;
   readonly before: Int32Array;
   readonly after: Int32Array;

@@ -44,7 +44,11 @@ export function offerFormerDigests(digest: string, compute: () => readonly strin
 export const formerDigestsOf = (digest: string): readonly string[] => formerDigests.get(digest)?.() ?? [];
 
 /** Hears of each call of such code on this thread. Each has its own time limit, so work that makes many is not endless. */
-export const foreignCalls = { onReturn: (): void => {} };
+export const foreignCalls = {
+  onReturn: (): void => {},
+  /** Counts the work of a sweep. It gets the number of inputs that a call has replayed, which is 0 if its outcome was shared. */
+  onCall: (_inputs: number): void => {},
+};
 
 export function noteForeignCode(part: AnyType, digest: string): void {
   digests.set(part, digest);

@@ -7,7 +7,7 @@
  * Start reading at `node-model.ts`, which builds that model. `hosts` runs the foreign code. `calls` numbers the *local states* of nodes
  * and their inputs, and remembers the outcome of each call, so that the search seldom runs real code. `steps` combines these calls into
  * the steps of a cluster, whose state is a few numbers. `running-nodes.ts` holds these parts together on each thread. After a complete
- * search, `verify` checks the search's shortcuts, and `account.ts` words what the verdict rests on. `random` and `skim` take the same
+ * search, `verify` checks the search's shortcuts, and `account.ts` words what the verdict rests on. `random` and `novelty` take the same
  * steps in random runs and in sweeps, and `recovery` decides the property `recovers`.
  *
  * The invariant is that a local state and an input determine the outcome of a call. Remembered calls rely on it, but only the harness

@@ -6,7 +6,7 @@
 import { entry } from "../base/entry.ts";
 import { assume } from "../explain/assumptions.ts";
 import { Disagreement, type Path } from "../explore/paths/find-paths.ts";
-import type { BlackBox, NodeInput, SkimmedStep, Stepper } from "../model/black-box.ts";
+import type { BlackBox, NodeInput, NovelStep, Stepper } from "../model/black-box.ts";
 import { ASSUMED } from "../model/foreign-code.ts";
 import type { Instance } from "../model/instance.ts";
 import type { PackedSteps } from "../model/packed-steps.ts";
@@ -19,8 +19,8 @@ import { sharedCalls } from "./calls/shared-calls.ts";
 import { asInput, type Local } from "./calls/values.ts";
 import { variedFields } from "./calls/varied-fields.ts";
 import { HostError } from "./hosts/host.ts";
+import { NoveltySearch } from "./novelty/novelty-search.ts";
 import { ClusterStepper } from "./random/cluster-stepper.ts";
-import { Skim } from "./skim/skim.ts";
 import { Actions } from "./steps/actions.ts";
 import { Cluster, type ClusterRules, isRestricted } from "./steps/cluster.ts";
 import { DeviatingSteps } from "./steps/deviating-steps.ts";
@@ -93,8 +93,10 @@ export class RunningNodes implements BlackBox {
     return new ClusterStepper(instance, this.cluster, this.actions);
   }
 
-  skim(instance: Instance, first: Int32Array): Iterable<SkimmedStep> | undefined {
-    return this.#rules.deviations > 0 ? undefined : new Skim(instance, this.cluster).stepsFrom(first);
+  novelSteps(instance: Instance, first: Int32Array): Iterable<NovelStep> | undefined {
+    return this.#rules.deviations > 0
+      ? undefined
+      : new NoveltySearch(instance, this.cluster).stepsFrom(first);
   }
 
   get isRestricted(): boolean {

@@ -5,7 +5,7 @@ import { withOutcomes } from "../explore/search/report.ts";
 import { Activity } from "../explore/steps/activity.ts";
 import { faultOf } from "../explore/steps/fault.ts";
 import { Abandoned } from "../model/abandoned.ts";
-import { guarded, now, watching } from "../model/audit/audit.ts";
+import { guarded, watching } from "../model/audit/audit.ts";
 import { blackBoxOf } from "../model/black-box.ts";
 import type { Blame } from "../model/blame.ts";
 import type { Instance } from "../model/instance.ts";
@@ -34,8 +34,8 @@ export interface SimulationOptions {
   readonly to: number;
   /** Whether to skip shrinking. */
   readonly isRaw?: boolean;
-  /** @internal The last run is the first that begins after this time, on the clock of `performance.now()`. */
-  readonly until?: number;
+  /** @internal The last run is the first before which this is true. It gets the number of states that the runs have had. */
+  readonly isSpent?: (steps: number) => boolean;
   /** @internal Further invariants, which are asked only about the last state of each run. It needs `isRaw`. */
   readonly askedLast?: readonly string[];
   /** @internal Witnesses that earlier runs have found. */
@@ -147,7 +147,8 @@ export class Simulation {
   }
 
   #batch(batch: number): void {
-    const { from, to, seed, steps: longest, strategy, until = Infinity } = this.#options;
+    const { from, to, seed, steps: longest, strategy, isSpent } = this.#options;
+    const { counts } = this.#shared;
     const start = batch * BATCH_RUNS;
     const skipped = Math.max(0, from - start);
     const isStopped = (): boolean => this.#isStopped();
@@ -161,8 +162,8 @@ export class Simulation {
     };
     const property = fc.property(walks, (walk) => {
       if (isStopped() || run > this.#leastRun) return true;
-      if (now() > until) this.#tell(run);
-      this.#shared.counts[CountAt.run] = run;
+      if (isSpent?.(counts[CountAt.runs]! + counts[CountAt.taken]!)) this.#tell(run);
+      counts[CountAt.run] = run;
       const isFine = this.#guard(
         run,
         () => runWalk(this.#walker, walk, onWitness) && this.#walker.satisfies(this.#lastMonitor),

@@ -14,7 +14,7 @@ export interface Axis {
    * - `restriction`: 0 allows all runs. From 1 on it is a budget.
    */
   readonly kind: "budget" | "feature" | "size" | "variant" | "restriction";
-  /** Whether it is the restriction on the total of a library's inputs. Only surveys switch it on. */
+  /** Whether it is the restriction on the total of a library's inputs. Only the user switches it on. */
   readonly isTotal?: boolean;
   readonly min: number;
   readonly max: number;
@@ -22,13 +22,16 @@ export interface Axis {
   readonly usual: number;
 }
 
-/** The features of a target, by what they change. */
-export interface Switches {
-  /** They only allow more inputs. Each run picks among those, so all can be on at once. */
-  readonly inputs: readonly Axis[];
-  /** They make the nodes behave differently. */
+/** What a scheduler knows of its target. */
+export interface Space {
+  readonly axes: readonly Axis[];
+  readonly isLibrary: boolean;
+  /** Whether a violation at some budgets is one at larger budgets too. */
+  readonly isMonotone: boolean;
+  /** Whether searches may try a symmetry that nobody has tested. */
+  readonly mayBeSymmetric: boolean;
+  /** The features that make the system behave differently, and those that add a property. The other features only allow more inputs. */
   readonly options: readonly Axis[];
-  /** They add a property, which may be off because it is costly. */
   readonly properties: readonly Axis[];
 }
 
@@ -38,7 +41,7 @@ export type Choice = readonly number[];
 /** The nearest value that an axis allows. */
 export const clamped = ({ min, max }: Axis, value: number): number => Math.max(min, Math.min(max, value));
 
-export const isInRange = (axes: readonly Axis[], choice: Choice): boolean =>
+const isInRange = (axes: readonly Axis[], choice: Choice): boolean =>
   axes.every(({ min, max }, i) => min <= choice[i]! && choice[i]! <= max);
 
 /** Whether a search of one choice takes all steps that a search of the other takes. */
@@ -64,9 +67,6 @@ export const hasFeature = (axis: Axis): boolean => axis.usual < axis.max && isFe
 /** Whether it is a restriction that any search may switch on. */
 export const canRestrict = ({ kind, isTotal, max }: Axis): boolean =>
   kind === "restriction" && !isTotal && max > 0;
-
-/** Whether it is a restriction without degrees, such as a prepared start. Those lose few defects. */
-export const isMildRestriction = (axis: Axis): boolean => canRestrict(axis) && axis.max === 1;
 
 /** Whether it is a budget of ordinary steps that a check uses by default. */
 export const isInUse = ({ kind, isFault, min, usual }: Axis): boolean =>

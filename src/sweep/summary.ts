@@ -29,6 +29,10 @@ export interface Sweep {
   readonly unsettled?: readonly string[];
   /** The time of the whole sweep. */
   readonly seconds: number;
+  /** With one worker, a sweep with this seed searches the same choices in the same order. Version 0.2.0 has neither this field nor the next. */
+  readonly seed?: number;
+  /** Whether the default bounds, or the nearest within its ranges, were searched to their end without a new violation. */
+  readonly hasCompletedDefaults?: boolean;
 }
 
 export interface HeldChoice {

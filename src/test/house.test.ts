@@ -65,7 +65,7 @@ const ROOMS = [
 const FOLDERS: { readonly [room: string]: readonly string[] } = {
   schema: ["plain", "drafts", "types"],
   history: ["operations", "formats", "objects", "isolation", "monitors", "linearizability"],
-  nodes: ["hosts", "calls", "steps", "skim", "random", "verify", "recovery"],
+  nodes: ["hosts", "calls", "steps", "novelty", "random", "verify", "recovery"],
   report: ["text", "traces", "caveats", "runs", "suites", "exports", "histories", "pipeline", "explanations"],
   explore: [
     "calls",

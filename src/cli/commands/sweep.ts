@@ -3,10 +3,11 @@
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { checkTargets } from "../../runner/check.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
+import { MAX_SEED } from "../../simulate/shared.ts";
 import { checkOptions } from "../options/check-options.ts";
 import type { Typed } from "../options/command-line.ts";
 import { knownOptions } from "../options/known-options.ts";
-import { ranges } from "../options/option-values.ts";
+import { ranges, wholeNumber } from "../options/option-values.ts";
 import { printRuns } from "../output/print-runs.ts";
 
 /** @returns the exit code.  @throws UsageError */
@@ -18,6 +19,7 @@ export async function sweep(typed: Typed, loadCatalog: LoadCatalog): Promise<num
     bounds: ranges(typed, "bound"),
     faults: ranges(typed, "faults"),
     folder: typed.value("results"),
+    seed: wholeNumber(typed, "seed", { min: 0, max: MAX_SEED }),
     forgets,
   };
   const options = { ...checkOptions(typed, { bounds: {}, faults: {} }), known, sweeping, isSequential: true };

@@ -19,6 +19,12 @@ export const text = (value: string, about: string, standard?: string): Option =>
 });
 export const flag = (about: string): Option => ({ about });
 
+export const queue = (work: string): Option =>
+  text(
+    "URL",
+    `distribute ${work} among \`muchado worker --queue URL\` processes, through the Redis server at this address, such as redis://127.0.0.1:6379`,
+  );
+
 export const output = {
   json: flag("print one JSON document and nothing else"),
   "no-color": flag("print no colours (also NO_COLOR)"),

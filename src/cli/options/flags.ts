@@ -13,7 +13,7 @@ import {
 } from "../../runner/plan/defaults.ts";
 import { STRATEGIES } from "../../simulate/strategy.ts";
 import { defaultLimits } from "../../validate/limits.ts";
-import { bounds, flag, known, type Option, output, runs, search, text } from "./common-options.ts";
+import { bounds, flag, known, type Option, output, queue, runs, search, text } from "./common-options.ts";
 import { optionWords } from "./option-words.ts";
 
 /** The positional arguments of a command: any number, or at most one. */
@@ -30,12 +30,6 @@ export interface CommandInfo {
 }
 
 const targets = (about: string): Operand => ({ name: "target", isMany: true, about });
-
-const queue = (work: string): Option =>
-  text(
-    "URL",
-    `distribute ${work} among \`muchado worker --queue URL\` processes, through the Redis server at this address, such as redis://127.0.0.1:6379`,
-  );
 
 const traceFile: Operand = {
   name: "trace",
@@ -85,13 +79,14 @@ export const commands = {
     },
   },
   sweep: {
-    about: "check one choice of bounds and faults after another, cheapest first, until one is violated",
+    about: "check one choice of bounds and faults after another, until one is violated",
     operand: targets("at least one, as for `check`"),
     options: {
       "max-seconds": text("N", "how long to sweep each target", String(SWEEP_SECONDS)),
       bound: text("NAME=N", "fix a bound, or limit it as in nodes=3..5 or request=..2 (repeatable)"),
       faults: text("NAME=N,…", "fix or limit how often each fault can happen (repeatable)"),
       results: text("FOLDER", "keep the results in this folder, and go on from those that it has"),
+      seed: text("N", "with --workers 1, repeat the searches of this seed in the same order"),
       queue: queue("the searches and random runs"),
       all: flag("go on after a violation until the time is up, and report each distinct one"),
       ...known,

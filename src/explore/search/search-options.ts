@@ -16,6 +16,8 @@ export interface SearchOptions extends Merging {
   readonly worker: number;
   /** When to stop, on the clock of this thread. */
   readonly until?: number;
+  /** Ends it as `until` does, once this is true. It gets the number of steps so far, where that is known. */
+  readonly isSpent?: ((steps?: number) => boolean) | undefined;
   /** In a resumed search, the blocks that the stop interrupted. They are expanded first. */
   readonly unsettled?: readonly number[];
   /** Called when the search pauses for a snapshot. Without it, the search cannot pause. */
@@ -25,7 +27,7 @@ export interface SearchOptions extends Merging {
   /** All states are audited if that takes at most this much work; see `model/audit/audit.ts`. */
   readonly auditWork?: number | undefined;
   /** Leaves out the tests of symmetry. */
-  readonly trustsSymmetry?: boolean | undefined;
+  readonly isTrusting?: boolean | undefined;
   /** Set if this machine keeps only a partition of the states. */
   readonly router?: PartitionRouter | undefined;
 }

@@ -35,7 +35,7 @@ import { type Fault, faultOf } from "../steps/fault.ts";
 import { Barrier } from "./barrier.ts";
 import { HeapWatch } from "./heap.ts";
 import type { Limits } from "./limits.ts";
-import { abandonmentOf } from "./out-of-time.ts";
+import { abandonmentOf, overdueOf } from "./out-of-time.ts";
 import { shouldRecompile } from "./recompile.ts";
 import type { SearchReport } from "./report.ts";
 import { ResumePoint } from "./resume-point.ts";
@@ -51,7 +51,7 @@ export class Search implements Listener {
   readonly #instance: Instance;
   readonly #memory: Memory;
   readonly #limits: Limits;
-  readonly #until: number;
+  readonly #isOverdue: (steps: number) => boolean;
   readonly #worker: number;
   readonly #queue: BlockQueue;
   readonly #barrier: Barrier;
@@ -73,13 +73,13 @@ export class Search implements Listener {
   readonly #accessPatterns: AccessPatterns;
   readonly #slices = new Slices();
   #fault: Fault | undefined;
-  /** How many states this worker has expanded. */
-  #expanded = 0;
+  /** How many more states this worker expands twice. */
+  #statesToAudit: number;
   /** The depth of the successors that are being found, which is one more than that of the states being expanded. */
   #newDepth = 0;
 
   constructor(instance: Instance, options: SearchOptions) {
-    const { memory, limits, until = Infinity, properties, worker, groups, dead, order } = options;
+    const { memory, limits, properties, worker, groups, dead, order } = options;
     const { unsettled = [], onPause, router } = options;
     this.#instance = instance;
     const activity = new Activity(memory.activity, worker, instance.words);
@@ -92,7 +92,8 @@ export class Search implements Listener {
     this.#accessPatterns = { ...instance.accessPatterns };
     this.#memory = memory;
     this.#limits = limits;
-    this.#until = until;
+    this.#isOverdue = overdueOf(options);
+    this.#statesToAudit = options.isTrusting ? 0 : AUDITED_STATES / memory.workers;
     this.#worker = worker;
     this.#router = router;
     this.#stubborn = order && new StubbornSteps(instance, order);
@@ -117,7 +118,7 @@ export class Search implements Listener {
       this.#activity.takeStepsOf(state);
     });
     // The watch on symmetry must be made after the audit, whose constructor resets the sensors.
-    if (groups.length > 0 && !options.trustsSymmetry)
+    if (groups.length > 0 && !options.isTrusting)
       this.#symmetry = new SymmetryWatch(instance, options, this.#kernel);
     this.#queue = new BlockQueue(memory, worker);
     this.#barrier = new Barrier({ memory, worker, limits, dropsFrom, activity: this.#activity, router });
@@ -259,7 +260,7 @@ export class Search implements Listener {
       shouldRecompile(patterns, states, tracksReads)
     )
       this.#stop(Stop.restart);
-    if (now() > this.#until) this.#stop(Stop.time);
+    if (this.#isOverdue(steps)) this.#stop(Stop.time);
     // A search in memory checks this limit when it allocates a block.
     if (disk && bytesUsed(this.#memory, this.#interned) > this.#limits.maxBytes) this.#stop(Stop.memory);
     if (this.#barrier.isDue) this.#barrier.wait(true);
@@ -337,8 +338,8 @@ export class Search implements Listener {
       this.#activity.takeSteps(index);
       this.#kernel.load(index);
       if (asks) this.#checks.source(this.#kernel.before);
-      const isEarly = this.#expanded++ < AUDITED_STATES / this.#memory.workers;
-      const expand = isEarly && !this.#instance.isPure ? this.#expandTwice : this.#kernel.expand;
+      const expand =
+        this.#statesToAudit-- > 0 && !this.#instance.isPure ? this.#expandTwice : this.#kernel.expand;
       if (this.#proof === undefined) expand();
       else if (!this.#proof.holdsDuring(expand)) continue;
       if (asks) this.#afterSteps();

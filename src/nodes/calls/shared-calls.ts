@@ -1,6 +1,7 @@
 /** Outcomes that the instances of one thread share, so that a search at other bounds need not repeat the calls of earlier ones. */
 
 import { entry } from "../../base/entry.ts";
+import { foreignCalls } from "../../model/foreign-code.ts";
 import type { Host, Json, PointFault } from "../hosts/host.ts";
 import type { CallReport } from "./outcome.ts";
 import { asInput, type Delivery, type Local } from "./values.ts";
@@ -34,6 +35,7 @@ export function sharedCalls(nodes: {
     const known = entry(ofHost, setup, () => new Map<string, string>());
     const key = JSON.stringify([local._host, asInput(input)]);
     const text = known.get(key);
+    foreignCalls.onCall(0);
     if (text !== undefined) return JSON.parse(text);
     const report = run();
     known.set(key, JSON.stringify(report));

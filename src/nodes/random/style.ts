@@ -53,8 +53,8 @@ export interface Style {
   readonly echo: number;
 }
 
-/** What is special about a kind of run. */
-type Plot = (random: Random) => Partial<Style> & Pick<Style, "reigns">;
+/** What is special about a kind of scenario. */
+type Kind = (random: Random) => Partial<Style> & Pick<Style, "reigns">;
 
 export const REACHES: readonly Reach[] = ["all", "majority", "minority", "handover"];
 
@@ -63,7 +63,7 @@ const reign = (reach: Reach, episodes: number): Reign => ({ electorate: "all", r
 const some = <T>(count: number, draw: () => T): T[] => Array.from({ length: count }, draw);
 
 /** Two leaders take turns, and overwrite what the other could not commit. */
-const rivalry: Plot = (random) => ({
+const rivalry: Kind = (random) => ({
   reigns: [
     reign("minority", random.pick([1, 2])),
     reign(random.pick([...REACHES, "handover"]), random.pick([1, 1, 2])),
@@ -73,7 +73,7 @@ const rivalry: Plot = (random) => ({
 });
 
 /** A leader is cut off, and goes on after the others have replaced it. */
-const split: Plot = (random) => ({
+const split: Kind = (random) => ({
   reigns: [
     reign("all", random.pick([0, 1, 1, 2])),
     { electorate: "majority", reach: "majority", episodes: 1, staleEpisodes: random.pick([1, 2]) },
@@ -83,7 +83,7 @@ const split: Plot = (random) => ({
 });
 
 /** A leader fails right after a commit, and the next one may get work before it has caught up. */
-const failover: Plot = (random) => ({
+const failover: Kind = (random) => ({
   reigns: [
     { ...reign("all", random.pick([1, 1, 2])), silentAfter: "last episode", endsInCrash: random.oneIn(2) },
     { ...reign("all", random.pick([1, 2])), ...(!random.oneIn(3) && { silentAfter: "election" }) },
@@ -92,7 +92,7 @@ const failover: Plot = (random) => ({
 });
 
 /** Episodes end halfway, nodes crash, and messages come twice. */
-const interruption: Plot = (random) => ({
+const interruption: Kind = (random) => ({
   reigns: some(random.pick([2, 2, 3]), () => reign(random.pick(["all", "majority"]), random.pick([1, 1, 2]))),
   haste: 0.5,
   lateness: random.pick([0, 0, 0.5]),
@@ -102,7 +102,7 @@ const interruption: Plot = (random) => ({
 });
 
 /** A leader gets timers, such as snapshots and changes of members, while some nodes lag. Then it reaches them. */
-const catchingUp: Plot = (random) => ({
+const catchingUp: Kind = (random) => ({
   reigns: [
     reign(random.pick(["all", "majority", "majority"]), random.pick([1, 2, 3])),
     { reach: "all", episodes: random.pick([1, 2, 3]) },
@@ -112,7 +112,7 @@ const catchingUp: Plot = (random) => ({
 });
 
 /** A node campaigns in vain while the leader goes on, so one has the later term and the other the longer log. */
-const disruption: Plot = (random) => ({
+const disruption: Kind = (random) => ({
   reigns: [
     reign("all", random.pick([0, 1])),
     { ...reign("minority", 0), campaignHops: random.pick([0, 2]), staleEpisodes: 1 },
@@ -122,19 +122,8 @@ const disruption: Plot = (random) => ({
   faultiness: random.pick([0, 0.6]),
 });
 
-/** A leader gets one timer again and again, such as a change of members, while jobs wait. Then it is cut off. */
-const overhaul: Plot = (random) => ({
-  reigns: [
-    reign("all", 2),
-    { electorate: "majority", reach: "majority", episodes: random.below(2), staleEpisodes: 1 },
-  ],
-  ticking: 0.9,
-  repeating: 0.9,
-  slowness: 1,
-});
-
 /** A minority hears a candidate or a leader, and its answers come twice. The majority then elects another. */
-const repetition: Plot = (random) => ({
+const repetition: Kind = (random) => ({
   reigns: [
     { electorate: random.pick(["minority", "all"]), reach: "minority", episodes: 1 },
     { electorate: "majority", reach: "majority", episodes: 1 },
@@ -143,7 +132,7 @@ const repetition: Plot = (random) => ({
 });
 
 /** A new leader reaches the former one, which has entries of its own. Then it loses most nodes, and goes on. */
-const desertion: Plot = () => ({
+const desertion: Kind = () => ({
   reigns: [
     reign("minority", 2),
     { electorate: "majority", reach: "all", episodes: 1 },
@@ -152,7 +141,7 @@ const desertion: Plot = () => ({
   ticking: 0.5,
 });
 
-const wild: Plot = (random) => {
+const wild: Kind = (random) => {
   const trouble = (): number => random.pick([0, 0, 0.1, 0.3]);
   return {
     reigns: some(4, () => ({
@@ -175,12 +164,12 @@ const wild: Plot = (random) => {
   };
 };
 
-/** The other runs are short, and so alike that most of their calls are remembered. A wild run costs as much as many of them. */
-const WILD_ONCE_IN = 20;
+/** The other runs are short, and so alike that most of their calls are remembered. A wild run costs as much as several of them. */
+const WILD_ONCE_IN = 6;
 
 export function drawStyle(random: Random): Style {
-  const rare = random.oneIn(4) ? random.pick([repetition, desertion]) : random.pick([disruption, overhaul]);
-  const plot = random.oneIn(WILD_ONCE_IN)
+  const rare = random.oneIn(4) ? random.pick([repetition, desertion]) : disruption;
+  const kind = random.oneIn(WILD_ONCE_IN)
     ? wild
     : random.pick([rivalry, split, failover, interruption, catchingUp, rare]);
   const hasOldMessages = random.oneIn(2);
@@ -199,6 +188,6 @@ export function drawStyle(random: Random): Style {
     tearing: 0,
     copying: 0,
     echo: Number(hasOldMessages),
-    ...plot(random),
+    ...kind(random),
   };
 }

@@ -14,10 +14,11 @@ const MAX_ROWS = 12;
 export const sweepWithoutViolation = ({ sweep, verdict }: Run): Sweep | undefined =>
   verdict === "violated" ? undefined : sweep;
 
-export const sweepFigures = ({ searched, recalled, randomRuns, seconds }: Sweep): string =>
+export const sweepFigures = ({ searched, recalled, randomRuns, seconds, seed }: Sweep): string =>
   [
     `${plural(searched, "choice")} of bounds searched${recalled > 0 ? ` (${count(recalled)} by earlier sweeps)` : ""}`,
     ...(randomRuns > 0 ? [plural(randomRuns, "random run")] : []),
+    ...(seed === undefined ? [] : [`seed ${seed}`]),
     duration(seconds),
   ].join(", ");
 
@@ -32,6 +33,7 @@ export function sweepLines(run: Run, sweep: Sweep): string[] {
   const finding = suspicions.length > 0 ? "no violation is confirmed" : `${nothingViolated(run)} so far`;
   const lead = failure === null ? `${end}, and ${finding}` : `at other bounds, ${nothingViolated(run)}`;
   const notes = [
+    ...defaultsLines(sweep),
     ...suspicions.map(printable),
     ...(expected === "violated" && failure === null
       ? ["the model expects a counterexample, and none was found"]
@@ -47,6 +49,11 @@ export function sweepLines(run: Run, sweep: Sweep): string[] {
     "this says nothing of other bounds",
     ...notes,
   ];
+}
+
+function defaultsLines({ hasCompletedDefaults }: Sweep): string[] {
+  if (hasCompletedDefaults === undefined) return [];
+  return [`the search of the default bounds was ${hasCompletedDefaults ? "completed" : "not completed"}`];
 }
 
 function whyNoRow({ limit }: Run, { searched, vacuous }: Sweep): string {

@@ -57,7 +57,7 @@ function orderPays(instance: Instance, properties: readonly string[], merging: R
     properties,
     groups,
     auditWork: 0,
-    trustsSymmetry: true,
+    isTrusting: true,
     maxBytes: BYTES_TRIED,
     maxStates: STATES_TRIED,
   };

@@ -34,7 +34,9 @@ export interface PlannedRun extends Plan {
   readonly sweep?: SweepPlan;
 }
 
-export interface SweepPlan extends Pick<Sweeping, "folder" | "forgets">, Pick<RunOptions, "reductions"> {
+export interface SweepPlan
+  extends Pick<Sweeping, "folder" | "forgets" | "seed">,
+    Pick<RunOptions, "reductions"> {
   readonly axes: readonly Axis[];
   /** The model's name in its file. */
   readonly export: string | undefined;
@@ -197,6 +199,7 @@ function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping
     axes,
     planAt,
     folder: sweeping.folder,
+    seed: sweeping.seed,
     forgets: sweeping.forgets ?? [],
     reductions: given.reductions,
     export: target.export,

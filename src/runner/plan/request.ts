@@ -65,6 +65,8 @@ export interface SweepOptions
   readonly faults?: Ranges;
   /** The folder in which results are kept for the next sweep. */
   readonly results?: string;
+  /** With one worker, it fixes the order of the searches. */
+  readonly seed?: number;
 }
 
 /** What turns a check into a proof. */

@@ -57,6 +57,8 @@ export interface Sweeping {
   readonly faults: Ranges;
   /** Where results are kept for the next sweep. */
   readonly folder?: string | undefined;
+  /** With one worker, it fixes the order of the searches. */
+  readonly seed?: number | undefined;
   /** The ids of violations that are dropped from that folder. */
   readonly forgets?: readonly string[];
 }

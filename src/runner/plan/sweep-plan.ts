@@ -78,12 +78,17 @@ export function fixedValues(axes: readonly Axis[]): Values {
   );
 }
 
-/** The ranges and the folder as options, for the command that repeats a sweep. */
-export function sweepWords({ bounds, faults, folder }: Sweeping): string[] {
+/** The ranges, the folder and the seed as options, for the command that repeats a sweep. */
+export function sweepWords({ bounds, faults, folder, seed }: Sweeping): string[] {
   const words = (option: string, ranges: Ranges): string[] =>
     Object.entries(ranges).map(([name, range]) => `--${option} ${name}=${rangeText(range)}`);
   const results = folder === undefined ? [] : [`--results ${shellWord(folder)}`];
-  return [...words("bound", bounds), ...words("faults", faults), ...results];
+  return [
+    ...words("bound", bounds),
+    ...words("faults", faults),
+    ...results,
+    ...(seed === undefined ? [] : [`--seed ${seed}`]),
+  ];
 }
 
 const rangeText = (range: Range): string =>

@@ -181,14 +181,14 @@ async function planProof(
 }
 
 async function planSweep(
-  { target: name, bounds = {}, faults = {}, results, budget: own, ...configured }: ConfiguredSweep,
+  { target: name, bounds = {}, faults = {}, results, seed, budget: own, ...configured }: ConfiguredSweep,
   { folder, known }: ConfigFile & Pick<RunOptions, "known">,
   loadCatalog: LoadCatalog,
 ): Promise<SuiteRun[]> {
   const targets = await findTargets(name, loadCatalog, { folder });
   const budget: Budget = { seconds: SWEEP_SECONDS, ...own };
   bytesOf(budget.memory);
-  const sweeping = { bounds, faults, folder: results && nearest(resolve(folder, results)) };
+  const sweeping = { bounds, faults, seed, folder: results && nearest(resolve(folder, results)) };
   return targets.map((target) => {
     const plan = planRun(target, { ...optionsOf(configured, budget), sweeping, known });
     return { plan, demands: {}, budget, certifiedAs: certifiedName(name, target, targets) };

@@ -86,8 +86,10 @@ export class KeptResults {
     if (first !== head) remark(`${file} is of another model or version: the sweep begins anew`);
     for (const line of first === head ? lines : []) {
       try {
-        const [key, result] = JSON.parse(line) as [string, Result];
-        if (result.seconds >= 0) this.#results.set(key, result);
+        const [key, given] = JSON.parse(line) as [string, Result & { readonly seconds?: number }];
+        // Version 0.2.0 has timed its searches.
+        const { seconds, work = seconds!, ...result } = given;
+        if (work >= 0) this.#results.set(key, { ...result, work });
       } catch {
         // A sweep that was killed may have left half a line.
       }
@@ -104,18 +106,18 @@ export class KeptResults {
   }
 
   /**
-   * `undefined` if nothing can be kept for these bounds. A skim has an entry apart from that of the full search, and so has a search
+   * `undefined` if nothing can be kept for these bounds. A novelty search has an entry apart from that of the full search, and so has a search
    * that has `passed` some violations.
    */
   async entryFor(
     plan: PlannedRun,
-    isSkim = false,
+    isNovelty = false,
     passed: readonly Signature[] = [],
   ): Promise<Entry | undefined> {
     const ofChoice = await keyOf(this.#model, plan);
     if (ofChoice === undefined) return undefined;
     const ofSearch = passed.length === 0 ? ofChoice : sha256([ofChoice, ...passed.map(idOf).sort()].join());
-    const key = isSkim ? `${ofSearch} skim` : ofSearch;
+    const key = isNovelty ? `${ofSearch} novelty` : ofSearch;
     const keep = (result: Result): void => {
       this.#results.set(key, result);
       const line = `${JSON.stringify([key, result])}\n`;

@@ -14,7 +14,7 @@ import { readText } from "../files/text-file.ts";
 import { tryToKeep } from "../files/try-to-keep.ts";
 import type { SweepPlan } from "../plan/plan.ts";
 import type { AskedReduction } from "../plan/reductions.ts";
-import type { RandomRun } from "./searches.ts";
+import type { RandomRun } from "./scout-worker.ts";
 
 /** How a violation was shown. */
 export interface Way {

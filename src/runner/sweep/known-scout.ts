@@ -1,7 +1,6 @@
 /** Lets a scout go past the violations that its sweep knows, and tells it which of the others to suspect. */
 
 import type { Exploration } from "../../explore/explore.ts";
-import type { Interruptible } from "../../explore/paths/interruptible.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { StepProperty } from "../../model/property.ts";
 import { violationAt } from "../../model/violation.ts";
@@ -10,6 +9,7 @@ import { depthCovered, searchViolations } from "../../triage/search-violations.t
 import { exceptionIn, isAmong, NO_TRAP, type Signature } from "../../triage/signature.ts";
 import { prefixesOf } from "../../triage/trail.ts";
 import { type Distinct, Triage } from "../../triage/triage.ts";
+import type { Slice } from "./slice.ts";
 
 /** A violation that is not known. A check finds it within `steps`, or else finds that it is known after all. */
 export interface Lead {
@@ -22,20 +22,11 @@ export function leadOf({ signature, trail }: Distinct): Lead {
   return { signature, steps: prefixesOf(trail).length - 1, state: trail.state };
 }
 
-/** Does the work unless the clock of `performance.now()` reaches `until` first. */
-export function finishBy<T>(work: Interruptible<T>, until: number): { readonly value: T } | undefined {
-  do {
-    const { done, value } = work.next();
-    if (done) return { value };
-  } while (performance.now() <= until);
-  return undefined;
-}
-
 /** The first new violation of a search that has gone past its violations; `"cut"` if there was no time or room to sort them all. */
 export function leadIn(
   instance: Instance,
   exploration: Exploration,
-  { known, until, maxBytes }: { known: readonly Signature[]; until: number; maxBytes: number },
+  { known, slice, maxBytes }: { known: readonly Signature[]; slice: Slice; maxBytes: number },
 ): Lead | "cut" | undefined {
   const { violations, groups } = exploration;
   const unheard = violations.find(({ property }) => !isAmong({ property }, known));
@@ -48,7 +39,8 @@ export function leadIn(
   const properties = violations.map(({ property }) => property);
   const triage = new Triage(instance, properties, known);
   const options = { groups, maxDepth: depthCovered(exploration), maxBytes, isLast: isNew };
-  const ending = finishBy(searchViolations(instance, triage, options), until)?.value;
+  slice.renew();
+  const ending = slice.finish(searchViolations(instance, triage, options))?.value;
   const fresh = triage.found.find(isNew);
   if (fresh !== undefined) return leadOf(fresh);
   return ending === "complete" ? undefined : "cut";

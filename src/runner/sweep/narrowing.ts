@@ -12,29 +12,33 @@ import {
   type Usage,
 } from "../../sweep/axes.ts";
 import type { Turn } from "../../sweep/turn.ts";
-import type { Run } from "../../verdict/run.ts";
 import type { Violation } from "../../verdict/violations.ts";
+import type { Suspect } from "./scout-worker.ts";
 
-/** The time for a search of a violation that a random run has found. */
-const FITTED_SECONDS = 4;
+/** The turn of each scout that looks for a suspect again. */
+export const again = (turn: Turn, { work }: Suspect): Turn => ({
+  ...turn,
+  work: Math.max(MIN_WORK, 2 * work),
+});
+
+/** The least slice of a scout that tries smaller bounds. */
+const MIN_WORK = 0.3;
 
 export class Narrowing {
   readonly #axes: readonly Axis[];
-  readonly #isSuspect: (turn: Turn) => Promise<boolean>;
+  readonly #isSuspect: (turn: Turn) => Promise<Suspect | undefined>;
 
   /** @param isSuspect tells whether a scout meets a violation or a fault in a turn */
-  constructor(axes: readonly Axis[], isSuspect: (turn: Turn) => Promise<boolean>) {
+  constructor(axes: readonly Axis[], isSuspect: (turn: Turn) => Promise<Suspect | undefined>) {
     this.#axes = axes;
     this.#isSuspect = isSuspect;
   }
 
-  /** The turn with just the budgets that a violating run has used, if a scout soon finds a violation there. */
-  async ofRun({ properties }: Run, generous: Choice): Promise<Turn | undefined> {
-    const steps = properties.find(({ verdict }) => verdict === "violated")?.trace?.steps;
-    if (steps === undefined) return undefined;
-    const choice = fittedTo(this.#axes, generous, steps.at(-1)?.state ?? {});
-    const turn = { choice, seconds: FITTED_SECONDS };
-    return (await this.#isSuspect(turn)) ? turn : undefined;
+  /** A suspect with just the budgets that a violating run has used, if a scout finds one in a short turn. */
+  async ofRun(generous: Turn, usage: Usage): Promise<[Turn, Usage | undefined] | undefined> {
+    const turn = { ...generous, choice: fittedTo(this.#axes, generous.choice, usage) };
+    const suspect = await this.#isSuspect(turn);
+    return suspect && [again(turn, suspect), suspect.usage];
   }
 
   /** Leaves out the budgets and features that a violation does not need. Each further scout searches as the turn says. */
@@ -44,11 +48,13 @@ export class Narrowing {
     const tryWith = async (choice: Choice): Promise<void> => {
       if (!isSame(choice, least) && (await this.#isSuspect({ ...suspect, choice }))) least = choice;
     };
-    if (usage !== undefined) await tryWith(fittedTo(axes, least, usage));
+    if (usage !== undefined) {
+      await tryWith(fittedTo(axes, least, usage));
+      // A feature may matter although its budget was not used. The other budgets can still fall.
+      await tryWith(keepingFeatures(axes, least, fittedTo(axes, least, usage)));
+    }
     for (const [i, axis] of axes.entries())
       if (isFeature(axis, least[i]!)) await tryWith(least.with(i, axis.usual));
-    // A feature may have mattered although its budget was not used. The other budgets can still fall.
-    if (usage !== undefined) await tryWith(keepingFeatures(axes, least, fittedTo(axes, least, usage)));
     return least;
   }
 }

@@ -83,9 +83,13 @@ async function repeatAsFound(
   }
   const plan = sweep.planAt(choice, { faults, isRandom: true });
   if (plan === undefined) return;
-  await verdicts.ofRandomRun(plan, choice, random, signal);
+  await verdicts.ofRandomRun(plan, choice, random, { signal });
   // After a change to the model, a seed stands for other runs.
-  const { violating } = await sweep.searches.runAtRandom(plan, share.seconds, signal);
+  const { violating } = await sweep.searches.runAtRandom(
+    plan,
+    { method: "random", seed: random.seed, work: share.seconds },
+    signal,
+  );
   if (violating !== undefined) await verdicts.ofRandomRun(plan, choice, violating);
 }
 

@@ -11,46 +11,46 @@ import { type Instance, instantiate, propertiesNamed } from "../../model/instanc
 import { loadModel, type ModelReference } from "../../model/load.ts";
 import { MAX_RUNS } from "../../simulate/shared.ts";
 import { simulate } from "../../simulate/simulate.ts";
-import type { SimulationOptions } from "../../simulate/simulation.ts";
 import { defaultStrategy } from "../../simulate/strategy.ts";
 import type { Usage } from "../../sweep/axes.ts";
-import type { Report } from "../../sweep/turn.ts";
+import type { Report, Turn } from "../../sweep/turn.ts";
 import type { Signature } from "../../triage/signature.ts";
 import { judge } from "../../verdict/judge.ts";
-import { missing } from "../../verdict/vacuity.ts";
 import { allowedReducers } from "../plan/reductions.ts";
 import { releaseMemory } from "../process/release-memory.ts";
 import { isKnownException, type Lead, leadIn } from "./known-scout.ts";
-import { skim } from "./skim-scout.ts";
+import { searchNovel } from "./novelty-scout.ts";
+import { Slice, type SliceOptions } from "./slice.ts";
 
-export interface ScoutTask {
+export interface ScoutTask extends SliceOptions, Pick<Turn, "seed"> {
   readonly reference: ModelReference;
   readonly bounds: Assignments;
   readonly faults: Assignments;
   readonly properties: readonly string[];
-  readonly seconds: number;
   readonly maxBytes: number;
-  /** The violations that it goes past. To tell others from them, a search may take its time once more. */
+  /** The violations that it goes past. To tell others from them, a search may take its slice once more. */
   readonly known?: readonly Signature[];
-  /** Lets a search use symmetry, if the model seems to have enough of it. */
-  readonly mayReduce?: boolean;
-  /** Asks for a skim, if the model allows one. */
-  readonly isSkim?: boolean;
-  /** Asks for random runs in place of a search. */
-  readonly random?: RandomRuns;
 }
 
-export type RandomRuns = Pick<SimulationOptions, "seed" | "steps">;
+/** The longest random run. */
+export const RANDOM_STEPS = 200;
+
+/** One of the runs that a seed stands for. */
+export interface RandomRun {
+  readonly seed: number;
+  readonly number: number;
+}
 
 /** A fault of the model ends the runs unreported: few models are made for such bounds. */
-export interface RandomReport {
+export interface RandomReport extends Pick<Report, "work"> {
   readonly runs: number;
-  /** The number of a run that violates a property. */
-  readonly violating: number | undefined;
+  readonly violating?: RandomRun;
+  /** That of the violating run. */
+  readonly usage?: Usage;
 }
 
 /** A search has met a violation or a fault, which only a check can report. */
-export interface Suspect {
+export interface Suspect extends Pick<Report, "work"> {
   readonly ending: "suspect";
   /** That of a library's violating run. */
   readonly usage?: Usage;
@@ -63,8 +63,8 @@ export type ScoutAnswer = Report | Suspect | RandomReport;
 
 /** How much memory finished turns may keep. With a library's calls on the heap, a collection takes longer than most turns. */
 const MAX_LEFT_BYTES = 2 ** 28;
-/** The garbage that a turn leaves, besides its states. */
-const BYTES_PER_SECOND = 2 ** 22;
+/** The garbage that a unit of work leaves, besides its states. */
+const BYTES_PER_WORK = 2 ** 22;
 
 /** With fewer permutations, symmetry costs as much as it saves. */
 const MIN_PERMUTATIONS = 6;
@@ -73,16 +73,16 @@ let leftBytes = 0;
 
 export default async function scout(task: ScoutTask): Promise<ScoutAnswer> {
   const instance = await instanceFor(task);
-  if (task.random !== undefined) return runAtRandom(instance, task, task.random);
-  return (task.isSkim ? trySkim(instance, task) : undefined) ?? search(instance, task);
+  if (task.method === "random") return runAtRandom(instance, task);
+  return (task.method === "novelty" ? tryNovelty(instance, task) : undefined) ?? search(instance, task);
 }
 
-async function instanceFor({ reference, bounds, faults, seconds }: ScoutTask): Promise<Instance> {
+async function instanceFor({ reference, bounds, faults, work }: ScoutTask): Promise<Instance> {
   if (leftBytes > (isConfined() ? 0 : MAX_LEFT_BYTES)) {
     leftBytes = 0;
     await releaseMemory();
   }
-  leftBytes += seconds * BYTES_PER_SECOND;
+  leftBytes += work * BYTES_PER_WORK;
   prepareLibraries();
   const instance = instantiate(await loadModel(reference), bounds, faults);
   blackBoxOf(instance)?.shareCalls();
@@ -99,86 +99,87 @@ function byCost(instance: Instance, properties: readonly string[]): { cheap: str
   return { cheap: properties.filter((name) => !costly.includes(name)), costly };
 }
 
-async function runAtRandom(instance: Instance, task: ScoutTask, random: RandomRuns): Promise<RandomReport> {
+async function runAtRandom(instance: Instance, task: ScoutTask): Promise<RandomReport> {
+  const [{ seed = 0, known = [] }, slice] = [task, new Slice(task)];
   // Some clusters stay stuck, and others are so in one state only.
-  const isSparing = random.seed % 2 === 0;
+  const isSparing = seed % 2 === 0;
   const { cheap, costly } = byCost(instance, task.properties);
-  const until = performance.now() + 1000 * task.seconds;
+  let [runs, steps] = [0, 0];
   const options = {
-    ...random,
+    seed,
+    steps: RANDOM_STEPS,
     properties: isSparing ? cheap : task.properties,
     askedLast: isSparing ? costly : [],
     strategy: defaultStrategy(instance),
     to: MAX_RUNS,
-    until,
+    isSpent: (taken: number) => slice.isSpent(steps + taken),
     isRaw: true,
   };
-  for (let from = 0, runs = 0; ; ) {
-    const { runs: more, violation } = await simulate(instance, { ...options, from });
-    runs += more;
-    if (!violation || !isKnownException(instance, violation, task.known ?? []))
-      return { runs, violating: violation?.run };
-    if (performance.now() > until) return { runs, violating: undefined };
+  for (let from = 0; ; ) {
+    const { violation, ...done } = await simulate(instance, { ...options, from });
+    runs += done.runs;
+    steps += done.runs + done.taken;
+    const isOver = slice.isSpent(steps);
+    if (violation !== undefined && !isKnownException(instance, violation, known)) {
+      const { used, spent } = violation.states.at(-1) as Usage;
+      return { runs, work: slice.work, violating: { seed, number: violation.run }, usage: { used, spent } };
+    }
+    if (violation === undefined || isOver) return { runs, work: slice.work };
     from = violation.run + 1;
   }
 }
 
-function trySkim(
-  instance: Instance,
-  { properties, seconds, maxBytes, known = [] }: ScoutTask,
-): Report | Suspect | undefined {
-  const start = performance.now();
-  const result = skim(instance, {
-    ...byCost(instance, properties),
-    until: start + 1000 * seconds,
-    maxBytes,
-    known,
-  });
+function tryNovelty(instance: Instance, task: ScoutTask): Report | Suspect | undefined {
+  const { properties, maxBytes, known = [] } = task;
+  const slice = new Slice(task);
+  const result = searchNovel(instance, { ...byCost(instance, properties), slice, maxBytes, known });
   if (result === undefined) return undefined;
-  if (result.ending === "suspect") return suspectAt(instance, result.state, result.lead);
+  if (result.ending === "suspect") return suspectAt(instance, slice, result.state, result.lead);
   // Steps stand in for states, as a measure of size.
-  return {
-    ending: result.ending,
-    states: result.steps,
-    seconds: (performance.now() - start) / 1000,
-    isReduced: true,
-  };
+  return { ending: result.ending, states: result.steps, work: slice.work, isReduced: true };
 }
 
 function search(instance: Instance, task: ScoutTask): Report | Suspect {
   const { properties, maxBytes, known = [] } = task;
   blackBoxOf(instance)?.dropIgnored();
-  const start = performance.now();
-  const until = start + 1000 * task.seconds;
-  const groups = task.mayReduce ? payingSymmetry(instance, properties) : [];
-  const isReduced = groups.length > 0;
-  const untested = { auditWork: 0, trustsSymmetry: true };
   const pastViolations = known.length > 0;
-  const exploration = explore(instance, { properties, groups, maxBytes, until, pastViolations, ...untested });
+  const groups = task.method === "symmetric" ? payingSymmetry(instance, properties) : [];
+  const isReduced = groups.length > 0;
+  const slice = new Slice({ ...task, method: isReduced ? "symmetric" : "exhaustive" });
+  const { isSpent } = slice;
+  const untested = { auditWork: 0, isTrusting: true };
+  const exploration = explore(instance, {
+    properties,
+    groups,
+    maxBytes,
+    isSpent,
+    pastViolations,
+    ...untested,
+  });
   leftBytes += exploration.bytes;
-  const report = (ending: Report["ending"]): Report => {
-    return { ending, states: exploration.states, seconds: (performance.now() - start) / 1000, isReduced };
-  };
+  const report = (ending: Report["ending"]): Report => ({
+    ending,
+    states: exploration.states,
+    work: slice.work,
+    isReduced,
+  });
+  const suspect = (state?: Int32Array, lead?: Lead): Suspect => ({
+    ...suspectAt(instance, slice, state, lead),
+    isReduced,
+  });
   const [first] = exploration.violations;
   if (exploration.ending === "violation" || exploration.ending === "fault")
-    return { ...suspectAt(instance, first?.step?.after ?? first?.state), isReduced };
-  const lead = pastViolations
-    ? leadIn(instance, exploration, { known, maxBytes, until: until + 1000 * task.seconds })
-    : undefined;
-  if (typeof lead === "object") return { ...suspectAt(instance, lead.state, lead), isReduced };
+    return suspect(first?.step?.after ?? first?.state);
+  const lead = pastViolations ? leadIn(instance, exploration, { known, maxBytes, slice }) : undefined;
+  if (typeof lead === "object") return suspect(lead.state, lead);
   if (exploration.ending !== "complete" || lead === "cut") return report("cut");
   const run = judge(
     instance,
     { ...exploration, violations: [] },
     { target: "", repeat: "", workers: 1, seconds: 0, properties },
   );
-  if (run.verdict === "violated" || run.failure !== null) return { ending: "suspect", isReduced };
-  const counts = { ...run.coverage.actions, ...run.coverage.faults };
-  const happened = Object.keys(counts).filter((name) => counts[name]! > 0);
-  if (run.vacuous.length === 0) return { ...report("complete"), happened };
-  const ofActions = Object.keys(counts).flatMap((name) => [missing.action(name), missing.fault(name)]);
-  const lacksOnlyActions = run.vacuous.every((lack) => ofActions.includes(lack));
-  return { ...report("vacuous"), happened, lacksOnlyActions };
+  if (run.verdict === "violated" || run.failure !== null) return suspect();
+  return report(run.vacuous.length === 0 ? "complete" : "vacuous");
 }
 
 function payingSymmetry(instance: Instance, properties: readonly string[]): readonly IdGroup[] {
@@ -186,9 +187,10 @@ function payingSymmetry(instance: Instance, properties: readonly string[]): read
   return countPermutations(groups) >= MIN_PERMUTATIONS ? groups : [];
 }
 
-function suspectAt(instance: Instance, state: Int32Array | undefined, lead?: Lead): Suspect {
+function suspectAt(instance: Instance, { work }: Slice, state?: Int32Array, lead?: Lead): Suspect {
   return {
     ending: "suspect",
+    work,
     ...(state && blackBoxOf(instance) && { usage: usageIn(instance, state) }),
     ...(lead && { lead: { signature: lead.signature, steps: lead.steps } }),
   };

@@ -17,6 +17,9 @@ export interface Sharing {
   readonly shareScouts?: ((local: Scouts) => Promise<Scouts>) | undefined;
 }
 
+/** A scout counts as hung if it makes no progress for the time of a step, and this time in which it may build its model. */
+const LOADING_SECONDS = 2;
+
 /** Threads of this process. They start on first use. */
 export class LocalScouts implements Scouts {
   readonly threads: number;
@@ -31,15 +34,25 @@ export class LocalScouts implements Scouts {
   async ask(task: ScoutTask, signal: AbortSignal): Promise<ScoutAnswer | undefined> {
     const module = new URL("./scout-worker.js", import.meta.url);
     this.#pool ??= workerPool({ module, threads: this.threads, keepsIdle: true });
-    const seconds = (task.known?.length ? 2 : 1) * task.seconds;
+    const pulse = new Int32Array(new SharedArrayBuffer(4));
     const stuck = new AbortController();
-    const timer = setTimeout(() => stuck.abort(), 1000 * (seconds + this.#stepSeconds));
+    let lastPulse = 0;
+    const watch = setInterval(
+      () => {
+        if (pulse[0] === lastPulse) stuck.abort();
+        lastPulse = pulse[0]!;
+      },
+      1000 * (LOADING_SECONDS + this.#stepSeconds),
+    );
     try {
-      return await (await this.#pool).run(task, { signal: AbortSignal.any([signal, stuck.signal]) });
+      return await (await this.#pool).run(
+        { ...task, pulse },
+        { signal: AbortSignal.any([signal, stuck.signal]) },
+      );
     } catch {
       return undefined;
     } finally {
-      clearTimeout(timer);
+      clearInterval(watch);
     }
   }
 

@@ -3,9 +3,7 @@
  * and a harness, and into testing the model and the harness. A *scout* does none of that, so only checks give verdicts.
  */
 
-import { randomInt } from "node:crypto";
-import { MAX_SEED } from "../../simulate/shared.ts";
-import type { Report } from "../../sweep/turn.ts";
+import type { Report, Turn } from "../../sweep/turn.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { releaseMemory, releaseReservations } from "../process/release-memory.ts";
@@ -14,25 +12,27 @@ import { NO_PROGRESS } from "../run/progress.ts";
 import { type Resources, type RunSettings, wholeMachine } from "../run/run-context.ts";
 import { simulateOne } from "../run/simulate-one.ts";
 import type { Findings } from "./findings.ts";
-import type { RandomReport, ScoutAnswer, ScoutTask, Suspect } from "./scout-worker.ts";
+import {
+  RANDOM_STEPS,
+  type RandomReport,
+  type RandomRun,
+  type ScoutAnswer,
+  type ScoutTask,
+  type Suspect,
+} from "./scout-worker.ts";
 import type { Scouts } from "./scouts.ts";
 
 /** No search fills more memory in a second. */
 const BYTES_PER_SECOND = 2 ** 27;
 /** The states of finished checks that may wait for the collector. */
 const MAX_LEFT_BYTES = 2 ** 28;
-const [RANDOM_STEPS, SHRINKING_SECONDS] = [200, 30];
+const SHRINKING_SECONDS = 30;
 
 /** The limits of a check; by default it has none. */
 export interface Share {
   readonly seconds?: number;
   readonly depth?: number;
-}
-
-/** One of the runs that a seed stands for. */
-export interface RandomRun {
-  readonly seed: number;
-  readonly number: number;
+  readonly states?: number;
 }
 
 /** What a sweep runs with. */
@@ -41,6 +41,8 @@ export interface Means {
   readonly resources: Resources;
   readonly scouts: Scouts;
 }
+
+type Asked = Omit<Turn, "choice">;
 
 const silently = (signal: AbortSignal): Resources => wholeMachine(signal, NO_PROGRESS.begin(""));
 
@@ -84,22 +86,16 @@ export class Searches {
   /** A choice needs a check if it is suspect, or if the scout has broken or hung. */
   async scout(
     plan: PlannedRun,
-    asked: Pick<ScoutTask, "seconds" | "mayReduce" | "isSkim">,
+    asked: Asked,
     signal: AbortSignal,
   ): Promise<Report | Suspect | { readonly ending: "broken" }> {
     const report = await this.#ask<Report | Suspect>(plan, asked, signal);
-    return report ?? (signal.aborted ? { ending: "cut", states: 0, seconds: 0 } : { ending: "broken" });
+    return report ?? (signal.aborted ? { ending: "cut", states: 0, work: 0 } : { ending: "broken" });
   }
 
   /** Has a scout make random runs, until one violates a property. */
-  async runAtRandom(
-    plan: PlannedRun,
-    seconds: number,
-    signal: AbortSignal,
-  ): Promise<{ readonly runs: number; readonly violating?: RandomRun }> {
-    const random = { seed: randomInt(MAX_SEED), steps: RANDOM_STEPS };
-    const { runs = 0, violating } = (await this.#ask<RandomReport>(plan, { seconds, random }, signal)) ?? {};
-    return violating === undefined ? { runs } : { runs, violating: { seed: random.seed, number: violating } };
+  async runAtRandom(plan: PlannedRun, asked: Asked, signal: AbortSignal): Promise<RandomReport> {
+    return (await this.#ask<RandomReport>(plan, asked, signal)) ?? { runs: 0, work: asked.work };
   }
 
   /** Judges and shrinks a random run, as `simulate` does. */
@@ -117,25 +113,27 @@ export class Searches {
   /** `undefined` if the scout has broken, hung or been stopped. */
   #ask<Answer extends ScoutAnswer>(
     { reference, properties, instance }: PlannedRun,
-    asked: Pick<ScoutTask, "seconds" | "mayReduce" | "isSkim" | "random">,
+    { method, work, seed }: Asked,
     signal: AbortSignal,
   ): Promise<Answer | undefined> {
     const task: ScoutTask = {
-      ...asked,
+      method,
+      work,
+      ...(seed !== undefined && { seed }),
       reference,
       bounds: instance.bounds,
       faults: instance.budgets,
       properties,
       known: this.#findings.unsuspected,
-      maxBytes: this.#bytesFor(asked.seconds),
+      maxBytes: this.#bytesFor(work),
     };
     return this.#scouts.ask(task, signal) as Promise<Answer | undefined>;
   }
 
-  #settingsFor({ seconds = Infinity, depth }: Share): RunSettings {
+  #settingsFor({ seconds = Infinity, depth, states }: Share): RunSettings {
     const maxBytes = this.#bytesFor(seconds);
     const maxSeconds = seconds === Infinity ? undefined : seconds;
-    const limits = { maxStates: undefined, maxDepth: depth, maxSeconds, maxBytes, typed: [] };
+    const limits = { maxStates: states, maxDepth: depth, maxSeconds, maxBytes, typed: [] };
     return { workers: 1, limits, seeksViolations: true, stepSeconds: this.#settings.stepSeconds };
   }
 

@@ -3,19 +3,12 @@
 import { randomInt } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
 import { entry } from "../../base/entry.ts";
-import { Random } from "../../base/random.ts";
 import { restingOn } from "../../explain/assumptions.ts";
-import { blackBoxOf } from "../../model/black-box.ts";
 import { foreignCodeIn } from "../../model/foreign-code.ts";
-import { propertiesNamed } from "../../model/instance.ts";
-import { isOfProgress } from "../../model/property.ts";
 import { MAX_SEED } from "../../simulate/shared.ts";
-import { assignmentsOf, type Choice, isRestricted, type Switches } from "../../sweep/axes.ts";
-import { Frontier } from "../../sweep/frontier.ts";
-import { randomTurns } from "../../sweep/random-choices.ts";
-import { spotChecks } from "../../sweep/spot-checks.ts";
-import { hasSurveys, Surveys, withoutIdle } from "../../sweep/surveys.ts";
-import { answers, MIN_SHARE_SECONDS, type Report, type Turn } from "../../sweep/turn.ts";
+import { assignmentsOf, type Choice, isRestricted } from "../../sweep/axes.ts";
+import { Scheduler } from "../../sweep/scheduler.ts";
+import { answers, isComplete, REFUSED, type Turn } from "../../sweep/turn.ts";
 import { brokerAddress } from "../../toolchain/processes/broker.ts";
 import { blankRun, type Circumstances } from "../../verdict/blank-run.ts";
 import { brokenRun } from "../../verdict/broken-run.ts";
@@ -32,15 +25,15 @@ import { warningOf } from "./kept-violations.ts";
 import { recheck } from "./recheck.ts";
 import { LocalScouts, type Sharing } from "./scouts.ts";
 import { type Means, Searches } from "./searches.ts";
-import { Shares } from "./shares.ts";
-import { switchesOf } from "./switches.ts";
+import { OF_STEP } from "./slice.ts";
+import { spaceOf } from "./space.ts";
 import { type CheckCost, type Scouted, SweepTable } from "./table.ts";
 import { type SweepUnderWay, Verdicts } from "./verdicts.ts";
 
-/** While other searches wait, a check must be worth this part of the largest row of its size. */
-const MIN_WORTH = 1 / 20;
-/** With a longer share, a model gets a check at once, unless other machines help. That is then as quick as a scout, and quicker with reductions. */
-const MAX_SCOUT_SECONDS = 8;
+/** With a longer slice, a model gets a check at once, unless other machines help. That is then as quick as a scout, and quicker with reductions. */
+const MAX_SCOUT_WORK = 4;
+/** The limit of such a check is in states, of which each has about so many steps. */
+const STEPS_PER_STATE = 5;
 /** A library's harness is tested with thousands of further calls. */
 const LIBRARY_CHECK: CheckCost = { seconds: 5, timesScout: 5 };
 const MODEL_CHECK: CheckCost = { seconds: 0.5, timesScout: 1.5 };
@@ -65,13 +58,6 @@ export async function sweep(
   }
 }
 
-/** Scouts try no symmetry if the user has chosen reductions, or foreign code keeps the ids. */
-const allowsSymmetry = ({ instance, reductions, isChosen }: PlannedRun): boolean =>
-  reductions.length === 0 &&
-  !isChosen &&
-  blackBoxOf(instance) === undefined &&
-  foreignCodeIn(instance.root).length === 0;
-
 interface SweepMeans extends Means {
   readonly kept: KeptResults | undefined;
 }
@@ -80,7 +66,9 @@ class Sweeper {
   readonly #plan: PlannedRun;
   readonly #sweep: SweepPlan;
   readonly #means: SweepMeans;
-  readonly #frontier: Frontier;
+  readonly #isLibrary: boolean;
+  readonly #seed: number;
+  readonly #scheduler: Scheduler;
   readonly #table: SweepTable;
   readonly #findings: Findings;
   readonly #searches: Searches;
@@ -91,26 +79,18 @@ class Sweeper {
   #refusal: string | undefined;
   /** The choices that have been searched to their end. */
   readonly #searched = new Map<string, { readonly isRecalled: boolean; readonly isVacuous: boolean }>();
-  readonly #shares: Shares;
-  readonly #randomTurns = this.#drawRandomTurns();
   #randomRuns = 0;
-  /** These are made on first use, since that may build a harness. */
-  #knownSwitches: Switches | undefined;
-  #surveys: Surveys | undefined;
-  #spotChecks: Turn[] | undefined;
 
   constructor(plan: PlannedRun, means: SweepMeans) {
     this.#plan = plan;
     this.#sweep = plan.sweep!;
     this.#means = means;
-    const isAboutProgress = propertiesNamed(plan.instance, plan.properties).some(([, one]) =>
-      isOfProgress(one),
-    );
-    this.#frontier = new Frontier(this.#sweep.axes, !isAboutProgress);
-    const isLibrary = blackBoxOf(plan.instance) !== undefined;
-    this.#table = new SweepTable(this.#sweep.axes, isLibrary ? LIBRARY_CHECK : MODEL_CHECK);
-    this.#shares = new Shares(means.settings.workers, isLibrary ? "library" : "model", () => this.#seconds);
     this.#findings = new Findings(plan.known, means.settings.limits.pastViolations === true);
+    const space = spaceOf(plan, this.#sweep.axes, (choice) => this.#planAt(choice, { isRandom: true }));
+    this.#isLibrary = space.isLibrary;
+    this.#seed = this.#sweep.seed ?? randomInt(MAX_SEED);
+    this.#scheduler = new Scheduler(space, this.#seed);
+    this.#table = new SweepTable(space.axes, space.isLibrary ? LIBRARY_CHECK : MODEL_CHECK);
     this.#searches = new Searches(means, this.#findings);
     this.#clock = startClock(means.settings.limits);
     this.#underWay = {
@@ -138,11 +118,9 @@ class Sweeper {
   }
 
   async run(): Promise<Run> {
-    const [{ settings, resources, scouts }, verdicts] = [this.#means, this.#verdicts];
-    const progress = setInterval(() => {
-      resources.line.showCount(this.#searched.size, "choice", this.#seconds);
-      this.#shares.borrow(((scouts.threads - settings.workers) * PROGRESS_MILLISECONDS) / 1000);
-    }, PROGRESS_MILLISECONDS);
+    const [{ resources, scouts }, verdicts] = [this.#means, this.#verdicts];
+    const show = (): void => resources.line.showCount(this.#searched.size, "choice", this.#seconds);
+    const progress = setInterval(show, PROGRESS_MILLISECONDS);
     const running = new Set<Promise<void>>();
     try {
       await recheck(this.#underWay, verdicts, (choice, row) => this.#table.add(choice, row));
@@ -171,63 +149,26 @@ class Sweeper {
 
   /** Starts a search, if there is one to start. */
   #nextTask(isIdle: boolean): Promise<void> | undefined {
-    const [shares, { hasCandidates }] = [this.#shares, this.#frontier];
-    const left = this.#left;
-    const allowed = this.#table.isEmpty ? left : shares.savedForChecks(left);
-    const best = this.#table.bestScouted(Math.min(left, allowed), MIN_WORTH);
     const hasRoom = this.#searches.checksUnderWay < this.#means.settings.workers;
-    if (
-      best !== undefined &&
-      hasRoom &&
-      shares.isCheckDue(best.seconds, { left, isFirst: this.#table.isEmpty })
-    )
-      return this.#confirm(best);
-    const survey = hasCandidates ? this.#dueSurvey() : undefined;
-    if (survey !== undefined) return this.#survey(survey);
-    if (hasCandidates && shares.isRandomDue) return this.#runAtRandom(this.#randomTurns.next().value);
-    const spotCheck = hasCandidates ? this.#spotChecks?.shift() : undefined;
-    if (spotCheck !== undefined)
-      return this.#take(spotCheck).then((result) => this.#frontier.settleSpotCheck(spotCheck, result));
-    const turn = this.#frontier.next();
-    if (turn !== undefined) return this.#take(turn).then((result) => this.#frontier.settle(turn, result));
+    const progress = { work: this.#scheduler.spent, seconds: this.#seconds, secondsLeft: this.#left };
+    const due = hasRoom ? this.#table.due(progress) : undefined;
+    if (due !== undefined) return this.#confirm(due);
+    const turn = this.#scheduler.next();
+    if (turn !== undefined) return turn.method === "random" ? this.#runAtRandom(turn) : this.#take(turn);
     const last = isIdle ? this.#table.bestScouted(Infinity) : undefined;
     return last && this.#confirm(last);
   }
 
-  get #switches(): Switches {
-    this.#knownSwitches ??= switchesOf(this.#sweep.axes, (choice) =>
-      this.#planAt(choice, { isRandom: true }),
-    );
-    return this.#knownSwitches;
-  }
-
-  #dueSurvey(): Turn | undefined {
-    const { axes } = this.#sweep;
-    const countSwitches = (): number => Object.values(this.#switches).flat().length;
-    if (!hasSurveys(axes) || !this.#shares.isSurveyDue(countSwitches)) return undefined;
-    this.#surveys ??= new Surveys(axes, this.#switches);
-    // They wait until now, since they too need to know the features.
-    this.#spotChecks ??= spotChecks(axes, this.#switches);
-    return this.#surveys.next();
-  }
-
-  async #survey(turn: Turn): Promise<void> {
-    const result = await this.#shares.during("surveys", turn.seconds, () => this.#take(turn));
-    this.#surveys!.settle(turn, result);
-    if (result.lacksOnlyActions)
-      this.#table.addScouted(withoutIdle(this.#sweep.axes, turn.choice, result.happened!), result);
-  }
-
-  async #take(turn: Turn): Promise<Report> {
+  async #take(turn: Turn): Promise<void> {
     const plan = this.#planAt(turn.choice);
-    if (plan === undefined) return { ending: "refused", states: 0, seconds: 0 };
+    if (plan === undefined) return this.#scheduler.settle(turn, REFUSED);
     const passed = this.#findings.passing?.signatures ?? [];
-    const kept = await this.#means.kept?.entryFor(plan, turn.isSkim, passed);
+    const kept = await this.#means.kept?.entryFor(plan, turn.method === "novelty", passed);
     const earlier = kept?.result;
     const isKnown = earlier !== undefined && answers(earlier, turn);
     const result = isKnown ? earlier : await this.#searchPastFinds(plan, turn);
     const isVacuous = result.ending === "vacuous";
-    if ((result.ending === "complete" || isVacuous) && !result.isReduced)
+    if (isComplete(result))
       entry(this.#searched, turn.choice.join(), () => ({ isRecalled: isKnown, isVacuous }));
     // An earlier sweep may have run in another folder.
     if (result.row !== undefined) this.#table.add(turn.choice, { ...result.row, repeat: plan.repeat });
@@ -236,37 +177,33 @@ class Sweeper {
     // A result holds only for the violations that its search has gone past.
     if (!isKnown && passed.length === (this.#findings.passing?.signatures.length ?? 0))
       this.#keep(kept, result);
-    return result;
+    this.#scheduler.settle(turn, result, isKnown);
   }
 
-  *#drawRandomTurns(): Generator<Turn, never> {
-    return yield* randomTurns(this.#sweep.axes, this.#switches, new Random(randomInt(MAX_SEED)));
-  }
-
-  async #runAtRandom({ choice, seconds }: Turn): Promise<void> {
-    const plan = this.#planAt(choice, { isRandom: true });
-    // A refusal takes no time, and must not be drawn without end.
-    if (plan === undefined) return this.#shares.charge("random", seconds / 10);
-    const { runs, violating } = await this.#shares.during("random", seconds, () =>
-      this.#searches.runAtRandom(plan, Math.min(seconds, 0.9 * this.#left), this.#verdicts.ending),
+  async #runAtRandom(turn: Turn): Promise<void> {
+    const plan = this.#planAt(turn.choice, { isRandom: true });
+    if (plan === undefined) return this.#scheduler.settle(turn, REFUSED);
+    const { runs, work, violating, usage } = await this.#searches.runAtRandom(
+      plan,
+      turn,
+      this.#verdicts.ending,
     );
     this.#randomRuns += runs;
-    if (violating !== undefined) await this.#verdicts.ofRandomRun(plan, choice, violating);
+    this.#scheduler.settle(turn, { ending: "cut", states: 0, work });
+    if (violating !== undefined) await this.#verdicts.ofRandomRun(plan, turn.choice, violating, { usage });
   }
 
   /** Checks a choice that a scout has finished. */
   async #confirm(scouted: Scouted): Promise<void> {
-    const { choice, seconds } = scouted;
+    const { choice } = scouted;
     this.#table.dropScouted(scouted);
     const plan = this.#planAt(choice);
-    // The model may refuse a survey without its idle inputs.
     if (plan === undefined) return;
-    const result = await this.#shares.during("checks", seconds, () => this.#verdicts.check(plan, {}));
+    const result = await this.#verdicts.check(plan, {});
     if (result.row !== undefined) this.#table.add(choice, result.row);
     // A later sweep must guess from the scout's cost, as this one has.
     const kept = await this.#means.kept?.entryFor(plan, false, this.#findings.passing?.signatures);
-    if (result.ending !== "cut")
-      this.#keep(kept, { ...result, seconds: kept?.result?.seconds ?? result.seconds });
+    if (result.ending !== "cut") this.#keep(kept, { ...result, work: kept?.result?.work ?? result.work });
   }
 
   #keep(kept: Entry | undefined, result: Result): void {
@@ -280,8 +217,7 @@ class Sweeper {
   #planAt(choice: Choice, departure?: Departure): PlannedRun | undefined {
     const skip = departure?.isRandom ? this.#findings.unfitForRandomRuns : [];
     try {
-      // It may build a harness, which takes minutes.
-      return this.#shares.excluding(() => this.#sweep.planAt(choice, { ...departure, skip }));
+      return this.#sweep.planAt(choice, { ...departure, skip });
     } catch (error) {
       // A harness that cannot be built is no refusal.
       if (!(error instanceof UsageError) || error instanceof ProgramError) throw error;
@@ -308,24 +244,23 @@ class Sweeper {
   }
 
   async #search(plan: PlannedRun, turn: Turn): Promise<Result> {
-    const { choice, seconds, isSkim = false } = turn;
     const verdicts = this.#verdicts;
-    const mayReduce = turn.mayReduce === true && allowsSymmetry(plan);
     const isAlone = this.#means.scouts.threads === this.#means.settings.workers;
-    if (blackBoxOf(plan.instance) === undefined && seconds > MAX_SCOUT_SECONDS && !mayReduce && isAlone)
-      return verdicts.check(plan, { seconds });
-    const start = this.#seconds;
-    const report = await this.#searches.scout(plan, { seconds, mayReduce, isSkim }, verdicts.ending);
+    if (!this.#isLibrary && isAlone && turn.method === "exhaustive" && turn.work > MAX_SCOUT_WORK) {
+      const states = Math.ceil(turn.work / (STEPS_PER_STATE * OF_STEP.exhaustive));
+      const result = await verdicts.check(plan, { states });
+      return result.ending === "cut" ? { ...result, work: turn.work } : result;
+    }
+    const report = await this.#searches.scout(plan, turn, verdicts.ending);
     // The check has the time to find an endless step.
     if (report.ending === "broken")
       return verdicts.check(
         plan,
-        { seconds: seconds + 2 * this.#means.settings.stepSeconds },
+        { seconds: turn.work + 2 * this.#means.settings.stepSeconds },
         verdicts.cancel,
       );
     if (report.ending !== "suspect") return { ...report, isChecked: false };
-    const patience = Math.max(MIN_SHARE_SECONDS, 2 * (this.#seconds - start));
-    return verdicts.ofScout({ choice, seconds: patience, isSkim }, report);
+    return verdicts.ofScout(turn, report);
   }
 
   #circumstances(): Circumstances {
@@ -350,6 +285,8 @@ class Sweeper {
       vacuous: searched.filter(({ isVacuous }) => isVacuous).length,
       randomRuns: this.#randomRuns,
       seconds,
+      seed: this.#seed,
+      hasCompletedDefaults: this.#scheduler.hasCompletedDefaults,
       ...(refusal && { refusal }),
       ...(unconfirmed.size > 0 && { unconfirmed: [...unconfirmed] }),
     };

@@ -1,15 +1,15 @@
 /** The table of a sweep: the largest choices that hold, and those that a scout has finished and that still need their check. */
 
 import { type Axis, type Choice, isAtLeast } from "../../sweep/axes.ts";
-import type { Cost } from "../../sweep/growth.ts";
 import type { HeldChoice } from "../../sweep/summary.ts";
+import type { Report } from "../../sweep/turn.ts";
 
 /** A choice that holds, and what its check has assumed. */
 export interface Row extends HeldChoice {
   readonly assumptions: readonly string[];
 }
 
-/** How long the check of a choice takes: some seconds, and a multiple of its scout's time. */
+/** How long the check of a choice takes: some seconds, and a multiple of its scout's work. */
 export interface CheckCost {
   readonly seconds: number;
   readonly timesScout: number;
@@ -22,6 +22,19 @@ export interface Scouted {
   readonly seconds: number;
 }
 
+/** How far a sweep has got. */
+export interface Progress {
+  readonly work: number;
+  readonly seconds: number;
+  readonly secondsLeft: number;
+}
+
+/** Checks get the last part of a sweep's time, since a violation makes the table needless. */
+const LAST_PART = 0.15;
+/** Before that, they get these parts of the work: until there is a row, and from then on. */
+const [FIRST_ROW_PART, EARLY_PART] = [0.2, 0.05];
+/** While other searches wait, a check must be worth this part of the largest row of its size. */
+const MIN_WORTH = 1 / 20;
 const NEW_VALUE_WORTH = 10;
 /** A system that is smaller than usual has room for more features, but says less: of two nodes, every majority has both. */
 const SMALL_WORTH = 1 / 100;
@@ -31,6 +44,8 @@ export class SweepTable {
   readonly #checkCost: CheckCost;
   #rows: { readonly choice: Choice; readonly row: Row }[] = [];
   #scouted: Scouted[] = [];
+  /** The guesses for the checks that have begun. */
+  #checkedSeconds = 0;
 
   constructor(axes: readonly Axis[], checkCost: CheckCost) {
     this.#checkCost = checkCost;
@@ -54,10 +69,20 @@ export class SweepTable {
     this.#scouted = this.#scouted.filter(isLeft);
   }
 
-  addScouted(choice: Choice, { states, seconds }: Cost): void {
+  addScouted(choice: Choice, { states, work }: Pick<Report, "states" | "work">): void {
     const cost = this.#checkCost;
     if (!this.#hasAtLeast(choice))
-      this.#scouted.push({ choice, states, seconds: cost.seconds + cost.timesScout * seconds });
+      this.#scouted.push({ choice, states, seconds: cost.seconds + cost.timesScout * work });
+  }
+
+  /** The scouted choice whose check should begin now. Until the end is near, that does not depend on the clock. */
+  due({ work, seconds, secondsLeft }: Progress): Scouted | undefined {
+    const lastSeconds = LAST_PART * (seconds + secondsLeft);
+    const best = this.bestScouted(this.isEmpty ? secondsLeft : Math.min(secondsLeft, lastSeconds), MIN_WORTH);
+    if (best === undefined) return undefined;
+    const isLate = secondsLeft < Math.max(lastSeconds, 2 * best.seconds);
+    const saved = (this.isEmpty ? FIRST_ROW_PART : EARLY_PART) * work - this.#checkedSeconds;
+    return isLate || best.seconds <= saved ? best : undefined;
   }
 
   /** The scouted choice that would add most to the table, among those whose check fits into the time. */
@@ -85,6 +110,7 @@ export class SweepTable {
 
   /** Its check has begun. */
   dropScouted(scouted: Scouted): void {
+    this.#checkedSeconds += scouted.seconds;
     this.#scouted = this.#scouted.filter((other) => other !== scouted);
   }
 

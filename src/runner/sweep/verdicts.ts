@@ -1,8 +1,9 @@
 /** Turns what the scouts and random runs of a sweep suspect into verdicts, by ordinary checks, and keeps those that are bad. */
 
 import { finish } from "../../explore/paths/interruptible.ts";
+import { blackBoxOf } from "../../model/black-box.ts";
 import type { Choice, Usage } from "../../sweep/axes.ts";
-import { MIN_SHARE_SECONDS, type Turn } from "../../sweep/turn.ts";
+import { type Method, REFUSED, type Turn } from "../../sweep/turn.ts";
 import { hasOnlyKnown, lacksAnswer, type PropertyResult, type Run } from "../../verdict/run.ts";
 import { signRandomRun } from "../../verdict/sort-violations.ts";
 import { hasKnown } from "../../verdict/violations.ts";
@@ -10,14 +11,17 @@ import type { Departure, PlannedRun, SweepPlan } from "../plan/plan.ts";
 import type { Findings } from "./findings.ts";
 import type { Result } from "./kept-results.ts";
 import type { KeptViolations, Way } from "./kept-violations.ts";
-import { Narrowing } from "./narrowing.ts";
-import type { Suspect } from "./scout-worker.ts";
-import type { RandomRun, Searches, Share } from "./searches.ts";
+import { again, Narrowing } from "./narrowing.ts";
+import type { RandomRun, Suspect } from "./scout-worker.ts";
+import type { Searches, Share } from "./searches.ts";
+import { OF_STEP } from "./slice.ts";
 
-/** A false symmetry can feign a violation, so the check of such a find has a limit: this many times the time of a further scout. */
+/** A false symmetry can feign a violation, so the check of such a find has a limit: this many times the slice of a further scout. */
 const REDUCED_PATIENCE = 10;
-/** A skim gets further than any check, so the check of its find ends this long after the time is up. */
-const SKIM_OVERTIME_SECONDS = 120;
+/** The slices of the searches for what a random run shows. The last is longer, since only a shortest trace has a stable signature. */
+const FITTED_WORK = { raw: 0.5, shrunk: 1, signed: 4 };
+/** A novelty search gets further than any check, so the check of its find ends this long after the time is up. */
+const NOVELTY_OVERTIME_SECONDS = 120;
 /** A model that fails at so many choices, and holds at none, is taken to be wrong at all. */
 const MAX_FAILURES = 5;
 
@@ -35,6 +39,8 @@ export interface SweepUnderWay extends Pick<SweepPlan, "axes" | "reductions"> {
 
 const lacksTrace = ({ verdict, trace, isKnown }: PropertyResult): boolean =>
   verdict === "violated" && trace === null && !isKnown;
+
+const workOf = ({ transitions }: Run): number => OF_STEP.exhaustive * transitions;
 
 /** The limit of a check that is to see all runs of so many steps. To see that a run has ended takes a further level. */
 function depthFor({ instance }: PlannedRun, steps: number): Share {
@@ -104,7 +110,7 @@ export class Verdicts {
 
   #resultOf(run: Run): Result {
     const { bounds, faults, states, seconds, repeat, assumptions = [], violations = [] } = run;
-    const cost = { states, seconds, isChecked: true };
+    const cost = { states, work: workOf(run), isChecked: true };
     if ((run.failure !== null || run.verdict === "violated") && this.fail(run))
       return { ...cost, ending: "failed" };
     if (run.limit !== null) return { ...cost, ending: "cut" };
@@ -117,22 +123,37 @@ export class Verdicts {
     };
   }
 
-  /** Checks what a scout has found, even if the time runs out meanwhile.  @param turn has the time for each further scout */
-  ofScout(turn: Turn, { isReduced, usage, lead }: Suspect): Promise<Result> {
+  /** Checks what a scout has found, even if the time runs out meanwhile. */
+  ofScout(found: Turn, suspect: Suspect): Promise<Result> {
+    const [turn, { isReduced, usage, lead }] = [again(found, suspect), suspect];
     this.#leads.set(turn.choice.join(), lead);
     if (!isReduced) return this.#pending(() => this.#checkSuspect(turn, usage));
-    const share = { seconds: REDUCED_PATIENCE * turn.seconds };
+    const share = { seconds: REDUCED_PATIENCE * (1 + turn.work) };
     return this.#pending(() => this.checkOtherwise(turn.choice, { reductions: ["symmetry"] }, share));
   }
 
-  ofRandomRun(plan: PlannedRun, choice: Choice, random: RandomRun, signal = this.cancel): Promise<void> {
+  ofRandomRun(
+    plan: PlannedRun,
+    choice: Choice,
+    random: RandomRun,
+    {
+      usage,
+      signal = this.cancel,
+    }: { readonly usage?: Usage | undefined; readonly signal?: AbortSignal } = {},
+  ): Promise<void> {
     const { searches, findings } = this.#sweep;
+    const passed = findings.passing?.signatures.length;
+    const isFoundBy = async (method: Method, work: number, used: Usage | undefined): Promise<boolean> => {
+      const fitted = used && (await this.#narrowing.ofRun({ choice, method, work }, used));
+      return fitted !== undefined && (await this.#checkSuspect(...fitted)).ending === "failed";
+    };
     return this.#pending(async () => {
+      // A search gives a shortest trace, and a small one is quicker than shrinking.
+      if (await isFoundBy(blackBoxOf(plan.instance) ? "novelty" : "exhaustive", FITTED_WORK.raw, usage))
+        return;
       const run = await searches.repeat(plan, random, signal);
-      // A search would give a shortest trace.
-      const fitted = await this.#narrowing.ofRun(run, choice);
-      const passed = findings.passing?.signatures.length;
-      if (fitted !== undefined) await this.#checkSuspect(fitted);
+      const shrunk = run.properties.find(({ verdict }) => verdict === "violated")?.trace?.steps.at(-1)?.state;
+      await isFoundBy("exhaustive", passed === undefined ? FITTED_WORK.shrunk : FITTED_WORK.signed, shrunk);
       const known = findings.passing;
       if (run.failure !== null || (run.verdict === "violated" && known === undefined))
         this.fail(run, { random });
@@ -148,14 +169,16 @@ export class Verdicts {
     return work().finally(() => this.#suspects--);
   }
 
-  async #isSuspect({ choice, seconds, isSkim = false }: Turn): Promise<boolean> {
+  async #isSuspect({ choice, method, work }: Turn): Promise<Suspect | undefined> {
     const sweep = this.#sweep;
-    // A skim's find must be narrowed even if the time runs out, since no check gets through its survey.
-    const signal = isSkim && sweep.secondsLeft() > -SKIM_OVERTIME_SECONDS / 2 ? this.cancel : this.ending;
+    // The find of a novelty search must be narrowed even if the time runs out, since no check gets through its bounds.
+    const signal =
+      method === "novelty" && sweep.secondsLeft() > -NOVELTY_OVERTIME_SECONDS / 2 ? this.cancel : this.ending;
     const plan = signal.aborted ? undefined : sweep.planAt(choice);
-    const report = plan && (await sweep.searches.scout(plan, { seconds, isSkim }, signal));
-    if (report?.ending === "suspect") this.#leads.set(choice.join(), report.lead);
-    return report?.ending === "suspect";
+    const report = plan && (await sweep.searches.scout(plan, { method, work }, signal));
+    if (report?.ending !== "suspect") return undefined;
+    this.#leads.set(choice.join(), report.lead);
+    return report;
   }
 
   async #checkSuspect(suspect: Turn, usage?: Usage): Promise<Result> {
@@ -163,11 +186,11 @@ export class Verdicts {
     const checkAt = async (choice: Choice): Promise<Result> => {
       const plan = this.#sweep.planAt(choice)!;
       const lead = this.#leads.get(choice.join());
-      const seconds = Math.max(MIN_SHARE_SECONDS, this.#sweep.secondsLeft() + SKIM_OVERTIME_SECONDS);
+      const seconds = Math.max(suspect.work, this.#sweep.secondsLeft() + NOVELTY_OVERTIME_SECONDS);
       // A check that goes past known violations does not end at a new one, so it needs a limit.
       const isEndless = lead === undefined && hasKnown(this.#sweep.findings.passing);
       const share = {
-        ...((suspect.isSkim || isEndless) && { seconds }),
+        ...((suspect.method === "novelty" || isEndless) && { seconds }),
         ...(lead && depthFor(plan, lead.steps)),
       };
       const run = await this.#tracedCheck(plan, share, this.cancel);
@@ -191,9 +214,9 @@ export class Verdicts {
     signal = this.cancel,
   ): Promise<Result> {
     const plan = this.#sweep.planAt(choice, departure);
-    if (plan === undefined) return { ending: "refused", states: 0, seconds: 0, isChecked: false };
+    if (plan === undefined) return { ...REFUSED, isChecked: false };
     const run = await this.#sweep.searches.check(plan, share, signal);
-    const result = { states: run.states, seconds: run.seconds, isChecked: false, isReduced: true };
+    const result = { states: run.states, work: 0, isChecked: false, isReduced: true };
     const counts = run.failure === null && run.verdict === "violated" && !run.properties.some(lacksTrace);
     if (counts && this.fail(run, { reductions: departure.reductions }))
       return { ...result, ending: "failed" };

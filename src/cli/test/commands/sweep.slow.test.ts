@@ -280,6 +280,31 @@ describe.concurrent("muchado sweep", () => {
     await expect(sweep(model, { bounds: { top: { to: 2 } as never } })).rejects.toThrow("{ min, max }");
   });
 
+  test("with one seed and one worker, searches the same choices in the same order", async () => {
+    const searchesWith = async (seed: string) => {
+      const cwd = project({});
+      const words = ["--seed", seed, "--workers", "1", "--results", ".", "--json"];
+      const { stdout } = await muchado(["sweep", "raft-js/learner-counts", ...words], { cwd });
+      const [{ repeat, sweep }] = JSON.parse(stdout).runs as [Run];
+      const file = readdirSync(cwd).find((name) => name.endsWith(".jsonl"))!;
+      // Checks have their times in the file.
+      const lines = readFileSync(join(cwd, file), "utf8").match(/^.*"isChecked":false.*$/gm)!;
+      return { lines, repeat, randomRuns: sweep!.randomRuns };
+    };
+    const [first, again, other] = await Promise.all(["1", "1", "2"].map(searchesWith));
+    expect(first!.lines.length).toBeGreaterThan(3);
+    expect(again).toEqual(first);
+    expect(other!.lines).not.toEqual(first!.lines);
+  });
+
+  test("says whether it has completed the default bounds", async () => {
+    const cwd = project({ "m.js": counter("true") });
+    const runs = await Promise.all(
+      ["300", "0.001"].map((seconds) => swept(cwd, "--faults", "reset=0", "--max-seconds", seconds)),
+    );
+    expect(runs.map(({ sweep }) => sweep!.hasCompletedDefaults)).toEqual([true, false]);
+  });
+
   test("finds the feature and the fault that the defect of a library needs", async () => {
     const words = [
       "sweep",

@@ -6,15 +6,15 @@ import { folder } from "../../../cli/test/fixtures/command.ts";
 import { planRuns } from "../../plan/plan.ts";
 import { KeptResults } from "../../sweep/kept-results.ts";
 
-test("a later sweep tells the result of a skim from that of the full search", async () => {
+test("a later sweep tells the result of a novelty search from that of the full search", async () => {
   const [plan] = await planRuns(checkOptions(readCommandLine(["check", "paxos"]).typed), loadCatalog);
   const kept = folder();
   const entries = async () => {
     const results = await KeptResults.open(kept, plan!);
     return [(await results.entryFor(plan!))!, (await results.entryFor(plan!, true))!] as const;
   };
-  const [full, skim] = await entries();
-  full.keep({ ending: "cut", states: 9, seconds: 2, isChecked: false });
-  skim.keep({ ending: "complete", states: 3, seconds: 1, isChecked: false, isReduced: true });
+  const [full, novelty] = await entries();
+  full.keep({ ending: "cut", states: 9, work: 2, isChecked: false });
+  novelty.keep({ ending: "complete", states: 3, work: 1, isChecked: false, isReduced: true });
   expect((await entries()).map(({ result }) => result?.ending)).toEqual(["cut", "complete"]);
 });

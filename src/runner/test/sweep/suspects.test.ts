@@ -7,9 +7,15 @@ import { blankRun } from "../../../verdict/blank-run.ts";
 import { lacksAnswer } from "../../../verdict/run.ts";
 import type { Violation } from "../../../verdict/violations.ts";
 import { leastPlaceOf, Narrowing } from "../../sweep/narrowing.ts";
-import { skim } from "../../sweep/skim-scout.ts";
+import { searchNovel } from "../../sweep/novelty-scout.ts";
+import { Slice } from "../../sweep/slice.ts";
 
-const UNLIMITED = { cheap: [], costly: [], until: Infinity, maxBytes: Infinity };
+const UNLIMITED = {
+  cheap: [],
+  costly: [],
+  slice: new Slice({ method: "novelty", work: Infinity }),
+  maxBytes: Infinity,
+};
 const BLANK = blankRun(instantiate(smallRaft()), {
   target: "",
   repeat: "",
@@ -18,7 +24,7 @@ const BLANK = blankRun(instantiate(smallRaft()), {
   workers: 1,
 });
 
-test.for(["cheap", "costly"])("a skim suspects the state in which a %s property throws", (cost) => {
+test.for(["cheap", "costly"])("a novelty search suspects the state in which a %s property throws", (cost) => {
   const model = smallRaft(undefined, {
     properties: ({ always }) => ({
       throws: always((s) => {
@@ -27,12 +33,12 @@ test.for(["cheap", "costly"])("a skim suspects the state in which a %s property 
       }),
     }),
   });
-  const result = skim(instantiate(model), { ...UNLIMITED, [cost]: ["throws"] });
+  const result = searchNovel(instantiate(model), { ...UNLIMITED, [cost]: ["throws"] });
   expect(result).toEqual({ ending: "suspect", state: expect.any(Int32Array) });
 });
 
-test("a skim keeps to its memory", () => {
-  expect(skim(instantiate(smallRaft()), { ...UNLIMITED, maxBytes: 10_000 })!.ending).toBe("cut");
+test("a novelty search keeps to its memory", () => {
+  expect(searchNovel(instantiate(smallRaft()), { ...UNLIMITED, maxBytes: 10_000 })!.ending).toBe("cut");
 });
 
 test("budgets fall to what a run has used, even if it needs a feature whose timer never fires", async () => {
@@ -42,9 +48,13 @@ test("budgets fall to what a run has used, even if it needs a feature whose time
     { name: "transfer", kind: "feature", isFault: false, min: 0, max: 9, usual: 0 },
   ];
   const isViolated = ([election, lease]: Choice): boolean => election! > 0 && lease! > 0;
-  const narrowing = new Narrowing(axes, async ({ choice }) => isViolated(choice));
+  const narrowing = new Narrowing(axes, async ({ choice }) =>
+    isViolated(choice) ? { ending: "suspect", work: 0 } : undefined,
+  );
   const used = { election: 1, lease: 0, transfer: 0 };
-  expect(await narrowing.leastChoice({ choice: [3, 3, 3], seconds: 1 }, { used })).toEqual([1, 1, 0]);
+  expect(await narrowing.leastChoice({ choice: [3, 3, 3], method: "exhaustive", work: 1 }, { used })).toEqual(
+    [1, 1, 0],
+  );
 });
 
 test("an accepted violation gets the budgets that its trace has used, and keeps its features", () => {
@@ -81,4 +91,14 @@ test("a sweep with an unconfirmed violation has no answer, and names the check",
   expect(sweepLines({ ...run, sweep }, sweep).join("\n")).toMatch(
     /no violation is confirmed.*run: muchado check m.js$/s,
   );
+});
+
+test("a sweep says whether it has completed the default bounds", () => {
+  const sweep = { held: [], searched: 0, recalled: 0, vacuous: 0, randomRuns: 0, seconds: 0 };
+  const lineWith = (hasCompletedDefaults: boolean) =>
+    sweepLines(BLANK, { ...sweep, hasCompletedDefaults })[1];
+  expect([true, false].map(lineWith)).toEqual([
+    "the search of the default bounds was completed",
+    "the search of the default bounds was not completed",
+  ]);
 });

@@ -15,7 +15,7 @@ function tableOf(rows: Entries, scouted: Entries): SweepTable {
   const table = new SweepTable(AXES, { seconds: 0, timesScout: 1 });
   for (const [choice, states] of rows)
     table.add(choice, { bounds: {}, faults: {}, states, seconds: 0, repeat: "", assumptions: [] });
-  for (const [choice, states] of scouted) table.addScouted(choice, { states, seconds: states / 1000 });
+  for (const [choice, states] of scouted) table.addScouted(choice, { states, work: states / 1000 });
   return table;
 }
 
@@ -48,4 +48,14 @@ test("a value that no row has outweighs a few more states", () => {
     ],
   );
   expect(table.bestScouted(100)?.choice).toEqual([3, 1, 2]);
+});
+
+test("a check waits until work is saved up for it, or the time is nearly up", () => {
+  const isDue = (work: number, secondsLeft: number): boolean =>
+    tableOf([[[3, 1, 0], 100]], [[[3, 2, 0], 5000]]).due({
+      work,
+      seconds: 300 - secondsLeft,
+      secondsLeft,
+    }) !== undefined;
+  expect([isDue(50, 200), isDue(150, 200), isDue(50, 40), isDue(50, 4)]).toEqual([false, true, true, false]);
 });

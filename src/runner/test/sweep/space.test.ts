@@ -3,9 +3,9 @@ import { model, range, system } from "../../../index.ts";
 import { noteForeignCode } from "../../../model/foreign-code.ts";
 import { instantiate } from "../../../model/instance.ts";
 import { smallRaft } from "../../../nodes/test/fixtures/small-raft.ts";
-import { assignmentsOf } from "../../../sweep/axes.ts";
+import { assignmentsOf, type Choice } from "../../../sweep/axes.ts";
 import { axesOf } from "../../plan/sweep-plan.ts";
-import { switchesOf } from "../../sweep/switches.ts";
+import { spaceOf } from "../../sweep/space.ts";
 
 test("a feature is an input unless it has a setup or a property of its own", () => {
   const flag = { default: 0, min: 0, max: 1, isOptional: true, about: "a flag" };
@@ -17,12 +17,13 @@ test("a feature is an input unless it has a setup or a property of its own", () 
     recovery: ({ recovers }) => (recovers ? { elects: "election", keepsAlive: "heartbeat" } : undefined),
   });
   const axes = axesOf(instantiate(raft), { bounds: {}, faults: {}, folder: undefined });
-  const { inputs, options, properties } = switchesOf(axes, (choice) => {
+  const build = (choice: Choice) => {
     const instance = instantiate(raft, assignmentsOf(axes, choice).bounds);
     return { instance, properties: instance.defaultProperties };
-  });
-  expect([inputs, options, properties].map((some) => some.map(({ name }) => name))).toEqual([
-    ["add", "remove", "reads"],
+  };
+  const usual = { ...build(axes.map(({ usual }) => usual)), reductions: [], isChosen: false };
+  const { options, properties } = spaceOf(usual, axes, build);
+  expect([options, properties].map((some) => some.map(({ name }) => name))).toEqual([
     ["preVote", "slow"],
     ["recovers"],
   ]);

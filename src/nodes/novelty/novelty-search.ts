@@ -1,12 +1,12 @@
 /**
- * A *skim* is a search that goes on only from novel states, so it can find a violation but never exclude one. It goes by the number of
+ * A *novelty search* goes on only from novel states, so it can find a violation but never exclude one. It goes by the number of
  * inputs and faults, and not of steps: a change of members is one input, and a dozen messages. With equal numbers, the more novel state
  * goes first.
  *
  * Sweeps use it for bounds that are too large for a search. `novelty.ts` decides which states are novel.
  */
 
-import type { SkimmedStep } from "../../model/black-box.ts";
+import type { NovelStep } from "../../model/black-box.ts";
 import type { Instance } from "../../model/instance.ts";
 import { type Cluster, kindsOf, NETWORK_FAULTS } from "../steps/cluster.ts";
 import { PackedCluster } from "../steps/packed-cluster.ts";
@@ -28,7 +28,7 @@ interface Expansion {
   readonly used: number;
 }
 
-export class Skim {
+export class NoveltySearch {
   readonly #cluster: Cluster;
   readonly #packed: PackedCluster;
   readonly #novelty: Novelty;
@@ -46,7 +46,7 @@ export class Skim {
     this.#actions = new Map(instance.transitions.map(({ name }, i) => [name, i]));
   }
 
-  *stepsFrom(first: Int32Array): Generator<SkimmedStep> {
+  *stepsFrom(first: Int32Array): Generator<NovelStep> {
     this.#keep(first, 0, 0);
     for (let next = this.#next(); next !== undefined; next = this.#next()) yield* this.#expand(next);
   }
@@ -64,7 +64,7 @@ export class Skim {
     return queue?.waiting[queue.taken++];
   }
 
-  #expand({ before, usesBudget, used }: Expansion): SkimmedStep[] {
+  #expand({ before, usesBudget, used }: Expansion): NovelStep[] {
     const cluster = this.#cluster;
     this.#packed.load(before);
     const loaded = cluster.state.slice();

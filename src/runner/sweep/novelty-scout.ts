@@ -1,7 +1,7 @@
-/** Asks the properties of a library about the steps of a skim. */
+/** Asks the properties of a library about the steps of a novelty search. */
 
 import { Activity } from "../../explore/steps/activity.ts";
-import { blackBoxOf, type SkimmedStep } from "../../model/black-box.ts";
+import { blackBoxOf, type NovelStep } from "../../model/black-box.ts";
 import { type Instance, pack } from "../../model/instance.ts";
 import { initialStates } from "../../model/plain.ts";
 import { DictionaryFull } from "../../schema/types/interned.ts";
@@ -10,20 +10,20 @@ import { startThread } from "../../simulate/shared.ts";
 import { isAmong, type Signature } from "../../triage/signature.ts";
 import type { Trail } from "../../triage/trail.ts";
 import { Triage } from "../../triage/triage.ts";
-import { finishBy, type Lead, leadOf } from "./known-scout.ts";
+import { type Lead, leadOf } from "./known-scout.ts";
+import type { Slice } from "./slice.ts";
 
-export interface SkimOptions {
+export interface NoveltyOptions {
   /** These are asked about every step, and the costly ones only about landmarks. */
   readonly cheap: readonly string[];
   readonly costly: readonly string[];
-  /** A value of `performance.now()`. */
-  readonly until: number;
+  readonly slice: Slice;
   readonly maxBytes: number;
   /** The violations that it goes past. */
   readonly known?: readonly Signature[];
 }
 
-export type SkimResult =
+export type NoveltyResult =
   | { readonly ending: "complete" | "cut"; readonly steps: number }
   /** A violation or a fault. It has no state if the harness has failed. */
   | { readonly ending: "suspect"; readonly state: Int32Array | undefined; readonly lead?: Lead };
@@ -33,27 +33,27 @@ const BYTES_PER_STATE = 320;
 
 const violatedIn = (found: Found | undefined): readonly string[] => found?.violated ?? [];
 
-/** `undefined` if the instance cannot be skimmed. */
-export function skim(
+/** `undefined` if the instance has no novelty search. */
+export function searchNovel(
   instance: Instance,
-  { cheap, costly, until, maxBytes, known = [] }: SkimOptions,
-): SkimResult | undefined {
+  { cheap, costly, slice, maxBytes, known = [] }: NoveltyOptions,
+): NoveltyResult | undefined {
   const first = pack(instance, initialStates(instance)[0]!);
-  const skimmed = blackBoxOf(instance)?.skim(instance, first);
-  if (skimmed === undefined) return undefined;
+  const novel = blackBoxOf(instance)?.novelSteps(instance, first);
+  if (novel === undefined) return undefined;
   const activity = new Activity(startThread(instance.words).activity, 0, instance.words);
   const ofSteps = new PropertyMonitor(instance, cheap, activity);
   const ofLandmarks = new PropertyMonitor(instance, costly, activity);
   let source: Int32Array | undefined;
-  const trails = known.length > 0 ? new SkimTrails(instance, [...cheap, ...costly], known, until) : undefined;
-  const violatedBy = ({ action, before, after, isLandmark }: SkimmedStep): readonly string[] => {
+  const trails = known.length > 0 ? new Trails(instance, [...cheap, ...costly], known, slice) : undefined;
+  const violatedBy = ({ action, before, after, isLandmark }: NovelStep): readonly string[] => {
     if (before !== source) ofSteps.source(before);
     source = before;
     const violated = violatedIn(ofSteps.step(action, before, after));
     const isAsked = violated.length === 0 && isLandmark && !trails?.isBehind(before);
     return isAsked ? violatedIn(ofLandmarks.first(after)) : violated;
   };
-  const suspectAfter = (step: Step, violated: readonly string[]): SkimResult | undefined => {
+  const suspectAfter = (step: Step, violated: readonly string[]): NoveltyResult | undefined => {
     if (trails === undefined)
       return violated.length > 0 ? { ending: "suspect", state: step.after } : undefined;
     const lead = trails.add(step, violated);
@@ -66,12 +66,12 @@ export function skim(
     const atStart = suspectAfter({ action: -1, after: first }, violatedIn(ofSteps.first(first)));
     if (atStart !== undefined) return atStart;
     asked = undefined;
-    for (const step of skimmed) {
+    for (const step of novel) {
       asked = step.after;
       const suspect = suspectAfter(step, violatedBy(step));
       if (suspect !== undefined) return suspect;
       asked = undefined;
-      if (++steps > maxSteps || performance.now() > until) return { ending: "cut", steps };
+      if (slice.isSpent(++steps) || steps > maxSteps) return { ending: "cut", steps };
     }
     return { ending: "complete", steps };
   } catch (error) {
@@ -79,21 +79,21 @@ export function skim(
   }
 }
 
-/** A step of a skim, or with the action −1 its first state. */
-type Step = Pick<SkimmedStep, "action" | "after"> & { readonly before?: Int32Array };
+/** A step of a novelty search, or with the action −1 its first state. */
+type Step = Pick<NovelStep, "action" | "after"> & { readonly before?: Int32Array };
 
-/** Keeps the runs of a skim, so that its violations can be told from the known ones. */
-class SkimTrails {
+/** Keeps the runs of a novelty search, so that its violations can be told from the known ones. */
+class Trails {
   readonly #triage: Triage;
   readonly #known: readonly Signature[];
-  readonly #until: number;
-  /** A skim takes steps from the very arrays that its earlier steps have led to. */
+  readonly #slice: Slice;
+  /** A novelty search takes steps from the very arrays that its earlier steps have led to. */
   readonly #trails = new WeakMap<Int32Array, Trail & { readonly isBehind: boolean }>();
 
-  constructor(instance: Instance, properties: readonly string[], known: readonly Signature[], until: number) {
+  constructor(instance: Instance, properties: readonly string[], known: readonly Signature[], slice: Slice) {
     this.#triage = new Triage(instance, properties, known);
     this.#known = known;
-    this.#until = until;
+    this.#slice = slice;
   }
 
   /** Whether the run to a state has violated a property. */
@@ -108,7 +108,7 @@ class SkimTrails {
     const trail = { state: after, before, action, isBehind: wasBehind || violated.length > 0 };
     this.#trails.set(after, trail);
     for (const property of violated) {
-      const distinct = finishBy(this.#triage.add(trail, property, wasBehind), this.#until)?.value;
+      const distinct = this.#slice.finish(this.#triage.add(trail, property, wasBehind))?.value;
       if (distinct !== undefined && !isAmong(distinct.signature, this.#known)) return leadOf(distinct);
     }
     return undefined;

@@ -7,17 +7,17 @@ import { randomNodes } from "./fixtures/random-nodes.ts";
 import { searchWhole } from "./fixtures/searches.ts";
 import { smallRaft } from "./fixtures/small-raft.ts";
 
-const skimOf = (instance: Instance) =>
-  blackBoxOf(instance)!.skim(instance, pack(instance, initialStates(instance)[0]!));
+const novelStepsOf = (instance: Instance) =>
+  blackBoxOf(instance)!.novelSteps(instance, pack(instance, initialStates(instance)[0]!));
 
 const plainOf = ({ root, address }: Instance, state: Int32Array): object => root.load(state, address);
 
-test("each step of a skim is a step of the model, from a state that it has reached", () => {
+test("each step of a novelty search is a step of the model, from a state that it has reached", () => {
   const taken = new Set<string>();
   const property = fc.property(randomNodes, (model) => {
     const instance = instantiate(model);
     const reached = new Set([pack(instance, initialStates(instance)[0]!).join()]);
-    for (const { action, before, after } of skimOf(instance)!) {
+    for (const { action, before, after } of novelStepsOf(instance)!) {
       const transition = instance.transitions[action]!;
       const enabled = [...stepsOf(instance, transition, plainOf(instance, before))];
       expect(reached.has(before.join())).toBe(true);
@@ -30,9 +30,9 @@ test("each step of a skim is a step of the model, from a state that it has reach
   expect([...taken]).toEqual(expect.arrayContaining(["receive", "crash", "duplicate", "lose", "resend"]));
 });
 
-test("a skim goes on from few states, and fewer still are landmarks", () => {
+test("a novelty search goes on from few states, and fewer still are landmarks", () => {
   const build = (): Instance => instantiate(smallRaft(), {}, { crash: 0 });
-  const steps = [...skimOf(build())!];
+  const steps = [...novelStepsOf(build())!];
   const expanded = new Set(steps.map(({ before }) => before.join())).size;
   expect(expanded).toBeLessThan(searchWhole(build()).states / 3);
   expect(steps.filter(({ isLandmark }) => isLandmark).length).toBeLessThan(expanded / 3);
@@ -40,7 +40,7 @@ test("a skim goes on from few states, and fewer still are landmarks", () => {
 
 test("it gets past a prepared start, and goes by the number of inputs", () => {
   const instance = instantiate(smallRaft(), { prepared: 1 }, { crash: 0 });
-  const counts = [...skimOf(instance)!].map(({ after }) => {
+  const counts = [...novelStepsOf(instance)!].map(({ after }) => {
     const { used } = plainOf(instance, after) as { used: { election: number; request: number } };
     return used.election + used.request;
   });
@@ -49,5 +49,5 @@ test("it gets past a prepared start, and goes by the number of inputs", () => {
 });
 
 test("there is none with deviations", () => {
-  expect(skimOf(instantiate(smallRaft(), { deviations: 1 }))).toBeUndefined();
+  expect(novelStepsOf(instantiate(smallRaft(), { deviations: 1 }))).toBeUndefined();
 });
