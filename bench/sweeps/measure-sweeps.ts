@@ -35,7 +35,7 @@ interface Result {
   readonly seconds: number;
 }
 
-const EXIT_CODES = [0, 1, 2, 70];
+const EXIT_CODES = [0, 1, 2, 3, 70];
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 

@@ -19,6 +19,8 @@ interface Style {
   /** How far it raises the budgets of the usual inputs, and the budget of a fault. A random run uses only what it draws. */
   readonly moreInputs: number;
   readonly faultBudget: number;
+  /** The calls of a longer turn would take too much memory. */
+  readonly maxWork: number;
   /** The chances that a full turn has a fault, a prepared start, and an optional property. */
   readonly chances: { readonly fault: number; readonly prepared: number; readonly property: number };
 }
@@ -33,6 +35,7 @@ const STYLES: { readonly [method in SwarmMethod]: Style } = {
     ],
     moreInputs: 2,
     faultBudget: 1,
+    maxWork: 240,
     chances: { fault: 1, prepared: 0.8, property: 0.8 },
   },
   random: {
@@ -45,6 +48,7 @@ const STYLES: { readonly [method in SwarmMethod]: Style } = {
     ],
     moreInputs: 4,
     faultBudget: 4,
+    maxWork: 30,
     chances: { fault: 0.5, prepared: 0, property: 0.25 },
   },
 };
@@ -59,8 +63,8 @@ const FULL_PART = 0.65;
 const SPARSE_CHANCES = [0, 0.4];
 /** The work of the first round. A later one gets this part of the work so far. */
 const [FIRST_ROUND_WORK, ROUND_PART] = [1.5, 0.7];
-/** A shorter turn would mostly build its model, and the calls of a longer one would take too much memory. */
-const [MIN_WORK, MAX_WORK] = [0.015, 60];
+/** A shorter turn would mostly build its model, and is left out. */
+const MIN_WORK = 0.015;
 /** A shorter turn is less likely to ask an optional property, since a few tests of recovery would use it up. */
 const PROPERTY_WORK = 0.3;
 const MAX_SEED = 2 ** 31;
@@ -81,7 +85,7 @@ export function* swarmTurns(
       for (const { options, part } of optionSets(space.options, size.step < 0, random))
         for (const isFull of [true, false]) {
           const work = Math.min(
-            MAX_WORK,
+            style.maxWork,
             roundWork * size.part * part * (isFull ? FULL_PART : 1 - FULL_PART),
           );
           if (work < MIN_WORK) continue;

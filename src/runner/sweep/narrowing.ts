@@ -15,14 +15,14 @@ import type { Turn } from "../../sweep/turn.ts";
 import type { Violation } from "../../verdict/violations.ts";
 import type { Suspect } from "./scout-worker.ts";
 
+/** The least slice of a scout that tries smaller bounds. */
+const MIN_WORK = 0.3;
+
 /** The turn of each scout that looks for a suspect again. */
 export const again = (turn: Turn, { work }: Suspect): Turn => ({
   ...turn,
   work: Math.max(MIN_WORK, 2 * work),
 });
-
-/** The least slice of a scout that tries smaller bounds. */
-const MIN_WORK = 0.3;
 
 export class Narrowing {
   readonly #axes: readonly Axis[];

@@ -37,6 +37,8 @@ const STEPS_PER_STATE = 5;
 /** A library's harness is tested with thousands of further calls. */
 const LIBRARY_CHECK: CheckCost = { seconds: 5, timesScout: 5 };
 const MODEL_CHECK: CheckCost = { seconds: 0.5, timesScout: 1.5 };
+/** A model that fails in so many exhaustive searches, and holds in none, is taken to be wrong at all bounds. */
+const MAX_FAILURES = 5;
 const PROGRESS_MILLISECONDS = 200;
 
 /** @returns the check that is violated or has failed, or else an inconclusive run; either has `sweep`  @throws UsageError */
@@ -74,12 +76,13 @@ class Sweeper {
   readonly #searches: Searches;
   readonly #underWay: SweepUnderWay;
   readonly #verdicts: Verdicts;
-  readonly #start = performance.now();
+  readonly #start: number;
   readonly #clock;
   #refusal: string | undefined;
   /** The choices that have been searched to their end. */
   readonly #searched = new Map<string, { readonly isRecalled: boolean; readonly isVacuous: boolean }>();
   #randomRuns = 0;
+  #failures = 0;
 
   constructor(plan: PlannedRun, means: SweepMeans) {
     this.#plan = plan;
@@ -92,6 +95,8 @@ class Sweeper {
     this.#scheduler = new Scheduler(space, this.#seed);
     this.#table = new SweepTable(space.axes, space.isLibrary ? LIBRARY_CHECK : MODEL_CHECK);
     this.#searches = new Searches(means, this.#findings);
+    // The time starts only now, since it may take minutes to build the harness with each feature.
+    this.#start = performance.now();
     this.#clock = startClock(means.settings.limits);
     this.#underWay = {
       axes: this.#sweep.axes,
@@ -103,7 +108,6 @@ class Sweeper {
       timeUp: this.#clock.signal,
       planAt: (choice, departure) => this.#planAt(choice, departure),
       secondsLeft: () => this.#left,
-      hasRows: () => !this.#table.isEmpty,
     };
     this.#verdicts = new Verdicts(this.#underWay);
   }
@@ -178,6 +182,8 @@ class Sweeper {
     if (!isKnown && passed.length === (this.#findings.passing?.signatures.length ?? 0))
       this.#keep(kept, result);
     this.#scheduler.settle(turn, result, isKnown);
+    // A novelty search has many features on, and fails if one of them does.
+    if (turn.method !== "novelty") this.#giveUpIfHopeless(result);
   }
 
   async #runAtRandom(turn: Turn): Promise<void> {
@@ -204,6 +210,17 @@ class Sweeper {
     // A later sweep must guess from the scout's cost, as this one has.
     const kept = await this.#means.kept?.entryFor(plan, false, this.#findings.passing?.signatures);
     if (result.ending !== "cut") this.#keep(kept, { ...result, work: kept?.result?.work ?? result.work });
+    this.#giveUpIfHopeless(result);
+  }
+
+  #giveUpIfHopeless({ ending }: Result): void {
+    if (
+      ending === "failed" &&
+      !this.#findings.hasNew &&
+      ++this.#failures >= MAX_FAILURES &&
+      this.#table.isEmpty
+    )
+      this.#verdicts.close();
   }
 
   #keep(kept: Entry | undefined, result: Result): void {

@@ -16,14 +16,12 @@ import type { RandomRun, Suspect } from "./scout-worker.ts";
 import type { Searches, Share } from "./searches.ts";
 import { OF_STEP } from "./slice.ts";
 
-/** A false symmetry can feign a violation, so the check of such a find has a limit: this many times the slice of a further scout. */
+/** A false symmetry can feign a violation, so the check of such a find has a limit: this many times the slice of a further scout, or of one second. */
 const REDUCED_PATIENCE = 10;
 /** The slices of the searches for what a random run shows. The last is longer, since only a shortest trace has a stable signature. */
 const FITTED_WORK = { raw: 0.5, shrunk: 1, signed: 4 };
 /** A novelty search gets further than any check, so the check of its find ends this long after the time is up. */
 const NOVELTY_OVERTIME_SECONDS = 120;
-/** A model that fails at so many choices, and holds at none, is taken to be wrong at all. */
-const MAX_FAILURES = 5;
 
 export interface SweepUnderWay extends Pick<SweepPlan, "axes" | "reductions"> {
   readonly searches: Searches;
@@ -34,8 +32,10 @@ export interface SweepUnderWay extends Pick<SweepPlan, "axes" | "reductions"> {
   /** `undefined` if the model refuses these bounds. */
   planAt(choice: Choice, departure?: Departure): PlannedRun | undefined;
   secondsLeft(): number;
-  hasRows(): boolean;
 }
+
+/** What a scout has seen of a violating run, and what ends its repetition. */
+type RandomFind = { readonly usage?: Usage | undefined; readonly signal?: AbortSignal };
 
 const lacksTrace = ({ verdict, trace, isKnown }: PropertyResult): boolean =>
   verdict === "violated" && trace === null && !isKnown;
@@ -56,7 +56,7 @@ export class Verdicts {
   readonly #sweep: SweepUnderWay;
   readonly #narrowing: Narrowing;
   readonly #answered = new AbortController();
-  readonly #failures: Run[] = [];
+  #firstFailure: Run | undefined;
   /** By choice, what its latest suspicious scout has seen. */
   readonly #leads = new Map<string, Suspect["lead"]>();
   #suspects = 0;
@@ -70,7 +70,7 @@ export class Verdicts {
 
   /** The first new violation, or else the first failure. */
   get worst(): Run | undefined {
-    return this.#sweep.findings.violatedRun ?? this.#failures[0];
+    return this.#sweep.findings.violatedRun ?? this.#firstFailure;
   }
 
   /** Whether a suspect is being checked. */
@@ -86,10 +86,9 @@ export class Verdicts {
   /** Notes a run that is violated or has failed.  @returns whether it has failed or is violated in a new way */
   fail(run: Run, way: Way = {}): boolean {
     const { findings, kept } = this.#sweep;
-    if (run.failure !== null) this.#failures.push(run);
+    if (run.failure !== null) this.#firstFailure ??= run;
     else if (findings.add(run) && !findings.isAccepting) kept?.add(run, way);
-    const isHopeless = this.#failures.length >= MAX_FAILURES && !this.#sweep.hasRows();
-    if ((findings.hasNew && !findings.isAll) || isHopeless) this.close();
+    if (findings.hasNew && !findings.isAll) this.close();
     return run.failure !== null || !hasOnlyKnown(run);
   }
 
@@ -128,7 +127,7 @@ export class Verdicts {
     const [turn, { isReduced, usage, lead }] = [again(found, suspect), suspect];
     this.#leads.set(turn.choice.join(), lead);
     if (!isReduced) return this.#pending(() => this.#checkSuspect(turn, usage));
-    const share = { seconds: REDUCED_PATIENCE * (1 + turn.work) };
+    const share = { seconds: REDUCED_PATIENCE * Math.max(1, turn.work) };
     return this.#pending(() => this.checkOtherwise(turn.choice, { reductions: ["symmetry"] }, share));
   }
 
@@ -136,10 +135,7 @@ export class Verdicts {
     plan: PlannedRun,
     choice: Choice,
     random: RandomRun,
-    {
-      usage,
-      signal = this.cancel,
-    }: { readonly usage?: Usage | undefined; readonly signal?: AbortSignal } = {},
+    { usage, signal = this.cancel }: RandomFind = {},
   ): Promise<void> {
     const { searches, findings } = this.#sweep;
     const passed = findings.passing?.signatures.length;
