@@ -14,7 +14,7 @@ const SOURCES = ["frontier", "novelty", "random"] as const;
 type Source = (typeof SOURCES)[number];
 
 /** Only a library has novelty searches. */
-const LIBRARY_SHARES = { frontier: 0.2, novelty: 0.5, random: 0.3 };
+const LIBRARY_SHARES = { frontier: 0.2, novelty: 0.6, random: 0.2 };
 const MODEL_SHARES = { frontier: 0.75, novelty: 0, random: 0.25 };
 /** What a turn costs besides its search: the model is built and compiled for its bounds. */
 const TURN_WORK = 0.03;

@@ -2,8 +2,9 @@
  * The turns of novelty searches and random runs. As in swarm testing (Groce and others, 2012), each has only some features: one feature
  * can hide the defect of another, and with fewer of them a turn gets deeper.
  *
- * The turns come in rounds of growing length. A round has two turns for each size of cluster and each set of options: a *full* one with all
- * inputs, and one with a few. Turns with the same size and options share a library's calls, which are most of the cost.
+ * The turns come in rounds of growing length. A round of novelty searches begins with a *main* turn for each size of cluster, which has
+ * all inputs, faults and properties, and no option. Then each size and each set of options get two turns: a *full* one with all
+ * inputs, and a *sparse* one with a few. Turns with the same size and options share a library's calls, which are most of the cost.
  */
 
 import type { Random } from "../base/random.ts";
@@ -16,6 +17,8 @@ export type SwarmMethod = "novelty" | "random";
 interface Style {
   /** The sizes of cluster in the order of their turns: how far each is from the default, and its part of the work. */
   readonly sizes: readonly { readonly step: number; readonly part: number }[];
+  /** The part of each size for its main turn. */
+  readonly mainPart: number;
   /** How far it raises the budgets of the usual inputs, and the budget of a fault. A random run uses only what it draws. */
   readonly moreInputs: number;
   readonly faultBudget: number;
@@ -28,15 +31,16 @@ interface Style {
 const STYLES: { readonly [method in SwarmMethod]: Style } = {
   novelty: {
     sizes: [
-      { step: -2, part: 0.06 },
-      { step: -1, part: 0.32 },
-      { step: 0, part: 0.57 },
-      { step: 1, part: 0.05 },
+      { step: -2, part: 0.05 },
+      { step: -1, part: 0.38 },
+      { step: 0, part: 0.53 },
+      { step: 1, part: 0.04 },
     ],
+    mainPart: 0.5,
     moreInputs: 2,
     faultBudget: 1,
     maxWork: 240,
-    chances: { fault: 1, prepared: 0.8, property: 0.8 },
+    chances: { fault: 1, prepared: 0.7, property: 0.7 },
   },
   random: {
     sizes: [
@@ -46,6 +50,7 @@ const STYLES: { readonly [method in SwarmMethod]: Style } = {
       { step: 1, part: 0.075 },
       { step: 2, part: 0.075 },
     ],
+    mainPart: 0,
     moreInputs: 4,
     faultBudget: 4,
     maxWork: 30,
@@ -59,10 +64,10 @@ const OPTION_PARTS = {
   other: { none: 0.3, pairs: 0.15, alone: 0.55 },
 };
 const FULL_PART = 0.65;
-/** A turn that is not full has each further input with one of these chances. */
+/** A sparse turn has each further input with one of these chances. */
 const SPARSE_CHANCES = [0, 0.4];
-/** The work of the first round. A later one gets this part of the work so far. */
-const [FIRST_ROUND_WORK, ROUND_PART] = [1.5, 0.7];
+/** The work of the first round. A later one gets as much as all before it. */
+const FIRST_ROUND_WORK = 2;
 /** A shorter turn would mostly build its model, and is left out. */
 const MIN_WORK = 0.015;
 /** A shorter turn is less likely to ask an optional property, since a few tests of recovery would use it up. */
@@ -80,19 +85,32 @@ export function* swarmTurns(
   // Where sizes and not budgets limit the runs, exhaustive searches soon cover the default size.
   const shift = space.axes.some(isInUse) ? 0 : 1;
   for (;;) {
-    const roundWork = Math.max(FIRST_ROUND_WORK, ROUND_PART * spent());
-    for (const size of style.sizes)
-      for (const { options, part } of optionSets(space.options, size.step < 0, random))
-        for (const isFull of [true, false]) {
-          const work = Math.min(
-            style.maxWork,
-            roundWork * size.part * part * (isFull ? FULL_PART : 1 - FULL_PART),
-          );
-          if (work < MIN_WORK) continue;
-          const choice = choiceOf(space, { style, step: size.step + shift, options, isFull, work }, random);
-          yield { choice, method, work, seed: random.below(MAX_SEED) };
-        }
+    const roundWork = Math.max(FIRST_ROUND_WORK, spent());
+    for (const { part, step, ...recipe } of recipesOf(space.options, style, random)) {
+      const work = Math.min(style.maxWork, part * roundWork);
+      if (work < MIN_WORK) continue;
+      const choice = choiceOf(space, { ...recipe, step: step + shift }, { style, work }, random);
+      yield { choice, method, work, seed: random.below(MAX_SEED) };
+    }
   }
+}
+
+/** A turn of a round: how far its size is from the default, and its part of the round's work. */
+interface Recipe {
+  readonly step: number;
+  readonly part: number;
+  readonly options: readonly Axis[];
+  readonly load: "main" | "full" | "sparse";
+}
+
+function* recipesOf(all: readonly Axis[], { sizes, mainPart }: Style, random: Random): Generator<Recipe> {
+  for (const { step, part } of sizes) yield { step, part: mainPart * part, options: [], load: "main" };
+  for (const { step, part: ofSize } of sizes)
+    for (const { options, part: ofOptions } of optionSets(all, step < 0, random)) {
+      const part = (1 - mainPart) * ofSize * ofOptions;
+      yield { step, part: FULL_PART * part, options, load: "full" };
+      yield { step, part: (1 - FULL_PART) * part, options, load: "sparse" };
+    }
 }
 
 function optionSets(
@@ -110,26 +128,25 @@ function optionSets(
   ];
 }
 
-interface Recipe {
-  readonly style: Style;
-  readonly step: number;
-  readonly options: readonly Axis[];
-  readonly isFull: boolean;
-  readonly work: number;
-}
-
-function choiceOf(space: Space, { style, step, options, isFull, work }: Recipe, random: Random): Choice {
-  const chances = isFull
-    ? { ...style.chances, input: 1 }
-    : { ...style.chances, input: random.pick(SPARSE_CHANCES), fault: 0.5, prepared: 0 };
+function choiceOf(
+  space: Space,
+  { step, options, load }: Omit<Recipe, "part">,
+  { style, work }: { readonly style: Style; readonly work: number },
+  random: Random,
+): Choice {
+  const property = Math.min(style.chances.property, work / PROPERTY_WORK);
+  const chances = {
+    main: { input: 1, fault: 1, prepared: 1, property: 1 },
+    full: { ...style.chances, input: 1, property },
+    sparse: { input: random.pick(SPARSE_CHANCES), fault: 0.5, prepared: 0, property },
+  }[load];
   const wantedOf = (axis: Axis): number => {
     const { kind, usual } = axis;
     // The second value of a variant may matter too, such as two nodes outside the cluster.
     const raisedIf = (isOn: boolean): number =>
       usual + (isOn ? (kind !== "variant" || random.oneIn(4) ? 2 : 1) : 0);
     if (space.options.includes(axis)) return raisedIf(options.includes(axis));
-    if (space.properties.includes(axis))
-      return raisedIf(random.chance(Math.min(chances.property, work / PROPERTY_WORK)));
+    if (space.properties.includes(axis)) return raisedIf(random.chance(chances.property));
     if (axis.isFault) return random.chance(chances.fault) ? Math.max(usual, style.faultBudget) : 0;
     if (kind === "size") return usual + step;
     // Only a restriction without degrees, such as a prepared start, loses few defects.

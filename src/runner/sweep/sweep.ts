@@ -35,8 +35,8 @@ const MAX_SCOUT_WORK = 4;
 /** The limit of such a check is in states, of which each has about so many steps. */
 const STEPS_PER_STATE = 5;
 /** A library's harness is tested with thousands of further calls. */
-const LIBRARY_CHECK: CheckCost = { seconds: 5, timesScout: 5 };
-const MODEL_CHECK: CheckCost = { seconds: 0.5, timesScout: 1.5 };
+const LIBRARY_CHECK: CheckCost = { fixed: 3, timesScout: 4 };
+const MODEL_CHECK: CheckCost = { fixed: 0.5, timesScout: 1.5 };
 /** A model that fails in so many exhaustive searches, and holds in none, is taken to be wrong at all bounds. */
 const MAX_FAILURES = 5;
 const PROGRESS_MILLISECONDS = 200;
@@ -154,7 +154,13 @@ class Sweeper {
   /** Starts a search, if there is one to start. */
   #nextTask(isIdle: boolean): Promise<void> | undefined {
     const hasRoom = this.#searches.checksUnderWay < this.#means.settings.workers;
-    const progress = { work: this.#scheduler.spent, seconds: this.#seconds, secondsLeft: this.#left };
+    const { threads } = this.#means.scouts;
+    const progress = {
+      work: this.#scheduler.spent,
+      seconds: this.#seconds,
+      secondsLeft: this.#left,
+      threads,
+    };
     const due = hasRoom ? this.#table.due(progress) : undefined;
     if (due !== undefined) return this.#confirm(due);
     const turn = this.#scheduler.next();

@@ -9,17 +9,17 @@ export interface Row extends HeldChoice {
   readonly assumptions: readonly string[];
 }
 
-/** How long the check of a choice takes: some seconds, and a multiple of its scout's work. */
+/** The work of a choice's check: a fixed part, and a multiple of its scout's. */
 export interface CheckCost {
-  readonly seconds: number;
+  readonly fixed: number;
   readonly timesScout: number;
 }
 
 export interface Scouted {
   readonly choice: Choice;
   readonly states: number;
-  /** A guess of the time for its check. */
-  readonly seconds: number;
+  /** A guess of the work of its check. */
+  readonly work: number;
 }
 
 /** How far a sweep has got. */
@@ -27,12 +27,15 @@ export interface Progress {
   readonly work: number;
   readonly seconds: number;
   readonly secondsLeft: number;
+  readonly threads: number;
 }
 
 /** Checks get the last part of a sweep's time, since a violation makes the table needless. */
 const LAST_PART = 0.15;
 /** Before that, they get these parts of the work: until there is a row, and from then on. */
 const [FIRST_ROW_PART, EARLY_PART] = [0.2, 0.05];
+/** A check begins at the latest when so many times its guess is left. */
+const MARGIN = 1.5;
 /** While other searches wait, a check must be worth this part of the largest row of its size. */
 const MIN_WORTH = 1 / 20;
 const NEW_VALUE_WORTH = 10;
@@ -45,7 +48,7 @@ export class SweepTable {
   #rows: { readonly choice: Choice; readonly row: Row }[] = [];
   #scouted: Scouted[] = [];
   /** The guesses for the checks that have begun. */
-  #checkedSeconds = 0;
+  #checkedWork = 0;
 
   constructor(axes: readonly Axis[], checkCost: CheckCost) {
     this.#checkCost = checkCost;
@@ -72,24 +75,27 @@ export class SweepTable {
   addScouted(choice: Choice, { states, work }: Pick<Report, "states" | "work">): void {
     const cost = this.#checkCost;
     if (!this.#hasAtLeast(choice))
-      this.#scouted.push({ choice, states, seconds: cost.seconds + cost.timesScout * work });
+      this.#scouted.push({ choice, states, work: cost.fixed + cost.timesScout * work });
   }
 
-  /** The scouted choice whose check should begin now. Until the end is near, that does not depend on the clock. */
-  due({ work, seconds, secondsLeft }: Progress): Scouted | undefined {
-    const lastSeconds = LAST_PART * (seconds + secondsLeft);
-    const best = this.bestScouted(this.isEmpty ? secondsLeft : Math.min(secondsLeft, lastSeconds), MIN_WORTH);
+  /** The scouted choice whose check should begin now. The clock only leaves out checks that would take too long, and starts the last ones. */
+  due({ work, seconds, secondsLeft, threads }: Progress): Scouted | undefined {
+    // A slow machine or library takes more than a second for a unit of work.
+    const pace = Math.max(1, (threads * seconds) / Math.max(1, work + this.#checkedWork));
+    const [left, last] = [secondsLeft / pace, (LAST_PART * (seconds + secondsLeft)) / pace];
+    const best = this.isEmpty
+      ? (this.bestScouted(Math.min(left, 2 * last)) ?? this.bestScouted(left))
+      : this.bestScouted(Math.min(left, last), MIN_WORTH);
     if (best === undefined) return undefined;
-    const isLate = secondsLeft < Math.max(lastSeconds, 2 * best.seconds);
-    const saved = (this.isEmpty ? FIRST_ROW_PART : EARLY_PART) * work - this.#checkedSeconds;
-    return isLate || best.seconds <= saved ? best : undefined;
+    const saved = (this.isEmpty ? FIRST_ROW_PART : EARLY_PART) * work - this.#checkedWork;
+    return best.work <= saved || left < Math.max(last, MARGIN * best.work) ? best : undefined;
   }
 
-  /** The scouted choice that would add most to the table, among those whose check fits into the time. */
-  bestScouted(seconds: number, minWorth = 0): Scouted | undefined {
+  /** The scouted choice that would add most to the table, among those whose check takes at most so much work. */
+  bestScouted(work: number, minWorth = 0): Scouted | undefined {
     let [best, most]: [Scouted | undefined, number] = [undefined, 0];
     for (const one of this.#scouted) {
-      const worth = one.seconds <= seconds ? this.#worthOf(one, minWorth) : undefined;
+      const worth = one.work <= work ? this.#worthOf(one, minWorth) : undefined;
       if (worth !== undefined && (best === undefined || worth > most)) [best, most] = [one, worth];
     }
     return best;
@@ -110,7 +116,7 @@ export class SweepTable {
 
   /** Its check has begun. */
   dropScouted(scouted: Scouted): void {
-    this.#checkedSeconds += scouted.seconds;
+    this.#checkedWork += scouted.work;
     this.#scouted = this.#scouted.filter((other) => other !== scouted);
   }
 

@@ -31,7 +31,7 @@ test("a seed fixes the turns", () => {
 test("each method of a library has its share, and a model has no novelty searches", () => {
   const turns = turnsOf(LIBRARY);
   const parts = (["exhaustive", "novelty", "random"] as const).map((method) => workOf(turns, method) / 300);
-  expect(parts).toEqual([0.2, 0.5, 0.3].map((part) => expect.closeTo(part, 0.7)));
+  expect(parts).toEqual([0.2, 0.6, 0.2].map((part) => expect.closeTo(part, 0.7)));
   expect(workOf(turnsOf({ ...LIBRARY, isLibrary: false }), "novelty")).toBe(0);
 });
 

@@ -12,7 +12,7 @@ type Entries = readonly (readonly [choice: Choice, states: number])[];
 
 /** A check takes a second for each thousand states. */
 function tableOf(rows: Entries, scouted: Entries): SweepTable {
-  const table = new SweepTable(AXES, { seconds: 0, timesScout: 1 });
+  const table = new SweepTable(AXES, { fixed: 0, timesScout: 1 });
   for (const [choice, states] of rows)
     table.add(choice, { bounds: {}, faults: {}, states, seconds: 0, repeat: "", assumptions: [] });
   for (const [choice, states] of scouted) table.addScouted(choice, { states, work: states / 1000 });
@@ -51,11 +51,12 @@ test("a value that no row has outweighs a few more states", () => {
 });
 
 test("a check waits until work is saved up for it, or the time is nearly up", () => {
-  const isDue = (work: number, secondsLeft: number): boolean =>
-    tableOf([[[3, 1, 0], 100]], [[[3, 2, 0], 5000]]).due({
-      work,
-      seconds: 300 - secondsLeft,
-      secondsLeft,
-    }) !== undefined;
-  expect([isDue(50, 200), isDue(150, 200), isDue(50, 40), isDue(50, 4)]).toEqual([false, true, true, false]);
+  const isDue = (seconds: number, { limit = 300, pace = 1 } = {}): boolean => {
+    const progress = { work: seconds / pace, seconds, secondsLeft: limit - seconds, threads: 1 };
+    return tableOf([[[3, 1, 0], 100]], [[[3, 2, 0], 5000]]).due(progress) !== undefined;
+  };
+  expect([50, 150].map((seconds) => isDue(seconds))).toEqual([false, true]);
+  expect([70, 90, 99].map((seconds) => isDue(seconds, { limit: 100 }))).toEqual([false, true, false]);
+  // It would not fit into the last part of the time.
+  expect(isDue(90, { limit: 100, pace: 4 })).toBe(false);
 });
