@@ -79,8 +79,7 @@ export class Search implements Listener {
   #newDepth = 0;
 
   constructor(instance: Instance, options: SearchOptions) {
-    const { memory, limits, properties, worker, groups, dead, order } = options;
-    const { unsettled = [], onPause, router } = options;
+    const { memory, limits, properties, worker, groups, dead, order, onPause, router } = options;
     this.#instance = instance;
     const activity = new Activity(memory.activity, worker, instance.words);
     this.#activity = activity;
@@ -135,7 +134,7 @@ export class Search implements Listener {
       for (const type of this.#interned) type.forget();
     });
     this.#onPause = onPause;
-    this.#resumePoint = new ResumePoint(unsettled, onPause !== undefined, () => ({
+    this.#resumePoint = new ResumePoint(options.unsettled ?? [], onPause !== undefined, () => ({
       fired: [...this.#kernel.fired],
       events: this.#checks.events,
     }));
