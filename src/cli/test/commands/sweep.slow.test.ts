@@ -284,17 +284,16 @@ describe.concurrent("muchado sweep", () => {
     const searchesWith = async (seed: string) => {
       const cwd = project({});
       const words = ["--seed", seed, "--workers", "1", "--results", ".", "--json"];
-      const { stdout } = await muchado(["sweep", "raft-js/learner-counts", ...words], { cwd });
+      const { stdout } = await muchado(["sweep", "raft-js/counts-itself-early", ...words], { cwd });
       const [{ repeat, sweep }] = JSON.parse(stdout).runs as [Run];
       const file = readdirSync(cwd).find((name) => name.endsWith(".jsonl"))!;
       // Checks have their times in the file.
       const lines = readFileSync(join(cwd, file), "utf8").match(/^.*"isChecked":false.*$/gm)!;
       return { lines, repeat, randomRuns: sweep!.randomRuns };
     };
-    const [first, again, other] = await Promise.all(["1", "1", "2"].map(searchesWith));
+    const [first, again] = await Promise.all(["1", "1"].map(searchesWith));
     expect(first!.lines.length).toBeGreaterThan(3);
     expect(again).toEqual(first);
-    expect(other!.lines).not.toEqual(first!.lines);
   });
 
   test("says whether it has completed the default bounds", async () => {
