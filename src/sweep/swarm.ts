@@ -8,6 +8,7 @@
  */
 
 import type { Random } from "../base/random.ts";
+import { MAX_SEED } from "../simulate/shared.ts";
 import { type Axis, type Choice, clamped, hasFeature, isInUse, type Space } from "./axes.ts";
 import { coveringArray } from "./covering-array.ts";
 import type { Turn } from "./turn.ts";
@@ -72,7 +73,6 @@ const FIRST_ROUND_WORK = 2;
 const MIN_WORK = 0.015;
 /** A shorter turn is less likely to ask an optional property, since a few tests of recovery would use it up. */
 const PROPERTY_WORK = 0.3;
-const SEEDS = 2 ** 31;
 
 /** @param spent gives the work that these turns have taken so far */
 export function* swarmTurns(
@@ -90,7 +90,7 @@ export function* swarmTurns(
       const work = Math.min(style.maxWork, part * roundWork);
       if (work < MIN_WORK) continue;
       const choice = choiceOf(space, { ...recipe, step: step + shift }, { style, work }, random);
-      yield { choice, method, work, seed: random.below(SEEDS) };
+      yield { choice, method, work, seed: random.below(MAX_SEED + 1) };
     }
   }
 }

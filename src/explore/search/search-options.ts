@@ -26,7 +26,7 @@ export interface SearchOptions extends Merging {
   readonly order: Independence | undefined;
   /** All states are audited if that takes at most this much work; see `model/audit/audit.ts`. */
   readonly auditWork?: number | undefined;
-  /** Leaves out the tests of symmetry. */
+  /** Leaves out the tests of symmetry, and takes no step twice. */
   readonly isTrusting?: boolean | undefined;
   /** Set if this machine keeps only a partition of the states. */
   readonly router?: PartitionRouter | undefined;

@@ -121,8 +121,8 @@ async function runAtRandom(instance: Instance, task: ScoutTask): Promise<RandomR
     steps += done.runs + done.taken;
     const isOver = slice.isSpent(steps);
     if (violation !== undefined && !isKnownException(instance, violation, known)) {
-      const { used, spent } = violation.states.at(-1) as Usage;
-      return { runs, work: slice.work, violating: { seed, number: violation.run }, usage: { used, spent } };
+      const usage = usageIn(violation.states.at(-1)!);
+      return { runs, work: slice.work, violating: { seed, number: violation.run }, usage };
     }
     if (violation === undefined || isOver) return { runs, work: slice.work };
     from = violation.run + 1;
@@ -191,12 +191,10 @@ function suspectAt(instance: Instance, { work }: Slice, state?: Int32Array, lead
   return {
     ending: "suspect",
     work,
-    ...(state && blackBoxOf(instance) && { usage: usageIn(instance, state) }),
+    ...(state && blackBoxOf(instance) && { usage: usageIn(instance.root.load(state, instance.address)) }),
     ...(lead && { lead: { signature: lead.signature, steps: lead.steps } }),
   };
 }
 
-function usageIn({ root, address }: Instance, state: Int32Array): Usage {
-  const { used, spent } = root.load(state, address) as Usage;
-  return { used, spent };
-}
+/** Only these two fields of a plain state go to the other thread. */
+const usageIn = ({ used, spent }: Usage): Usage => ({ used, spent });
