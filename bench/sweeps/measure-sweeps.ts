@@ -64,8 +64,7 @@ try {
   const results: Result[] = [];
   const work = async (): Promise<void> => {
     for (let defect = waiting.shift(); defect; defect = waiting.shift())
-      for (const [i, contender] of contenders.entries())
-        results.push(...(await measureDefect(defect, contender, libraries[i]!)));
+      results.push(...(await measureDefect(defect, libraries)));
   };
   await Promise.all(Array.from({ length: repetitions("--jobs", values.jobs) }, work));
   printTable(results);
@@ -97,46 +96,59 @@ function copyLibraries(build: string, project: string): string {
     if (!name.endsWith(".ts")) continue;
     const text = readFileSync(join(libraries, name), "utf8")
       .replaceAll(/"[./]+src\/nodes\/nodes.ts"/g, '"muchado/nodes"')
-      .replaceAll(/"[./]+src\/index.ts"/g, '"muchado"');
+      .replaceAll(/"[./]+src\/index.ts"/g, '"muchado"')
+      // The options that shorten the search of a finding give it away, and with other bounds they cause violations of their own.
+      .replaceAll("...narrowed,", "");
     writeFileSync(join(libraries, name), text);
   }
   return libraries;
 }
 
-async function measureDefect(defect: Defect, contender: Contender, libraries: string): Promise<Result[]> {
-  const common = [defect.target(libraries), "--workers", "1", "--no-types", "--json", "--quiet"];
-  const run = (...words: string[]) =>
-    measureTree([process.execPath, `${contender.build}bin/muchado.js`, ...words, ...common], EXIT_CODES);
-  // The build of a harness is not measured.
-  if (defect.group !== "model") await run("check", "--max-states", "1");
+/** A defect that no contender finds in the first round may be harmless. It gets no more rounds, and has no results. */
+async function measureDefect(defect: Defect, libraries: readonly string[]): Promise<Result[]> {
   const results: Result[] = [];
   for (let round = 1; round <= repetitions("--rounds", values.rounds); round++) {
-    // The sweep of an older commit may take no seed.
-    const seed = contender.build === root ? ["--seed", String(round)] : [];
-    const { cpuSeconds, output } = await run(contender.command, "--max-seconds", values.seconds, ...seed);
-    const [{ verdict }] = (JSON.parse(output) as { runs: [{ verdict: string }] }).runs;
-    const seconds = verdict === "violated" ? cpuSeconds : Infinity;
-    say([secondsText(seconds), contender.name, defect.group, defect.name].join("\t"));
-    results.push({ defect, contender: contender.name, seconds });
+    for (const [i, contender] of contenders.entries()) {
+      const seconds = await secondsUntilFound(defect, contender, libraries[i]!, round);
+      say([secondsText(seconds), contender.name, defect.group, defect.name].join("\t"));
+      results.push({ defect, contender: contender.name, seconds });
+    }
+    if (results.every(({ seconds }) => seconds === Infinity)) return [];
   }
   return results;
+}
+
+async function secondsUntilFound(
+  defect: Defect,
+  { build, command }: Contender,
+  libraries: string,
+  round: number,
+): Promise<number> {
+  const common = [defect.target(libraries), "--workers", "1", "--no-types", "--json", "--quiet"];
+  const run = (...words: string[]) =>
+    measureTree([process.execPath, `${build}bin/muchado.js`, ...words, ...common], EXIT_CODES);
+  // The build of a harness is not measured.
+  if (round === 1 && defect.group !== "model") await run("check", "--max-states", "1");
+  // The sweep of an older commit may take no seed.
+  const seed = build === root ? ["--seed", String(round)] : [];
+  const { cpuSeconds, output } = await run(command, "--max-seconds", values.seconds, ...seed);
+  const [{ verdict }] = (JSON.parse(output) as { runs: [{ verdict: string }] }).runs;
+  return verdict === "violated" ? cpuSeconds : Infinity;
 }
 
 function secondsText(seconds: number): string {
   return seconds === Infinity ? "missed" : seconds.toFixed(1);
 }
 
-/** A defect that no contender finds may be harmless, so the medians leave it out. */
 function printTable(results: readonly Result[]): void {
-  const real = results.filter(({ defect }) =>
-    results.some((one) => one.defect === defect && one.seconds < Infinity),
-  );
   say(`\n| defects | ${contenders.map(({ name }) => `${name}: found, median CPU s`).join(" | ")} |`);
   say(`|---|${"---|".repeat(contenders.length)}`);
-  const groups: string[] = [...new Set(real.map(({ defect }) => defect.group))].sort();
+  const groups: string[] = [...new Set(results.map(({ defect }) => defect.group))].sort();
   for (const group of [...groups, "all"]) {
     const cells = contenders.map(({ name }) => {
-      const own = real.filter((one) => one.contender === name && [one.defect.group, "all"].includes(group));
+      const own = results.filter(
+        (one) => one.contender === name && [one.defect.group, "all"].includes(group),
+      );
       const all = own.map(({ seconds }) => seconds);
       return `${all.filter(Number.isFinite).length} of ${all.length}, ${secondsText(median(all))}`;
     });

@@ -30,8 +30,11 @@ export interface Space {
   readonly isMonotone: boolean;
   /** Whether searches may try a symmetry that nobody has tested. */
   readonly mayBeSymmetric: boolean;
-  /** The features that make the system behave differently, and those that add a property. The other features only allow more inputs. */
+  /** The features that make the system behave differently. */
   readonly options: readonly Axis[];
+  /** The features that count nodes with a role of their own, such as those outside the cluster. */
+  readonly roles: readonly Axis[];
+  /** The features that add a property. All further features only allow more inputs. */
   readonly properties: readonly Axis[];
 }
 

@@ -1,10 +1,10 @@
 /**
- * The exhaustive searches of a sweep. They begin at the least bounds and at the defaults, and each search makes candidates of the choices
+ * The exhaustive searches of a sweep. They begin at small bounds and at the defaults, and each search makes candidates of the choices
  * one step larger. As in Levin's search, the candidate with the least cost for its priority goes first. A search that is cut comes again
  * with a longer slice.
  */
 
-import { type Choice, canRestrict, covers, hasFeature, isFeature, type Space } from "./axes.ts";
+import { type Axis, type Choice, canRestrict, covers, hasFeature, isFeature, type Space } from "./axes.ts";
 import { isComplete, type Report, type Turn } from "./turn.ts";
 
 interface Candidate {
@@ -23,12 +23,25 @@ const GROWTH = 4;
 /** The priority falls by this factor with each step beyond a default. */
 const STEP = 3;
 const DEFAULTS_WORK = 0.5;
+
+interface Style {
+  readonly minSlice: number;
+  readonly defaultsPriority: number;
+  /** For each first candidate besides the defaults, whether it has the least value on an axis. */
+  readonly starts: readonly ((axis: Axis) => boolean)[];
+}
+
 /**
  * A library remembers its calls, so little of a short turn is lost. Its tiny clusters come first in the swarm, so here its defaults do.
- * A model's tiny searches come before its defaults, and give smaller counterexamples.
+ * A tiny cluster can afford the default budgets, and the default size needs smaller ones to afford a feature.
  */
-const OF_LIBRARY = { minSlice: 0.1, defaultsPriority: 16 };
-const OF_MODEL = { minSlice: 0.5, defaultsPriority: 9 };
+const OF_LIBRARY: Style = {
+  minSlice: 0.1,
+  defaultsPriority: 16,
+  starts: [({ kind }) => kind === "size", ({ kind }) => kind !== "size" && kind !== "variant"],
+};
+/** A model's tiny searches come before its defaults, and give smaller counterexamples. */
+const OF_MODEL: Style = { minSlice: 0.5, defaultsPriority: 9, starts: [({ kind }) => kind !== "variant"] };
 
 export class Frontier {
   readonly #space: Space;
@@ -43,7 +56,7 @@ export class Frontier {
   readonly #failed: Choice[] = [];
 
   constructor(space: Space) {
-    const [{ axes }, { minSlice, defaultsPriority: priority }] = [
+    const [{ axes }, { minSlice, defaultsPriority: priority, starts }] = [
       space,
       space.isLibrary ? OF_LIBRARY : OF_MODEL,
     ];
@@ -56,8 +69,10 @@ export class Frontier {
       triesSymmetry: false,
     };
     this.#add(this.#defaults);
-    const least = axes.map(({ kind, min, usual }) => (kind === "variant" ? usual : min));
-    this.#offer(least, TINY_WORK);
+    for (const isLeast of starts) {
+      const choice = axes.map((axis) => (isLeast(axis) ? axis.min : axis.usual));
+      this.#offer(choice, TINY_WORK);
+    }
   }
 
   get hasCandidates(): boolean {

@@ -32,8 +32,7 @@ export class Scheduler {
   readonly #spent = { frontier: 0, novelty: 0, random: 0 };
 
   constructor(space: Space, seed: number) {
-    const swarm = (method: SwarmMethod) =>
-      swarmTurns(space, method, new Random(seed), () => this.#spent[method]);
+    const swarm = (method: SwarmMethod) => swarmTurns(space, method, new Random(seed));
     this.#frontier = new Frontier(space);
     this.#swarms = { novelty: swarm("novelty"), random: swarm("random") };
     this.#shares = space.isLibrary ? LIBRARY_SHARES : MODEL_SHARES;

@@ -2,9 +2,8 @@
  * The turns of novelty searches and random runs. As in swarm testing (Groce and others, 2012), each has only some features: one feature
  * can hide the defect of another, and with fewer of them a turn gets deeper.
  *
- * The turns come in rounds of growing length. A round of novelty searches begins with a *main* turn for each size of cluster, which has
- * all inputs, faults and properties, and no option. Then each size and each set of options get two turns: a *full* one with all
- * inputs, and a *sparse* one with a few. Turns with the same size and options share a library's calls, which are most of the cost.
+ * A *series* has a cluster, a set of options, a load of inputs, and its part of the work. Each of its turns is as long as all before it. The
+ * clusters and options of the series never change: turns share a library's calls, which are most of the cost, only if those are equal.
  */
 
 import type { Random } from "../base/random.ts";
@@ -15,33 +14,47 @@ import type { Turn } from "./turn.ts";
 
 export type SwarmMethod = "novelty" | "random";
 
+/** What a turn has besides its cluster and options. */
+interface Load {
+  readonly part: number;
+  /** The work of the first turn. A shorter one would only build its model, or test recovery a few times. */
+  readonly minWork: number;
+  /** The chances of each further input, of each fault, of a prepared start, and of each optional property. A turn draws one of `input`. */
+  readonly input: readonly number[];
+  readonly fault: number;
+  readonly prepared: number;
+  readonly property: number;
+}
+
 interface Style {
-  /** The sizes of cluster in the order of their turns: how far each is from the default, and its part of the work. */
+  /** The part of the work for each size of cluster, by how far that is from the default. */
   readonly sizes: readonly { readonly step: number; readonly part: number }[];
-  /** The part of each size for its main turn. */
-  readonly mainPart: number;
+  readonly loads: readonly Load[];
   /** How far it raises the budgets of the usual inputs, and the budget of a fault. A random run uses only what it draws. */
   readonly moreInputs: number;
   readonly faultBudget: number;
   /** The calls of a longer turn would take too much memory. */
   readonly maxWork: number;
-  /** The chances that a full turn has a fault, a prepared start, and an optional property. */
-  readonly chances: { readonly fault: number; readonly prepared: number; readonly property: number };
 }
+
+const SPARSE: Load = { part: 0.2, minWork: 0.05, input: [0, 0.4], fault: 0.7, prepared: 0, property: 0.25 };
 
 const STYLES: { readonly [method in SwarmMethod]: Style } = {
   novelty: {
     sizes: [
-      { step: -2, part: 0.05 },
+      { step: -2, part: 0.07 },
       { step: -1, part: 0.38 },
-      { step: 0, part: 0.53 },
+      { step: 0, part: 0.51 },
       { step: 1, part: 0.04 },
     ],
-    mainPart: 0.5,
+    loads: [
+      { part: 0.6, minWork: 0.15, input: [1], fault: 1, prepared: 1, property: 1 },
+      { part: 0.2, minWork: 0.05, input: [1], fault: 1, prepared: 0.5, property: 0 },
+      SPARSE,
+    ],
     moreInputs: 2,
     faultBudget: 1,
     maxWork: 240,
-    chances: { fault: 1, prepared: 0.7, property: 0.7 },
   },
   random: {
     sizes: [
@@ -51,107 +64,105 @@ const STYLES: { readonly [method in SwarmMethod]: Style } = {
       { step: 1, part: 0.075 },
       { step: 2, part: 0.075 },
     ],
-    mainPart: 0,
+    loads: [{ part: 0.5, minWork: 0.05, input: [1], fault: 0.5, prepared: 0, property: 0.25 }, SPARSE],
     moreInputs: 4,
     faultBudget: 4,
     maxWork: 30,
-    chances: { fault: 0.5, prepared: 0, property: 0.25 },
   },
 };
 
-/** The parts for no option, for a covering array, and for each option alone. Tiny clusters are cheap enough to meet every pair. */
-const OPTION_PARTS = {
-  tiny: { none: 0.2, pairs: 0.5, alone: 0.3 },
-  other: { none: 0.3, pairs: 0.15, alone: 0.55 },
-};
-const FULL_PART = 0.65;
-/** A sparse turn has each further input with one of these chances. */
-const SPARSE_CHANCES = [0, 0.4];
-/** The work of the first round. A later one gets as much as all before it. */
-const FIRST_ROUND_WORK = 2;
-/** A shorter turn would mostly build its model, and is left out. */
-const MIN_WORK = 0.015;
-/** A shorter turn is less likely to ask an optional property, since a few tests of recovery would use it up. */
-const PROPERTY_WORK = 0.3;
+/** The parts for no option, for all, for the rows of a covering array, and for each option alone. */
+const OPTION_PARTS = { none: 0.55, all: 0.17, pairs: 0.14, alone: 0.14 };
+/** The parts for no node with a role, for one, and for two. */
+const ROLE_PARTS = [0.65, 0.3, 0.05] as const;
 
-/** @param spent gives the work that these turns have taken so far */
-export function* swarmTurns(
-  space: Space,
-  method: SwarmMethod,
-  random: Random,
-  spent: () => number,
-): Generator<Turn, never> {
+/** Some axes with how far each is raised, and a part of the work. */
+interface Setting {
+  readonly raised: readonly (readonly [Axis, number])[];
+  readonly part: number;
+}
+
+interface Series extends Setting {
+  readonly step: number;
+  readonly load: Load;
+  spent: number;
+}
+
+/** The series that would be least ahead of its part gets the next turn. So those with small parts begin late. */
+export function* swarmTurns(space: Space, method: SwarmMethod, random: Random): Generator<Turn, never> {
   const style = STYLES[method];
-  // Where sizes and not budgets limit the runs, exhaustive searches soon cover the default size.
-  const shift = space.axes.some(isInUse) ? 0 : 1;
+  const all = seriesOf(space, style, random);
+  const workOf = ({ load, spent }: Series): number => Math.min(style.maxWork, Math.max(load.minWork, spent));
+  const dueAt = (series: Series): number => (series.spent + workOf(series)) / series.part;
   for (;;) {
-    const roundWork = Math.max(FIRST_ROUND_WORK, spent());
-    for (const { part, step, ...recipe } of recipesOf(space.options, style, random)) {
-      const work = Math.min(style.maxWork, part * roundWork);
-      if (work < MIN_WORK) continue;
-      const choice = choiceOf(space, { ...recipe, step: step + shift }, { style, work }, random);
-      yield { choice, method, work, seed: random.below(MAX_SEED + 1) };
-    }
+    const series = all.reduce((one, other) => (dueAt(other) < dueAt(one) ? other : one));
+    const work = workOf(series);
+    // Once its turns no longer grow, only other inputs take a series further.
+    const load = series.spent >= 2 * style.maxWork ? SPARSE : series.load;
+    series.spent += work;
+    const choice = choiceOf(space, { ...series, load }, style, random);
+    yield { choice, method, work, seed: random.below(MAX_SEED + 1) };
   }
 }
 
-/** A turn of a round: how far its size is from the default, and its part of the round's work. */
-interface Recipe {
-  readonly step: number;
-  readonly part: number;
-  readonly options: readonly Axis[];
-  readonly load: "main" | "full" | "sparse";
+function seriesOf({ axes, options, roles }: Space, { sizes, loads }: Style, random: Random): Series[] {
+  // Where sizes and not budgets limit the runs, exhaustive searches soon cover the default size.
+  const shift = axes.some(isInUse) ? 0 : 1;
+  const settings = optionSettings(random.order(options)).flatMap((one) =>
+    roleSettings(roles).map((other) => ({
+      raised: [...one.raised, ...other.raised],
+      part: one.part * other.part,
+    })),
+  );
+  return sizes.flatMap((size) =>
+    settings.flatMap(({ raised, part }) =>
+      loads.map((load) => ({
+        raised,
+        load,
+        step: size.step + shift,
+        part: size.part * part * load.part,
+        spent: 0,
+      })),
+    ),
+  );
 }
 
-function* recipesOf(all: readonly Axis[], { sizes, mainPart }: Style, random: Random): Generator<Recipe> {
-  for (const { step, part } of sizes) yield { step, part: mainPart * part, options: [], load: "main" };
-  for (const { step, part: ofSize } of sizes)
-    for (const { options, part: ofOptions } of optionSets(all, step < 0, random)) {
-      const part = (1 - mainPart) * ofSize * ofOptions;
-      yield { step, part: FULL_PART * part, options, load: "full" };
-      yield { step, part: (1 - FULL_PART) * part, options, load: "sparse" };
-    }
-}
-
-function optionSets(
-  all: readonly Axis[],
-  isTiny: boolean,
-  random: Random,
-): { options: Axis[]; part: number }[] {
-  if (all.length === 0) return [{ options: [], part: 1 }];
-  const { none, pairs, alone } = OPTION_PARTS[isTiny ? "tiny" : "other"];
-  const [, ...rows] = coveringArray(random.order(all));
+function optionSettings(options: readonly Axis[]): Setting[] {
+  const { none, all, pairs, alone } = OPTION_PARTS;
+  // An option with a budget, such as a timer, may have to happen twice.
+  const on = (axis: Axis) => [axis, axis.kind === "variant" ? 1 : 2] as const;
+  const [, ...rows] = coveringArray(options);
+  const singles = [...options.map(on), ...options.filter(hasThirdValue).map((axis) => [axis, 2] as const)];
   return [
-    { options: [], part: none },
-    ...rows.map((options) => ({ options, part: pairs / rows.length })),
-    ...all.map((option) => ({ options: [option], part: alone / all.length })),
+    { raised: [], part: none },
+    { raised: options.map(on), part: all },
+    ...rows.map((row) => ({ raised: row.map(on), part: pairs / rows.length })),
+    ...singles.map((single) => ({ raised: [single], part: alone / singles.length })),
   ];
 }
 
-function choiceOf(
-  space: Space,
-  { step, options, load }: Omit<Recipe, "part">,
-  { style, work }: { readonly style: Style; readonly work: number },
-  random: Random,
-): Choice {
-  const property = Math.min(style.chances.property, work / PROPERTY_WORK);
-  const chances = {
-    main: { input: 1, fault: 1, prepared: 1, property: 1 },
-    full: { ...style.chances, input: 1, property },
-    sparse: { input: random.pick(SPARSE_CHANCES), fault: 0.5, prepared: 0, property },
-  }[load];
+const hasThirdValue = ({ kind, usual, max }: Axis): boolean => kind === "variant" && usual + 2 <= max;
+
+function roleSettings(roles: readonly Axis[]): Setting[] {
+  const [none, ...some] = ROLE_PARTS;
+  const ofRole = (role: Axis): Setting[] =>
+    some.map((part, i) => ({ raised: [[role, i + 1]], part: part / roles.length }));
+  return [{ raised: [], part: none }, ...roles.flatMap(ofRole)];
+}
+
+function choiceOf(space: Space, { step, raised, load }: Series, style: Style, random: Random): Choice {
+  const [raises, input] = [new Map(raised), random.pick(load.input)];
   const wantedOf = (axis: Axis): number => {
     const { kind, usual } = axis;
-    // The second value of a variant may matter too, such as two nodes outside the cluster.
-    const raisedIf = (isOn: boolean): number =>
-      usual + (isOn ? (kind !== "variant" || random.oneIn(4) ? 2 : 1) : 0);
-    if (space.options.includes(axis)) return raisedIf(options.includes(axis));
-    if (space.properties.includes(axis)) return raisedIf(random.chance(chances.property));
-    if (axis.isFault) return random.chance(chances.fault) ? Math.max(usual, style.faultBudget) : 0;
+    const raisedWith = (chance: number): number =>
+      usual + (random.chance(chance) ? (kind === "variant" ? 1 : 2) : 0);
+    if (space.options.includes(axis) || space.roles.includes(axis)) return usual + (raises.get(axis) ?? 0);
+    if (space.properties.includes(axis)) return raisedWith(load.property);
+    if (axis.isFault) return random.chance(load.fault) ? Math.max(usual, style.faultBudget) : 0;
     if (kind === "size") return usual + step;
     // Only a restriction without degrees, such as a prepared start, loses few defects.
-    if (kind === "restriction") return axis.max === 1 && random.chance(chances.prepared) ? 1 : usual;
-    if (hasFeature(axis)) return raisedIf(random.chance(chances.input));
+    if (kind === "restriction") return axis.max === 1 && random.chance(load.prepared) ? 1 : usual;
+    if (hasFeature(axis)) return raisedWith(input);
     return kind === "variant" ? usual : usual + style.moreInputs;
   };
   return space.axes.map((axis) => clamped(axis, wantedOf(axis)));

@@ -25,7 +25,7 @@ export function spaceOf(
     // The user's choice of reductions stands, and foreign code keeps the ids.
     mayBeSymmetric:
       reductions.length === 0 && !isChosen && !isLibrary && foreignCodeIn(instance.root).length === 0,
-    ...(isLibrary ? sorted(features, axes, build) : { options: features, properties: [] }),
+    ...(isLibrary ? sorted(features, axes, build) : { options: features, roles: [], properties: [] }),
   };
 }
 
@@ -33,7 +33,7 @@ function sorted(
   features: Axis[],
   axes: readonly Axis[],
   build: Build,
-): Pick<Space, "options" | "properties"> {
+): Pick<Space, "options" | "roles" | "properties"> {
   const withOnly = (axis?: Axis) => {
     const plan = build(axes.map((one) => one.usual + Number(one === axis)));
     return { properties: plan?.properties.length ?? 0, setup: plan && blackBoxOf(plan.instance)?.setup };
@@ -44,6 +44,11 @@ function sorted(
   // If another choice has the same setup, the nodes are not told of this feature.
   const isInput = (setup?: string) =>
     setup !== undefined && setups.indexOf(setup) !== setups.lastIndexOf(setup);
-  const options = features.filter((axis, i) => !properties.includes(axis) && !isInput(built[i]!.setup));
-  return { options, properties };
+  const settings = features.filter((axis, i) => !properties.includes(axis) && !isInput(built[i]!.setup));
+  // A harness refuses to give a role to all of its nodes.
+  const nodes = axes.find(({ kind }) => kind === "size")?.usual ?? Infinity;
+  const roles = settings.filter(
+    (axis) => axis.max >= nodes && !build(axes.map((one) => (one === axis ? nodes : one.usual))),
+  );
+  return { options: settings.filter((axis) => !roles.includes(axis)), roles, properties };
 }
