@@ -7,7 +7,7 @@
 import { Random } from "../base/random.ts";
 import type { Space } from "./axes.ts";
 import { Frontier } from "./frontier.ts";
-import { type SwarmMethod, swarmTurns } from "./swarm.ts";
+import { Swarm } from "./swarm.ts";
 import type { Report, Turn } from "./turn.ts";
 
 const SOURCES = ["frontier", "novelty", "random"] as const;
@@ -25,16 +25,17 @@ const sourceOf = ({ method }: Turn): Source =>
   method === "novelty" || method === "random" ? method : "frontier";
 
 export class Scheduler {
-  readonly #frontier: Frontier;
-  readonly #swarms: { readonly [method in SwarmMethod]: Iterator<Turn, never> };
+  readonly #sources: { readonly frontier: Frontier; readonly novelty: Swarm; readonly random: Swarm };
   readonly #shares: { readonly [source in Source]: number };
   /** A turn that is under way counts with its whole slice. */
   readonly #spent = { frontier: 0, novelty: 0, random: 0 };
 
   constructor(space: Space, seed: number) {
-    const swarm = (method: SwarmMethod) => swarmTurns(space, method, new Random(seed));
-    this.#frontier = new Frontier(space);
-    this.#swarms = { novelty: swarm("novelty"), random: swarm("random") };
+    this.#sources = {
+      frontier: new Frontier(space),
+      novelty: new Swarm(space, "novelty", new Random(seed)),
+      random: new Swarm(space, "random", new Random(seed)),
+    };
     this.#shares = space.isLibrary ? LIBRARY_SHARES : MODEL_SHARES;
   }
 
@@ -44,15 +45,15 @@ export class Scheduler {
   }
 
   get hasCompletedDefaults(): boolean {
-    return this.#frontier.hasCompletedDefaults;
+    return this.#sources.frontier.hasCompletedDefaults;
   }
 
   /** `undefined` if no choice is left. A turn that is under way may still bring some. */
   next(): Turn | undefined {
-    if (!this.#frontier.hasCandidates) return undefined;
+    if (!this.#sources.frontier.hasCandidates) return undefined;
     const dueAt = (source: Source): number => (START_WORK + this.#spent[source]) / this.#shares[source];
     const source = SOURCES.reduce((one, other) => (dueAt(other) < dueAt(one) ? other : one));
-    const turn = source === "frontier" ? this.#frontier.next() : this.#swarms[source].next().value;
+    const turn = this.#sources[source].next();
     if (turn !== undefined) this.#spent[source] += TURN_WORK + turn.work;
     return turn;
   }
@@ -61,6 +62,6 @@ export class Scheduler {
   settle(turn: Turn, report: Report, isRecalled = false): void {
     const source = sourceOf(turn);
     this.#spent[source] += (isRecalled ? 0 : report.work) - turn.work;
-    if (source === "frontier") this.#frontier.settle(turn, report);
+    this.#sources[source].settle(turn, report);
   }
 }

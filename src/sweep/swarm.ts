@@ -10,7 +10,7 @@ import type { Random } from "../base/random.ts";
 import { MAX_SEED } from "../simulate/shared.ts";
 import { type Axis, type Choice, clamped, hasFeature, isInUse, type Space } from "./axes.ts";
 import { coveringArray } from "./covering-array.ts";
-import type { Turn } from "./turn.ts";
+import type { Report, Turn } from "./turn.ts";
 
 export type SwarmMethod = "novelty" | "random";
 
@@ -64,7 +64,11 @@ const STYLES: { readonly [method in SwarmMethod]: Style } = {
       { step: 1, part: 0.075 },
       { step: 2, part: 0.075 },
     ],
-    loads: [{ part: 0.5, minWork: 0.05, input: [1], fault: 0.5, prepared: 0, property: 0.25 }, SPARSE],
+    loads: [
+      { part: 0.45, minWork: 0.05, input: [1], fault: 0.5, prepared: 0, property: 0 },
+      { part: 0.3, minWork: 0.15, input: [1], fault: 0.5, prepared: 0, property: 1 },
+      { ...SPARSE, part: 0.25, property: 0.1 },
+    ],
     moreInputs: 4,
     faultBudget: 4,
     maxWork: 30,
@@ -89,19 +93,40 @@ interface Series extends Setting {
 }
 
 /** The series that would be least ahead of its part gets the next turn. So those with small parts begin late. */
-export function* swarmTurns(space: Space, method: SwarmMethod, random: Random): Generator<Turn, never> {
-  const style = STYLES[method];
-  const all = seriesOf(space, style, random);
-  const workOf = ({ load, spent }: Series): number => Math.min(style.maxWork, Math.max(load.minWork, spent));
-  const dueAt = (series: Series): number => (series.spent + workOf(series)) / series.part;
-  for (;;) {
-    const series = all.reduce((one, other) => (dueAt(other) < dueAt(one) ? other : one));
-    const work = workOf(series);
+export class Swarm {
+  readonly #space: Space;
+  readonly #method: SwarmMethod;
+  readonly #style: Style;
+  readonly #random: Random;
+  readonly #all: Series[];
+  readonly #seriesOf = new WeakMap<Turn, Series>();
+
+  constructor(space: Space, method: SwarmMethod, random: Random) {
+    this.#space = space;
+    this.#method = method;
+    this.#style = STYLES[method];
+    this.#random = random;
+    this.#all = seriesOf(space, this.#style, random);
+  }
+
+  next(): Turn {
+    const [style, random] = [this.#style, this.#random];
+    const workOf = ({ load, spent }: Series): number =>
+      Math.min(style.maxWork, Math.max(load.minWork, spent));
+    const dueAt = (series: Series): number => (series.spent + workOf(series)) / series.part;
+    const series = this.#all.reduce((one, other) => (dueAt(other) < dueAt(one) ? other : one));
     // Once its turns no longer grow, only other inputs take a series further.
     const load = series.spent >= 2 * style.maxWork ? SPARSE : series.load;
-    series.spent += work;
-    const choice = choiceOf(space, { ...series, load }, style, random);
-    yield { choice, method, work, seed: random.below(MAX_SEED + 1) };
+    const choice = choiceOf(this.#space, { ...series, load }, style, random);
+    const turn = { choice, method: this.#method, work: workOf(series), seed: random.below(MAX_SEED + 1) };
+    series.spent += turn.work;
+    this.#seriesOf.set(turn, series);
+    return turn;
+  }
+
+  /** A test of recovery may go far past the end of a slice. Then its series pays for that, and not the others. */
+  settle(turn: Turn, { work }: Report): void {
+    this.#seriesOf.get(turn)!.spent += Math.max(0, work - turn.work);
   }
 }
 

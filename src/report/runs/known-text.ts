@@ -30,6 +30,7 @@ export function knownLines(run: Run): string[] {
       (one) => `${wordFor(one)} ${one.id}: ${(one.explanation?.[0] ?? one.why ?? NO_REASON).split("\n")[0]}`,
     ),
     ...(known?.gone ?? []).map((id) => `gone ${id}`),
+    ...(known?.accepted && known.unmet.length > 0 ? [unmetLine(known)] : []),
     ...mayHide.map((name) => `only one violation of ${name} was sought, so a new one may lie behind it`),
     ...(skipped ? [`skipped, so not checked: ${skipped.join(", ")}`] : []),
     ...(known && hasFailedPastViolation(run) ? [PAST_VIOLATION] : []),
@@ -41,6 +42,10 @@ export function knownLines(run: Run): string[] {
       : []),
   ];
 }
+
+/** Only a user who updates the file needs their ids. */
+const unmetLine = ({ unmet }: KnownSummary): string =>
+  `neither met nor ruled out: ${unmet.join(", ")}; if one is fixed, check its bounds from the file with --accept, or add --forget ID`;
 
 /** `muchado.known.json: 1 new, 2 known, 1 gone; --accept updates it` */
 function tally({ file, gone, unmet, accepted }: KnownSummary, passing: number, fresh: number): string {

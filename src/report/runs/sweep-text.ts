@@ -51,9 +51,12 @@ export function sweepLines(run: Run, sweep: Sweep): string[] {
   ];
 }
 
-function defaultsLines({ hasCompletedDefaults }: Sweep): string[] {
+function defaultsLines({ hasCompletedDefaults, movedDefaults }: Sweep): string[] {
   if (hasCompletedDefaults === undefined) return [];
-  return [`the search of the default bounds was ${hasCompletedDefaults ? "completed" : "not completed"}`];
+  const moved = movedDefaults ? `, but with ${printable(assignmentsText(movedDefaults))},` : "";
+  return [
+    `the quick search of the default bounds${moved} was ${hasCompletedDefaults ? "completed" : "not completed"}`,
+  ];
 }
 
 function whyNoRow({ limit }: Run, { searched, vacuous }: Sweep): string {

@@ -1,6 +1,7 @@
 /** Plans the runs of named targets. Everything is loaded and validated before the first search starts. */
 
 import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
+import type { Assignments } from "../../model/assignments.ts";
 import { assignmentsText } from "../../model/assignments.ts";
 import type { LoadCatalog } from "../../model/catalog.ts";
 import { UnknownFault } from "../../model/chosen-bounds.ts";
@@ -20,7 +21,7 @@ import { knownWords, planKnown } from "./known-plan.ts";
 import type { Guard, ModelOptions, Plan } from "./plan-model.ts";
 import { buildInstance, NothingToProve, planModel, ReductionRefused } from "./plan-model.ts";
 import type { CheckSettings, Sweeping } from "./settings.ts";
-import { axesOf, firstValues, sweepWords } from "./sweep-plan.ts";
+import { axesOf, firstValues, movedDefaults, sweepWords } from "./sweep-plan.ts";
 
 /** The command that a run is planned for. The same command repeats the run. */
 type Command = "check" | "simulate" | "prove";
@@ -38,6 +39,7 @@ export interface SweepPlan
   extends Pick<Sweeping, "folder" | "forgets" | "seed">,
     Pick<RunOptions, "reductions"> {
   readonly axes: readonly Axis[];
+  readonly movedDefaults: Assignments;
   /** The model's name in its file. */
   readonly export: string | undefined;
   /** @throws UsageError if the model refuses the choice */
@@ -197,6 +199,7 @@ function planSweep({ pinned: _, ...target }: Target, given: RunOptions, sweeping
   ];
   const sweep = {
     axes,
+    movedDefaults: movedDefaults(target.model, sweeping),
     planAt,
     folder: sweeping.folder,
     seed: sweeping.seed,

@@ -34,6 +34,13 @@ export function firstValues({ bounds }: Model, sweeping: Sweeping): Values {
   };
 }
 
+/** Those of the {@link firstValues} that may not be the defaults. Only a built model knows the default of a fault. */
+export function movedDefaults(model: Model, sweeping: Sweeping): Assignments {
+  const { bounds, faults } = firstValues(model, sweeping);
+  const moved = Object.entries(bounds).filter(([name, value]) => value !== model.bounds[name]?.default);
+  return { ...Object.fromEntries(moved), ...faults };
+}
+
 /** @param instance the model at its {@link firstValues} */
 export function axesOf(instance: Instance, sweeping: Sweeping): Axis[] {
   const ofBounds = Object.entries(instance.model.bounds).map(([name, { min, max }]): Axis => {

@@ -121,6 +121,14 @@ class Sweeper {
     return (this.#means.settings.limits.maxSeconds ?? Infinity) - this.#seconds;
   }
 
+  /** With `--all` it has the seed even if that was drawn, so that the same command with `--accept` meets the same violations. */
+  get #repeat(): string {
+    const isGiven = this.#sweep.seed !== undefined;
+    if (!isGiven && !this.#findings.isAll) return this.#plan.repeat;
+    const seed = isGiven ? "" : ` --seed ${this.#seed}`;
+    return `${this.#plan.repeat}${seed}${this.#means.settings.workers === 1 ? " --workers 1" : ""}`;
+  }
+
   async run(): Promise<Run> {
     const [{ resources, scouts }, verdicts] = [this.#means, this.#verdicts];
     const show = (): void => resources.line.showCount(this.#searched.size, "choice", this.#seconds);
@@ -287,13 +295,13 @@ class Sweeper {
   }
 
   #circumstances(): Circumstances {
-    const { target, repeat, properties } = this.#plan;
+    const [{ target, properties }, repeat] = [this.#plan, this.#repeat];
     return { target, repeat, properties, seconds: this.#seconds, workers: this.#means.settings.workers };
   }
 
   /** The result of one check may have skipped more than the user has, and its command repeats only its own violations. */
   #asOfWholeSweep({ skipped: _, ...run }: Run): Run {
-    const { skipped, repeat } = this.#plan;
+    const [{ skipped }, repeat] = [this.#plan, this.#repeat];
     const isOfSeveral = this.#findings.isAll && run.failure === null;
     return { ...run, ...(skipped && { skipped }), ...(isOfSeveral && { repeat }) };
   }
@@ -301,6 +309,7 @@ class Sweeper {
   #result(): Run {
     const [{ rows }, { unconfirmed, worst }] = [this.#table, this.#verdicts];
     const [seconds, searched, refusal] = [this.#seconds, [...this.#searched.values()], this.#refusal];
+    const { movedDefaults } = this.#sweep;
     const sweep = {
       held: rows.map(({ assumptions: _, ...held }) => held),
       searched: searched.length,
@@ -310,6 +319,7 @@ class Sweeper {
       seconds,
       seed: this.#seed,
       hasCompletedDefaults: this.#scheduler.hasCompletedDefaults,
+      ...(Object.keys(movedDefaults).length > 0 && { movedDefaults }),
       ...(refusal && { refusal }),
       ...(unconfirmed.size > 0 && { unconfirmed: [...unconfirmed] }),
     };

@@ -28,6 +28,18 @@ test("a model begins with its least bounds, and a library with its defaults", ()
   expect(new Frontier(LIBRARY).next()!.choice).toEqual(LIBRARY.axes.map(({ usual }) => usual));
 });
 
+test("a library's tiny clusters have the default budgets, and its default size also has smaller ones", () => {
+  const frontier = new Frontier(modelSpace([NODES, CRASH], { isLibrary: true }));
+  const texts = textsOf(
+    turnsOf(
+      frontier,
+      costing(([nodes, crash]) => (nodes! > 1 && crash! > 0 ? 100 : 0)),
+    ),
+  );
+  expect(texts).toEqual(expect.arrayContaining(["1,1", "2,0"]));
+  expect(texts).not.toContain("1,0");
+});
+
 test("it ends when the largest budgets of each size are complete, and skips what they cover", () => {
   const texts = textsOf(turnsOf(new Frontier(modelSpace([NODES, CRASH], { isLibrary: true }))));
   expect(texts).toEqual(expect.arrayContaining(["1,2", "2,2", "3,2"]));

@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
+import { Random } from "../../base/random.ts";
 import { assignmentsOf, type Space } from "../axes.ts";
 import { Scheduler } from "../scheduler.ts";
+import { Swarm } from "../swarm.ts";
 import type { Method, Turn } from "../turn.ts";
 import { axis, LIBRARY, modelSpace } from "./fixtures/spaces.ts";
 
@@ -55,6 +57,48 @@ test("the default size meets each option alone, with all inputs and the optional
   const full = all.filter((at) => at.nodes === 3 && at.snapshot && at.transfer && at.recovers);
   const options = full.map((at) => LIBRARY.options.flatMap(({ name }) => (at[name] ? name : [])).join());
   expect(options).toEqual(expect.arrayContaining(["", "preVote", "slowDisk", "forward", "window"]));
+});
+
+test("nodes with a role get more work than any option alone", () => {
+  const workWith = (name: string): number => {
+    const others = [...LIBRARY.options, ...LIBRARY.roles].filter((axis) => axis.name !== name);
+    const isAlone = (turn: Turn) =>
+      valuesOf(turn)[name] && others.every((axis) => !valuesOf(turn)[axis.name]);
+    return workOf(turnsOf(LIBRARY).filter(isAlone), "novelty");
+  };
+  for (const { name } of LIBRARY.options) expect(workWith("outside")).toBeGreaterThan(3 * workWith(name));
+});
+
+test("a longer sweep deepens the same sets of options, so that its turns share calls", () => {
+  const many = Array.from({ length: 10 }, (_, i) => axis(`option${i}`, "variant", [0, 0, 1]));
+  const space = modelSpace(many, { isLibrary: true, options: many });
+  const sets = turnsOf(space, { work: 3000 })
+    .filter(({ method }) => method === "novelty")
+    .map(({ choice }) => choice.join());
+  // None, all, five rows, and each alone.
+  expect(new Set(sets).size).toBe(17);
+});
+
+test("a novelty search of the greatest length is followed by others with other inputs", () => {
+  const longest = turnsOf(LIBRARY, { work: 100_000 }).filter(({ work }) => work === 240);
+  const plain = longest
+    .map(valuesOf)
+    .filter((at) => at.nodes === 3 && !at.outside && LIBRARY.options.every(({ name }) => !at[name]));
+  expect(plain.slice(-10).filter((at) => at.prepared)).toEqual([]);
+  expect(plain[0]).toMatchObject({ prepared: 1, recovers: 1 });
+});
+
+test("a series that overruns its slice waits longer for its next turn", () => {
+  const repeatsAfter = (work: number): number => {
+    const swarm = new Swarm(LIBRARY, "novelty", new Random(1));
+    const first = swarm.next();
+    swarm.settle(first, { ending: "cut", states: 1, work });
+    return Array.from({ length: 30 }, () => swarm.next()).filter(
+      ({ choice }) => `${choice}` === `${first.choice}`,
+    ).length;
+  };
+  expect(repeatsAfter(0)).toBeGreaterThan(0);
+  expect(repeatsAfter(100)).toBe(0);
 });
 
 test("every turn is within the ranges", () => {

@@ -302,6 +302,13 @@ describe.concurrent("muchado sweep", () => {
       ["300", "0.001"].map((seconds) => swept(cwd, "--faults", "reset=0", "--max-seconds", seconds)),
     );
     expect(runs.map(({ sweep }) => sweep!.hasCompletedDefaults)).toEqual([true, false]);
+    expect(runs[0]!.sweep!.movedDefaults).toEqual({ reset: 0 });
+  });
+
+  test("with --all, its command has the seed that it has drawn", async () => {
+    const cwd = project({ "m.js": counter("true") });
+    const { repeat, sweep } = await swept(cwd, "--all", "--workers", "1", "--max-seconds", "0.001");
+    expect(repeat).toMatch(new RegExp(`^muchado sweep .*--all.* --seed ${sweep!.seed} --workers 1$`));
   });
 
   test("finds the feature and the fault that the defect of a library needs", async () => {

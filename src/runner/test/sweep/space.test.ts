@@ -7,24 +7,33 @@ import { assignmentsOf, type Choice } from "../../../sweep/axes.ts";
 import { axesOf } from "../../plan/sweep-plan.ts";
 import { spaceOf } from "../../sweep/space.ts";
 
-test("a feature is an input unless it has a setup or a property of its own", () => {
+test("a feature is an input unless it has a setup or a property of its own, and a role if not all nodes can have it", () => {
   const flag = { default: 0, min: 0, max: 1, isOptional: true, about: "a flag" };
+  const count = { ...flag, max: 8 };
   const raft = smallRaft(undefined, {
     timers: { election: 2, heartbeat: 0, add: "off", remove: "off" },
-    bounds: { reads: flag, preVote: flag, slow: flag, recovers: flag },
-    settings: (at) => ({ preVote: at.preVote!, changes: at.add! + at.remove! > 0 }),
+    bounds: { reads: flag, preVote: flag, slow: flag, recovers: flag, window: count, witnesses: count },
+    settings: ({ preVote, window, witnesses, add, remove }) => ({
+      preVote: preVote!,
+      window: window!,
+      witnesses: witnesses!,
+      changes: add! + remove! > 0,
+    }),
     queues: ({ slow }) => (slow ? ["disk"] : []),
     recovery: ({ recovers }) => (recovers ? { elects: "election", keepsAlive: "heartbeat" } : undefined),
   });
   const axes = axesOf(instantiate(raft), { bounds: {}, faults: {}, folder: undefined });
   const build = (choice: Choice) => {
-    const instance = instantiate(raft, assignmentsOf(axes, choice).bounds);
+    const { bounds } = assignmentsOf(axes, choice);
+    if (bounds.witnesses! >= bounds.nodes!) return undefined;
+    const instance = instantiate(raft, bounds);
     return { instance, properties: instance.defaultProperties };
   };
-  const usual = { ...build(axes.map(({ usual }) => usual)), reductions: [], isChosen: false };
-  const { options, properties } = spaceOf(usual, axes, build);
-  expect([options, properties].map((some) => some.map(({ name }) => name))).toEqual([
-    ["preVote", "slow"],
+  const usual = { ...build(axes.map(({ usual }) => usual))!, reductions: [], isChosen: false };
+  const { options, roles, properties } = spaceOf(usual, axes, build);
+  expect([options, roles, properties].map((some) => some.map(({ name }) => name))).toEqual([
+    ["preVote", "slow", "window"],
+    ["witnesses"],
     ["recovers"],
   ]);
 });

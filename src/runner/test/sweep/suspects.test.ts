@@ -98,7 +98,10 @@ test("a sweep says whether it has completed the default bounds", () => {
   const lineWith = (hasCompletedDefaults: boolean) =>
     sweepLines(BLANK, { ...sweep, hasCompletedDefaults })[1];
   expect([true, false].map(lineWith)).toEqual([
-    "the search of the default bounds was completed",
-    "the search of the default bounds was not completed",
+    "the quick search of the default bounds was completed",
+    "the quick search of the default bounds was not completed",
   ]);
+  expect(
+    sweepLines(BLANK, { ...sweep, hasCompletedDefaults: true, movedDefaults: { nodes: 2, crash: 0 } })[1],
+  ).toBe("the quick search of the default bounds, but with nodes=2, crash=0, was completed");
 });
