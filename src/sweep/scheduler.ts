@@ -8,7 +8,7 @@ import { Random } from "../base/random.ts";
 import type { Space } from "./axes.ts";
 import { Frontier } from "./frontier.ts";
 import { Swarm } from "./swarm.ts";
-import type { Report, Turn } from "./turn.ts";
+import type { Needs, Report, Turn } from "./turn.ts";
 
 const SOURCES = ["frontier", "novelty", "random"] as const;
 type Source = (typeof SOURCES)[number];
@@ -48,12 +48,15 @@ export class Scheduler {
     return this.#sources.frontier.hasCompletedDefaults;
   }
 
-  /** `undefined` if no choice is left. A turn that is under way may still bring some. */
-  next(): Turn | undefined {
+  /**
+   * @param known the costly violations that the sweep goes past
+   * @returns `undefined` if no choice is left. A turn that is under way may still bring some.
+   */
+  next(known: readonly Needs[] = []): Turn | undefined {
     if (!this.#sources.frontier.hasCandidates) return undefined;
     const dueAt = (source: Source): number => (START_WORK + this.#spent[source]) / this.#shares[source];
     const source = SOURCES.reduce((one, other) => (dueAt(other) < dueAt(one) ? other : one));
-    const turn = this.#sources[source].next();
+    const turn = this.#sources[source].next(known);
     if (turn !== undefined) this.#spent[source] += TURN_WORK + turn.work;
     return turn;
   }

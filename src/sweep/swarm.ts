@@ -10,7 +10,7 @@ import type { Random } from "../base/random.ts";
 import { MAX_SEED } from "../simulate/shared.ts";
 import { type Axis, type Choice, clamped, hasFeature, isInUse, type Space } from "./axes.ts";
 import { coveringArray } from "./covering-array.ts";
-import type { Report, Turn } from "./turn.ts";
+import type { Needs, Report, Turn } from "./turn.ts";
 
 export type SwarmMethod = "novelty" | "random";
 
@@ -24,6 +24,8 @@ interface Load {
   readonly fault: number;
   readonly prepared: number;
   readonly property: number;
+  /** The chance that a turn keeps clear of the known violations that are costly to meet. */
+  readonly avoidance?: number;
 }
 
 interface Style {
@@ -48,7 +50,7 @@ const STYLES: { readonly [method in SwarmMethod]: Style } = {
       { step: 1, part: 0.04 },
     ],
     loads: [
-      { part: 0.6, minWork: 0.15, input: [1], fault: 1, prepared: 1, property: 1 },
+      { part: 0.6, minWork: 0.15, input: [1], fault: 1, prepared: 1, property: 1, avoidance: 0.75 },
       { part: 0.2, minWork: 0.05, input: [1], fault: 1, prepared: 0.5, property: 0 },
       SPARSE,
     ],
@@ -109,7 +111,8 @@ export class Swarm {
     this.#all = seriesOf(space, this.#style, random);
   }
 
-  next(): Turn {
+  /** @param known the costly violations that the sweep goes past */
+  next(known: readonly Needs[] = []): Turn {
     const [style, random] = [this.#style, this.#random];
     const workOf = ({ load, spent }: Series): number =>
       Math.min(style.maxWork, Math.max(load.minWork, spent));
@@ -117,7 +120,9 @@ export class Swarm {
     const series = this.#all.reduce((one, other) => (dueAt(other) < dueAt(one) ? other : one));
     // Once its turns no longer grow, only other inputs take a series further.
     const load = series.spent >= 2 * style.maxWork ? SPARSE : series.load;
-    const choice = choiceOf(this.#space, { ...series, load }, style, random);
+    const drawn = choiceOf(this.#space, { ...series, load }, style, random);
+    const avoids = known.length > 0 && random.chance(load.avoidance ?? 0);
+    const choice = avoids ? avoiding(this.#space.axes, drawn, known, random) : drawn;
     const turn = { choice, method: this.#method, work: workOf(series), seed: random.below(MAX_SEED + 1) };
     series.spent += turn.work;
     this.#seriesOf.set(turn, series);
@@ -191,4 +196,18 @@ function choiceOf(space: Space, { step, raised, load }: Series, style: Style, ra
     return kind === "variant" ? usual : usual + style.moreInputs;
   };
   return space.axes.map((axis) => clamped(axis, wantedOf(axis)));
+}
+
+/** Leaves out one feature or fault of each known violation. Otherwise a search spends most of its work on meeting that again in other runs. */
+function avoiding(axes: readonly Axis[], choice: Choice, known: readonly Needs[], random: Random): Choice {
+  const optional = [...axes.keys()].filter((i) => axes[i]!.isFault || hasFeature(axes[i]!));
+  const causes = known.map((needs) => optional.filter((i) => needs.includes(axes[i]!.name)));
+  let rest = choice;
+  // A violation with few causes leaves little choice, and often settles the others.
+  for (const some of causes.sort((a, b) => a.length - b.length)) {
+    if (some.length === 0 || some.some((i) => rest[i] === axes[i]!.min)) continue;
+    const i = random.pick(some);
+    rest = rest.with(i, axes[i]!.min);
+  }
+  return rest;
 }

@@ -15,6 +15,9 @@ export interface Turn {
   readonly seed?: number;
 }
 
+/** The names of the actions and faults that a violation cannot do without. */
+export type Needs = readonly string[];
+
 /** How a turn has ended without a violation. */
 export interface Report {
   /** `vacuous` is complete too. The model `refuses` bounds that do not fit together. A search is `cut` at the end of its slice. */

@@ -1,7 +1,10 @@
 /** The violations that a sweep has met, and those that its searches go past: the known ones, and with `--all` those found so far. */
 
 import type { KnownViolation } from "../../gate/known-violations.ts";
+import type { Instance } from "../../model/instance.ts";
+import { isCostly } from "../../model/property.ts";
 import type { Axis } from "../../sweep/axes.ts";
+import type { Needs } from "../../sweep/turn.ts";
 import { isAmong, isBare, NO_TRAP, type Signature } from "../../triage/signature.ts";
 import type { PropertyResult, Run } from "../../verdict/run.ts";
 import type { Known, Violation } from "../../verdict/violations.ts";
@@ -49,6 +52,14 @@ export class Findings {
    */
   get unfitForRandomRuns(): string[] {
     return [...new Set(this.unsuspected.map(({ property }) => property))].filter((name) => name !== NO_TRAP);
+  }
+
+  /** What the violations need whose properties are costly, or are optional and so lacking in this instance. */
+  costlyIn({ properties }: Instance): Needs[] {
+    const cheap = properties.flatMap(([name, property]) => (isCostly(property) ? [] : name));
+    return this.unsuspected.flatMap(({ property, needs }) =>
+      needs && !cheap.includes(property) ? [needs] : [],
+    );
   }
 
   get hasNew(): boolean {

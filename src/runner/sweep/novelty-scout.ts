@@ -108,7 +108,8 @@ class Trails {
     const trail = { state: after, before, action, isBehind: wasBehind || violated.length > 0 };
     this.#trails.set(after, trail);
     for (const property of violated) {
-      const distinct = this.#slice.finish(this.#triage.add(trail, property, wasBehind))?.value;
+      // To sort a failed recovery can take longer than the whole slice, and a new one would then be lost in every turn.
+      const distinct = this.#slice.overrun(this.#triage.add(trail, property, wasBehind));
       if (distinct !== undefined && !isAmong(distinct.signature, this.#known)) return leadOf(distinct);
     }
     return undefined;

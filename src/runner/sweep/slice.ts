@@ -65,4 +65,12 @@ export class Slice {
     } while (!this.isSpent());
     return undefined;
   }
+
+  /** Does the work even if the slice ends first. */
+  overrun<T>(work: Interruptible<T>): T {
+    for (;;) {
+      const result = this.finish(work);
+      if (result !== undefined) return result.value;
+    }
+  }
 }

@@ -171,7 +171,7 @@ class Sweeper {
     };
     const due = hasRoom ? this.#table.due(progress) : undefined;
     if (due !== undefined) return this.#confirm(due);
-    const turn = this.#scheduler.next();
+    const turn = this.#scheduler.next(this.#findings.costlyIn(this.#plan.instance));
     if (turn !== undefined) return turn.method === "random" ? this.#runAtRandom(turn) : this.#take(turn);
     const last = isIdle ? this.#table.bestScouted(Infinity) : undefined;
     return last && this.#confirm(last);

@@ -101,6 +101,18 @@ test("a series that overruns its slice waits longer for its next turn", () => {
   expect(repeatsAfter(100)).toBe(0);
 });
 
+test("most novelty searches lack one cause of each known violation, and keep the other inputs", () => {
+  const swarm = new Swarm(LIBRARY, "novelty", new Random(1));
+  const known = [["crash", "election", "transfer"], ["election", "transfer"], ["election"]];
+  const all = Array.from({ length: 400 }, () => valuesOf(swarm.next(known))).filter(
+    (at) => at.prepared && at.recovers,
+  );
+  const meeting = all.filter((at) => at.transfer).length / all.length;
+  expect(meeting).toBeGreaterThan(0.1);
+  expect(meeting).toBeLessThan(0.4);
+  expect(all.filter((at) => !at.crash || !at.snapshot || !at.election)).toEqual([]);
+});
+
 test("every turn is within the ranges", () => {
   const axes = LIBRARY.axes.map((one) =>
     one.kind === "variant" ? one : { ...one, min: one.usual, max: one.usual + 1 },
