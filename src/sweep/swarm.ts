@@ -24,8 +24,8 @@ interface Load {
   readonly fault: number;
   readonly prepared: number;
   readonly property: number;
-  /** The chance that a turn keeps clear of the known violations that are costly to meet. */
-  readonly avoidance?: number;
+  /** Whether its turns would spend most of their work on meeting a costly violation again, once that is known. */
+  readonly meetsKnown?: boolean;
 }
 
 interface Style {
@@ -50,7 +50,7 @@ const STYLES: { readonly [method in SwarmMethod]: Style } = {
       { step: 1, part: 0.04 },
     ],
     loads: [
-      { part: 0.6, minWork: 0.15, input: [1], fault: 1, prepared: 1, property: 1, avoidance: 0.75 },
+      { part: 0.6, minWork: 0.15, input: [1], fault: 1, prepared: 1, property: 1, meetsKnown: true },
       { part: 0.2, minWork: 0.05, input: [1], fault: 1, prepared: 0.5, property: 0 },
       SPARSE,
     ],
@@ -81,6 +81,9 @@ const STYLES: { readonly [method in SwarmMethod]: Style } = {
 const OPTION_PARTS = { none: 0.55, all: 0.17, pairs: 0.14, alone: 0.14 };
 /** The parts for no node with a role, for one, and for two. */
 const ROLE_PARTS = [0.65, 0.3, 0.05] as const;
+
+/** For a load that meets known violations: how much of its part it keeps, and the chance that a turn keeps clear of them. */
+const PAST_KNOWN = { part: 0.25, avoidance: 0.75 };
 
 /** Some axes with how far each is raised, and a part of the work. */
 interface Setting {
@@ -116,12 +119,14 @@ export class Swarm {
     const [style, random] = [this.#style, this.#random];
     const workOf = ({ load, spent }: Series): number =>
       Math.min(style.maxWork, Math.max(load.minWork, spent));
-    const dueAt = (series: Series): number => (series.spent + workOf(series)) / series.part;
+    const meetsKnown = (load: Load): boolean => known.length > 0 && load.meetsKnown === true;
+    const dueAt = (series: Series): number =>
+      (series.spent + workOf(series)) / series.part / (meetsKnown(series.load) ? PAST_KNOWN.part : 1);
     const series = this.#all.reduce((one, other) => (dueAt(other) < dueAt(one) ? other : one));
     // Once its turns no longer grow, only other inputs take a series further.
     const load = series.spent >= 2 * style.maxWork ? SPARSE : series.load;
     const drawn = choiceOf(this.#space, { ...series, load }, style, random);
-    const avoids = known.length > 0 && random.chance(load.avoidance ?? 0);
+    const avoids = meetsKnown(load) && random.chance(PAST_KNOWN.avoidance);
     const choice = avoids ? avoiding(this.#space.axes, drawn, known, random) : drawn;
     const turn = { choice, method: this.#method, work: workOf(series), seed: random.below(MAX_SEED + 1) };
     series.spent += turn.work;
@@ -198,7 +203,7 @@ function choiceOf(space: Space, { step, raised, load }: Series, style: Style, ra
   return space.axes.map((axis) => clamped(axis, wantedOf(axis)));
 }
 
-/** Leaves out one feature or fault of each known violation. Otherwise a search spends most of its work on meeting that again in other runs. */
+/** Leaves out one feature or fault of each known violation. */
 function avoiding(axes: readonly Axis[], choice: Choice, known: readonly Needs[], random: Random): Choice {
   const optional = [...axes.keys()].filter((i) => axes[i]!.isFault || hasFeature(axes[i]!));
   const causes = known.map((needs) => optional.filter((i) => needs.includes(axes[i]!.name)));

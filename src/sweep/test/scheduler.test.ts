@@ -113,6 +113,21 @@ test("most novelty searches lack one cause of each known violation, and keep the
   expect(all.filter((at) => !at.crash || !at.snapshot || !at.election)).toEqual([]);
 });
 
+test("once a costly violation is known, its property gets less of the work", () => {
+  const partWith = (known: string[][]): number => {
+    const swarm = new Swarm(LIBRARY, "novelty", new Random(1));
+    const turns = Array.from({ length: 1000 }, () => swarm.next(known));
+    return (
+      workOf(
+        turns.filter((turn) => valuesOf(turn).recovers),
+        "novelty",
+      ) / workOf(turns, "novelty")
+    );
+  };
+  expect(partWith([])).toBeGreaterThan(0.55);
+  expect(partWith([["election"]])).toBeLessThan(0.45);
+});
+
 test("every turn is within the ranges", () => {
   const axes = LIBRARY.axes.map((one) =>
     one.kind === "variant" ? one : { ...one, min: one.usual, max: one.usual + 1 },

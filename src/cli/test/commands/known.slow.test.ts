@@ -106,6 +106,9 @@ describe.concurrent("known violations", () => {
       gone: [],
       unmet: [expect.any(String)],
     });
+    expect((await run(cwd, "check m.js --bound top=1 --accept")).stdout).toMatch(
+      /ruled out: whole-\w+; .*--forget ID/,
+    );
     expect((await resultOf(cwd, "check m.js --skip whole")).known!.gone).toEqual([]);
     expect((await run(cwd, "check m.js")).stdout).toMatch(/^holds .*1 gone; --accept updates it/s);
     await run(cwd, "sweep m.js --accept");

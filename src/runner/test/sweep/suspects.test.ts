@@ -37,6 +37,17 @@ test.for(["cheap", "costly"])("a novelty search suspects the state in which a %s
   expect(result).toEqual({ ending: "suspect", state: expect.any(Int32Array) });
 });
 
+test("the sorting of a violation may overrun a slice, and its work counts", () => {
+  function* sorting() {
+    for (let piece = 0; piece < 100; piece++) yield;
+    return "sorted";
+  }
+  const slice = () => new Slice({ method: "novelty", work: 0.01 });
+  expect(slice().finish(sorting())).toBeUndefined();
+  const overrun = slice();
+  expect([overrun.overrun(sorting()), overrun.work]).toEqual(["sorted", expect.closeTo(0.1)]);
+});
+
 test("a novelty search keeps to its memory", () => {
   expect(searchNovel(instantiate(smallRaft()), { ...UNLIMITED, maxBytes: 10_000 })!.ending).toBe("cut");
 });
