@@ -69,7 +69,8 @@ export class Frontier {
       triesSymmetry: false,
     };
     this.#add(this.#defaults);
-    for (const isLeast of starts) {
+    // With properties of progress, the default budgets of a tiny cluster say nothing of smaller ones.
+    for (const isLeast of space.isMonotone ? starts : OF_MODEL.starts) {
       const choice = axes.map((axis) => (isLeast(axis) ? axis.min : axis.usual));
       this.#offer(choice, TINY_WORK);
     }

@@ -33,7 +33,7 @@ export interface Sweep {
   readonly seed?: number;
   /** Whether the default bounds, or the nearest within its ranges, were searched to their end without a new violation. */
   readonly hasCompletedDefaults?: boolean;
-  /** The bounds and faults whose ranges have put another value in place of the default, with that value. */
+  /** The bounds and faults whose ranges may have put another value in place of the default, with that value. */
   readonly movedDefaults?: Assignments;
 }
 

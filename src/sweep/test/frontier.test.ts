@@ -46,10 +46,15 @@ test("it ends when the largest budgets of each size are complete, and skips what
   expect(texts).not.toContain("2,0");
 });
 
-test("with properties of progress it searches every choice once", () => {
-  const texts = textsOf(turnsOf(new Frontier(modelSpace([NODES, CRASH], { isMonotone: false }))));
-  expect([texts.length, new Set(texts).size]).toEqual([9, 9]);
-});
+test.for([false, true])(
+  "with properties of progress it searches every choice once; library: %s",
+  (isLibrary) => {
+    const texts = textsOf(
+      turnsOf(new Frontier(modelSpace([NODES, CRASH], { isMonotone: false, isLibrary }))),
+    );
+    expect([texts.length, new Set(texts).size]).toEqual([9, 9]);
+  },
+);
 
 test("it tries variants below and above the default", () => {
   const turns = turnsOf(new Frontier(modelSpace([axis("variant", "variant", [0, 1, 3])])));
