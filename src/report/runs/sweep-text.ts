@@ -14,20 +14,26 @@ const MAX_ROWS = 12;
 export const sweepWithoutViolation = ({ sweep, verdict }: Run): Sweep | undefined =>
   verdict === "violated" ? undefined : sweep;
 
-export const sweepFigures = ({ searched, recalled, randomRuns, seconds, seed }: Sweep): string =>
+const choicesFigure = ({ searched, recalled }: Sweep): string =>
+  `${plural(searched, "choice")} of bounds searched${recalled > 0 ? ` (${count(recalled)} by earlier sweeps)` : ""}`;
+
+const otherFigures = ({ randomRuns, seconds, seed }: Sweep): string =>
   [
-    `${plural(searched, "choice")} of bounds searched${recalled > 0 ? ` (${count(recalled)} by earlier sweeps)` : ""}`,
     ...(randomRuns > 0 ? [plural(randomRuns, "random run")] : []),
     ...(seed === undefined ? [] : [`seed ${seed}`]),
     duration(seconds),
   ].join(", ");
+
+export const sweepFigures = (sweep: Sweep): string => `${choicesFigure(sweep)}, ${otherFigures(sweep)}`;
 
 /** The lines below the head of a sweep's report. */
 export function sweepLines(run: Run, sweep: Sweep): string[] {
   const { verdict, failure, limit, expected } = run;
   const { held, refusal } = sweep;
   const suspicions = suspicionsOf(run);
-  if (verdict === "violated") return [`found by a sweep: ${sweepFigures(sweep)}`];
+  // A violation may come before any search has reached its end.
+  if (verdict === "violated")
+    return [`found by a sweep: ${sweep.searched > 0 ? sweepFigures(sweep) : otherFigures(sweep)}`];
   const end =
     limit === "interrupted" ? "interrupted" : limit === null ? "no choice is left" : "the time is up";
   const finding = suspicions.length > 0 ? "no violation is confirmed" : `${nothingViolated(run)} so far`;

@@ -104,6 +104,11 @@ test("a sweep with an unconfirmed violation has no answer, and names the check",
   );
 });
 
+test("a sweep that finds a violation at once counts no choices", () => {
+  const sweep = { held: [], searched: 0, recalled: 0, vacuous: 0, randomRuns: 0, seconds: 0, seed: 7 };
+  expect(sweepLines({ ...BLANK, verdict: "violated" }, sweep)[0]).toMatch(/^found by a sweep: seed 7, /);
+});
+
 test("a sweep says whether it has completed the default bounds", () => {
   const sweep = { held: [], searched: 0, recalled: 0, vacuous: 0, randomRuns: 0, seconds: 0 };
   const lineWith = (hasCompletedDefaults: boolean) =>
