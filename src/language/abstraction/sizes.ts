@@ -6,6 +6,7 @@ import type { Setting, Theorem } from "../syntax/ast.ts";
 import { printTheoremLine } from "../syntax/print.ts";
 import { expressionsIn } from "../syntax/visit.ts";
 import { isBound } from "../types/check-theorem.ts";
+import type { TypedProgram } from "../types/typed.ts";
 import type { AbstractProgram } from "./abstract-program.ts";
 
 export interface Sizes {
@@ -18,15 +19,17 @@ export interface Sizes {
 /** A size from which the theorem computes another constant keeps its value. No initial value can depend on a size. */
 export function openSizes({ sources }: CompiledTheorem): string[] {
   const { typed, theorem } = sources();
-  const used = expressionsIn(constantsGivenBy(theorem).map(({ value }) => value)).flatMap((one) =>
+  const used = expressionsIn(constantsGivenBy(theorem, typed).map(({ value }) => value)).flatMap((one) =>
     one.kind === "name" ? one.name : [],
   );
   const constants = [...(typed.dapps.get(theorem.claim.subject.text)?.constants ?? [])];
   return ["clients", ...constants.filter((name) => !typed.names.constants.has(name) && !used.includes(name))];
 }
 
-export const constantsGivenBy = ({ given }: Theorem): Setting[] =>
-  given.filter((item): item is Setting => item.kind === "setting" && !isBound(item.name.text));
+export const constantsGivenBy = (theorem: Theorem, typed: TypedProgram): Setting[] =>
+  theorem.given.filter(
+    (item): item is Setting => item.kind === "setting" && !isBound(item.name.text, typed.names.constants),
+  );
 
 /** A size begins at 1, or at the last member of its family that the program names. */
 export function sizesOf(program: AbstractProgram, open: readonly string[], clients: number): Sizes {
@@ -55,8 +58,8 @@ export const sourcesAt = (sources: TheoremSources, values: ReadonlyMap<string, n
 
 /** The theorem as a proof has it: without its workload, its bounds and its open constants, but with the sizes that begin above 1. */
 export function provedText(program: AbstractProgram, open: readonly string[]): string {
-  const { theorem } = program.sources;
-  const given = constantsGivenBy(theorem).filter(({ name }) => !open.includes(name.text));
+  const { theorem, typed } = program.sources;
+  const given = constantsGivenBy(theorem, typed).filter(({ name }) => !open.includes(name.text));
   const raised = [...sizesOf(program, open, 1).least].filter(([, least]) => least > 1);
   return [
     printTheoremLine({ ...theorem, given }),

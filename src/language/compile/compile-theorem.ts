@@ -117,6 +117,8 @@ export interface Bounds {
   readonly fails?: number;
   readonly crashes: number;
   readonly lost: number;
+  /** How many requests may still be on their way when their calls fail or are repeated. */
+  readonly late: number;
 }
 
 /** Compiles one theorem of a program that is free of errors. */
@@ -124,9 +126,10 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
   const typed = restrictUsesTo(program, theorem);
   const settings = theorem.given.filter((given): given is Setting => given.kind === "setting");
   const given = givenValues(typed, settings);
-  checkComputedBounds(theorem, given);
-  const constants = new Map([...given].filter(([name]) => !isBound(name)));
-  const bounds = boundsOf(given);
+  const constants = new Map([...given].filter(([name]) => !isBound(name, typed.names.constants)));
+  const givenBounds = new Map([...given].filter(([name]) => !constants.has(name)));
+  checkComputedBounds(theorem, givenBounds);
+  const bounds = boundsOf(givenBounds);
   const subject = theorem.claim.subject.text;
   const isObject = !typed.dapps.has(subject);
   const application = isObject
@@ -160,7 +163,7 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
     text: printTheoremLine({
       ...theorem,
       ...(protocol === undefined ? {} : { protocol: { ...protocol, bounds: [] } }),
-      given: theorem.given.filter((item) => item.kind !== "setting" || !isBound(item.name.text)),
+      given: theorem.given.filter((item) => item.kind !== "setting" || constants.has(item.name.text)),
     }),
     ...(protocol === undefined
       ? {}
@@ -270,7 +273,7 @@ export function withoutOpenTimes(theorem: CompiledTheorem): CompiledTheorem {
 function checkComputedBounds(theorem: Theorem, values: ReadonlyMap<string, Value>): void {
   const clients = values.get("clients") as number;
   for (const item of theorem.given) {
-    if (item.kind !== "setting" || !isBound(item.name.text)) continue;
+    if (item.kind !== "setting" || !values.has(item.name.text)) continue;
     const { text } = item.name;
     const message = countError(text, values.get(text) as number);
     if (message !== undefined) throw new EvaluationError(item.value.span, message, `write \`${text} = 2\``);
@@ -292,6 +295,7 @@ function boundsOf(given: ReadonlyMap<string, Value>): Bounds {
     ...optional("fails"),
     crashes: (given.get("crashes") as number | undefined) ?? 0,
     lost: (given.get("lost") as number | undefined) ?? 0,
+    late: (given.get("late") as number | undefined) ?? 0,
   };
 }
 

@@ -173,7 +173,9 @@ export function allConstants(
  */
 export function givenValues(typed: TypedProgram, settings: readonly Setting[]): ReadonlyMap<string, Value> {
   const declared = allConstants(typed, new Map());
-  const given = new Map(settings.flatMap((one) => (isBound(one.name.text) ? [] : [[one.name.text, one]])));
+  const given = new Map(
+    settings.flatMap((one) => (isBound(one.name.text, typed.names.constants) ? [] : [[one.name.text, one]])),
+  );
   const definitions = new Map<string, Definition>([...typed.names.constants, ...given]);
   const values = new Map<Definition, Value>();
   const compute = (own: Definition): Value => {

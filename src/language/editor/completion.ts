@@ -75,6 +75,7 @@ export const WORDS_IN_PLACES: readonly string[] = [
   "times",
   "crashes",
   "lost",
+  "late",
   "fails",
   "then",
   "over",

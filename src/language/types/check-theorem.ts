@@ -18,9 +18,14 @@ import { type Signature, type TypedAdo, type TypedDapp, takesObjects } from "./t
 import { bool, int, type ObjectInstance, type Type, typeName } from "./types.ts";
 
 /** The bounds that every theorem may give. */
-const bounds = ["clients", "times", "calls", "methods", "fails", "crashes", "lost"] as const;
+const bounds = ["clients", "times", "calls", "methods", "fails", "crashes", "lost", "late"] as const;
 
-export const isBound = (name: string): boolean => (bounds as readonly string[]).includes(name);
+/**
+ * Whether a name in `given` sets a bound, in a program that declares these constants. Programs that are older than the fault `late`
+ * may have a constant of that name, and their `given` goes on setting it.
+ */
+export const isBound = (name: string, constants: { has(name: string): boolean }): boolean =>
+  (bounds as readonly string[]).includes(name) && !(name === "late" && constants.has(name));
 
 /** Type-checks one theorem. For an `implements` claim, it returns the specification with the types that the calls give to it. */
 export function checkTheorem(
@@ -47,7 +52,8 @@ function givenNumber(checking: Checking, theorem: Theorem, constant: string): nu
   const settings = theorem.given.filter((given) => given.kind === "setting");
   const setting = settings.find(({ name }) => name.text === constant);
   const declared = checking.names.constants.get(constant);
-  const { value } = (isBound(constant) ? (declared ?? setting) : (setting ?? declared)) ?? {};
+  const { value } =
+    (isBound(constant, checking.names.constants) ? (declared ?? setting) : (setting ?? declared)) ?? {};
   return value?.kind === "integer" ? value.value : undefined;
 }
 
@@ -156,13 +162,13 @@ function checkSettings(checking: Checking, theorem: Theorem, subject: Subject): 
 function checkSetting(checking: Checking, setting: Setting, subject: Subject): void {
   const { text, span } = setting.name;
   const declared = checking.names.constants.get(text);
-  if (declared !== undefined && isBound(text)) {
+  if (declared !== undefined && isBound(text, checking.names.constants)) {
     checkBoundAndConstant(checking, setting, declared.value);
   } else if (declared !== undefined) {
     const type = checking.types.get(declared.value) ?? checking.unifier.fresh();
     const scope = { ...constantScope, constants: subject.constants };
     inferAs(checking, scope, setting.value, type, `the constant \`${text}\``);
-  } else if (isBound(text) || subject.constants.has(text)) {
+  } else if (isBound(text, checking.names.constants) || subject.constants.has(text)) {
     checkCount(checking, setting);
   } else {
     infer(checking, constantScope, setting.value);

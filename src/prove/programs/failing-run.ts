@@ -91,7 +91,7 @@ function workloadOf({ program, clients }: State, steps: readonly Taken[]): strin
     );
     return own.length === 0 ? [] : `client ${client} ${own.join(" then ")}`;
   });
-  const { theorem, constants } = program.sources;
+  const { theorem, typed, constants } = program.sources;
   const count = (...kinds: string[]): number => moves.filter(({ step }) => kinds.includes(step.kind)).length;
   const faults = Object.entries({ crashes: count("crash"), lost: count("unheard", "commit") }).filter(
     ([, budget]) => budget > 0,
@@ -99,7 +99,9 @@ function workloadOf({ program, clients }: State, steps: readonly Taken[]): strin
   return [
     `given clients = ${clients.length}`,
     ...calls,
-    ...constantsGivenBy(theorem).map(({ name }) => `${name.text} = ${printValue(constants.get(name.text)!)}`),
+    ...constantsGivenBy(theorem, typed).map(
+      ({ name }) => `${name.text} = ${printValue(constants.get(name.text)!)}`,
+    ),
     `times = ${timesFor(steps)}`,
     ...faults.map(([name, budget]) => `${name} = ${budget}`),
   ].join(", ");

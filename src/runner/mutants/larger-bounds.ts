@@ -51,8 +51,11 @@ function constantsOf({ reference: { argument } }: PlannedRun): Assignments {
   const given = argument.program.declarations.flatMap((one) =>
     one.kind === "theorem" && one.name.text === argument.name ? one.given : [],
   );
+  const declared = new Set(
+    argument.program.declarations.flatMap((one) => (one.kind === "constant" ? one.name.text : [])),
+  );
   const constants = given.flatMap((item) =>
-    item.kind === "setting" && item.value.kind === "integer" && !isBound(item.name.text)
+    item.kind === "setting" && item.value.kind === "integer" && !isBound(item.name.text, declared)
       ? [[item.name.text, item.value.value] as const]
       : [],
   );

@@ -11,7 +11,8 @@ import type { TypedProgram } from "../../language/types/typed.ts";
 export function differsFromRelease({ names }: TypedProgram, name: string): boolean {
   const { claim, given } = names.theorems.get(name)!;
   const settings = given.filter((item) => item.kind === "setting");
-  const isGiven = (text: string) => !isBound(text) && settings.some((setting) => setting.name.text === text);
+  const isGiven = (text: string) =>
+    !isBound(text, names.constants) && settings.some((setting) => setting.name.text === text);
   const used = settings.flatMap(({ value }) => [...dependenciesOf(value, names.constants)]);
   const bodies = names.dapps.get(claim.subject.text)?.procedures.flatMap(({ body }) => body) ?? [];
   return (
