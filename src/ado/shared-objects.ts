@@ -6,7 +6,7 @@
 import { entry } from "../base/entry.ts";
 import type { CacheId } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
-import { type Condensed, type RemainingUse, timesAfter } from "./condensed.ts";
+import { ANY_TIMES, type Condensed, type RemainingUse, timesAfter } from "./condensed.ts";
 import type { InternedValue } from "./known-values.ts";
 import { ObjectStore, type UncondensedObject } from "./object-store.ts";
 import type { Branch, ClientPositions, TreeNode } from "./shared-caches.ts";
@@ -111,6 +111,15 @@ export class SharedObjects {
       win(latest + skipped + 1, open + skipped, skipped, change);
     }
     return wins;
+  }
+
+  /** All outcomes of a successful pull that takes a new time beside the bounded ones, so that as many are left as before. */
+  extraPulls(object: Condensed, client: number): Won[] {
+    const left = object.left === ANY_TIMES ? ANY_TIMES : object.left + 1;
+    // A pull at an open time would keep the extra time.
+    return this.pulls({ ...object, left }, client, 0, 1).filter(
+      ({ after }) => after("invoke").left === object.left,
+    );
   }
 
   /** All outcomes of a failed pull by `client` that preempts the owner of the latest time. Each uses up 1 to `most` times. */

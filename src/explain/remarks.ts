@@ -55,6 +55,16 @@ const OTHERS = {
   "bounds-off": { sentence: "off, unless --bound raises them: {names}" },
   omissions: { sentence: "omitted from the dump: {names}", note: "omitted from the dump: {names}" },
   "call-ends": { sentence: "steps that end a call: {counts}" },
+  uncalled: {
+    sentence: "no client calls {names}",
+    note: "not called: {names}",
+    brief: "not called: {names}",
+  },
+  "never-overlap": { sentence: "calls that never overlap: {pairs}" },
+  "late-over-protocol": {
+    sentence: "no request arrives late over a protocol, where each client is its own leader",
+    note: "not tried: late=1, which needs the theorem without `over`",
+  },
   unchanged: {
     sentence: "no step changes {name}, which the claim reads",
     note: "no step changes {name}, which the claim reads",

@@ -3,7 +3,7 @@
  * `docs/design.md` gives the argument, and `docs/reference/composition.md` its conditions.
  */
 
-import type { Instance } from "../model/instance.ts";
+import { type Instance, unnamedFaultsOf } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
 import { isAdoSpecification } from "../refine/refines-ado.ts";
 import type { Proof } from "./proof.ts";
@@ -23,6 +23,8 @@ export interface Composed {
   readonly free?: readonly string[];
   /** Likewise for the protocol. */
   readonly clusterFree?: readonly string[];
+  /** Set if the program sends requests, and its run had none that arrives late. */
+  readonly assumesNoLateRequests?: true;
 }
 
 /** A run, and its model's role in a composed theorem. */
@@ -31,13 +33,17 @@ export interface ComposedRun {
   readonly composes: Model["composes"];
   /** Names of the properties that say that it refines the ADO. */
   readonly refinements: readonly string[];
+  /** Whether the model has the fault `late`, and the run does not try it. */
+  readonly omitsLateRequests?: boolean;
 }
 
-export function partOf({ model, properties }: Instance, run: Run): ComposedRun {
+export function partOf(instance: Instance, run: Run): ComposedRun {
+  const { model, properties, budgets } = instance;
   const refinements = properties.flatMap(([name, property]) =>
     property.kind === "refines" && isAdoSpecification(property.specification) ? [name] : [],
   );
-  return { run, composes: model.composes, refinements };
+  const omitsLateRequests = budgets.late === 0 || unnamedFaultsOf(instance).includes("late");
+  return { run, composes: model.composes, refinements, omitsLateRequests };
 }
 
 /** Pairs every program with every protocol, in run order. Skips runs that prove nothing on their own. */
@@ -45,7 +51,7 @@ export function composedTheorems(parts: readonly ComposedRun[]): Composed[] {
   const sound = parts.filter(({ run }) => isComplete(run));
   const programs = sound.filter(({ composes, run }) => composes === "program" && actsOnPushes(run));
   const protocols = sound.filter((part) => part.composes === "protocol" && isRefinement(part));
-  return programs.flatMap(({ run: program }) =>
+  return programs.flatMap(({ run: program, omitsLateRequests }) =>
     protocols.map(({ run: protocol }) => ({
       program: program.target,
       protocol: protocol.target,
@@ -54,6 +60,7 @@ export function composedTheorems(parts: readonly ComposedRun[]): Composed[] {
       clusterBounds: fixedIn(protocol),
       ...(program.proof && { free: freeIn(program.proof) }),
       ...(protocol.proof && { clusterFree: freeIn(protocol.proof) }),
+      ...(omitsLateRequests && { assumesNoLateRequests: true as const }),
     })),
   );
 }

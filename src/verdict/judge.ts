@@ -13,9 +13,8 @@ import { restingOn } from "../explain/assumptions.ts";
 import type { Exploration, FinishedSearch } from "../explore/explore.ts";
 import { finish, type Interruptible } from "../explore/paths/interruptible.ts";
 import { growingFields } from "../explore/search/growing.ts";
-import { faultNames } from "../model/chosen-bounds.ts";
 import { foreignAccountsIn } from "../model/foreign-code.ts";
-import { type Instance, propertiesNamed, systemOf } from "../model/instance.ts";
+import { type Instance, propertiesNamed, systemOf, unnamedFaultsOf } from "../model/instance.ts";
 import type { Account } from "../model/model.ts";
 import { witnessesOf } from "../model/property.ts";
 import { uncomparedViews } from "../refine/uncompared-views.ts";
@@ -138,10 +137,9 @@ function accountOf(
   return foreign.length === 0 ? own : { ...own, vacuous: all("vacuous"), remarks: all("remarks") };
 }
 
-function otherFaultsOf({ transitions, budgets }: Instance): Pick<Run, "otherFaults"> {
-  const system = systemOf.get(transitions);
-  const otherFaults = (system && faultNames.get(system))?.filter((name) => !(name in budgets));
-  return otherFaults?.length ? { otherFaults } : {};
+function otherFaultsOf(instance: Instance): Pick<Run, "otherFaults"> {
+  const otherFaults = unnamedFaultsOf(instance);
+  return otherFaults.length > 0 ? { otherFaults } : {};
 }
 
 /** Explains why a search that a limit has stopped reports fewer states than it once had. */

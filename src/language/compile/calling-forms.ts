@@ -50,7 +50,7 @@ export function emitCall(lowering: Lowering, call: MethodCall, form: CallForm): 
 /** Pull; unless it failed, invoke and push. `result` is FAIL if either failed. */
 function emitOnce(lowering: Lowering, call: MethodCall, isFreshRequest = true): void {
   const { object, result, span } = call;
-  lowering.operation({ kind: "pull", object, result, span });
+  lowering.operation({ kind: "pull", object, result, span, sendsRequest: true });
   const skip = lowering.branch(hasSucceeded(lowering, call), span);
   emitInvoke(lowering, call, -1, isFreshRequest);
   lowering.operation({ kind: "push", object, result, span });

@@ -83,7 +83,11 @@ export type Operation = {
   readonly live: readonly number[];
   readonly span: Span;
 } & (
-  | { readonly kind: "pull" | "push" }
+  | {
+      readonly kind: "pull" | "push";
+      /** Set on the pull with which `?`, `+` or `!!` begins an attempt. Its invocation and its push are the next two operations. */
+      readonly sendsRequest?: true;
+    }
   | {
       readonly kind: "invoke";
       readonly method: string;
@@ -96,6 +100,9 @@ export type Operation = {
 export function isOperation(instruction: Instruction): instruction is Operation {
   return instruction.kind === "pull" || instruction.kind === "invoke" || instruction.kind === "push";
 }
+
+/** Whether the instruction begins an attempt of a call that stands for a request, and so may be late. */
+export const sendsRequest = (instruction: Instruction): boolean => "sendsRequest" in instruction;
 
 /** Where control may go from the instruction at `at`. */
 export function successorsOf(instruction: Instruction, at: number): readonly number[] {

@@ -7,6 +7,8 @@ import { type Code, type Instruction, successorsOf } from "../compile/code.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { fail, isAborted, isFail, nothingValue, type Value } from "../compile/values.ts";
 import { unchangedVariables } from "./readings.ts";
+import { sendsRequests } from "./workload.ts";
+import { workloadRemarks } from "./workload-gaps.ts";
 
 /** The name of the event that a call or an invocation ends with this answer. */
 export const answerEvent = (what: "call" | "invocation", name: string, answer: Value): string =>
@@ -71,6 +73,8 @@ export function accountOf(
       claim.kind === "sometimes" ? [] : [...unanswered, ...futile.map((what) => `no invocation of ${what}`)],
     remarks: [
       remarkOn("call-ends", { counts: ends.join("; ") }),
+      ...workloadRemarks(theorem),
+      ...(theorem.protocol && sendsRequests(theorem) ? [remarkOn("late-over-protocol", {})] : []),
       ...unchanged.map((name) => remarkOn("unchanged", { name })),
       ...short.map((supply) => shortage(supply, told[ranOut(supply.bound)]!)),
       ...undecided.map(

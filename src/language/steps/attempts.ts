@@ -11,6 +11,7 @@ import { type Request, runRequest } from "../compile/run-procedure.ts";
 import { fail, isAborted, isFail, printValue, type Value } from "../compile/values.ts";
 import { answerEvent, methodLimitEvent, ranOut } from "./account.ts";
 import {
+  type Arrival,
   type Client,
   type ClientState,
   callText,
@@ -18,10 +19,21 @@ import {
   type Progress,
   runtimeErrorText,
 } from "./client.ts";
+import { deliveriesOf } from "./late-requests.ts";
 import { changesOf } from "./readings.ts";
 
 /** The kind of a step. Each kind belongs to an action or a fault of the model. */
-export type Kind = "call" | "pull" | "pullFails" | "invoke" | "push" | "pushFails" | "lost" | "fails";
+export type Kind =
+  | "call"
+  | "pull"
+  | "pullFails"
+  | "invoke"
+  | "push"
+  | "pushFails"
+  | "lost"
+  | "fails"
+  | "late"
+  | "arrive";
 
 /** One outcome of a client's next step. It covers only the client and the object that the client operates on. */
 export type Attempt = {
@@ -78,13 +90,20 @@ export class Attempts {
    * Returns a function that gives an intent's outcomes of one kind, so that kinds which cannot happen cost nothing. `object`
    * is the object that the intent operates on, if any.
    */
-  of(client: Client, intent: Intent, object: Condensed | undefined): (kind: Kind) => readonly Attempt[] {
+  of(
+    client: Client,
+    intent: Intent | Arrival,
+    object: Condensed | undefined,
+  ): (kind: Kind) => readonly Attempt[] {
+    if (intent.kind === "arrival")
+      return (kind) => (kind === "arrive" ? this.#arrivals(client, intent, object!) : []);
     if (intent.kind !== "operation") {
       const call = callAttempt(client, intent);
       return (kind) => (kind === "call" ? [call] : []);
     }
     const answers = answersOf(this.#theorem, this.#objects, client, intent.request, object!);
     return (kind) => {
+      if (kind === "late") return this.#lateAttempts(client, intent, object!);
       const attempts = answers(kind).map((answer) => this.#attemptFor(client, intent, object!, answer));
       return attempts.length > 1 ? distinct(attempts) : attempts;
     };
@@ -105,6 +124,45 @@ export class Attempts {
     const after = answer.after(client.remainingUses(progress.state)[index]!);
     const changes = this.#changes(index, object, after);
     return attempt(kind, text, progress, { object: { index, after }, event, told, changes });
+  }
+
+  /** The attempt that fails while its request is on its way, if the operation sends one. */
+  #lateAttempts(client: Client, intent: Intent & { kind: "operation" }, object: Condensed): Attempt[] {
+    const progress = client.afterLateRequest(intent);
+    if (progress === undefined) return [];
+    const text = () => `${askedText(client, intent)} = FAIL, but the request is on its way`;
+    if (progress.kind === "broken") return [{ kind: "late", text, broken: progress.message }];
+    const index = intent.request.object;
+    const after = this.#objects.condense(object, client.me, client.remainingUses(progress.state)[index]!);
+    const event = eventOf(client, intent.from, intent.began, progress);
+    return [attempt("late", text, progress, { object: { index, after }, event })];
+  }
+
+  #arrivals(client: Client, arrival: Arrival, object: Condensed): readonly Attempt[] {
+    const { request, state } = arrival;
+    const deliveries = deliveriesOf(
+      this.#theorem,
+      this.#objects,
+      { me: client.me, invocation: request },
+      object,
+    );
+    const attempts = deliveries.map((delivery): Attempt => {
+      const text = () => arrivalText(client, arrival);
+      if (delivery.kind === "fault")
+        return { kind: "arrive", text, broken: runtimeErrorText(this.#theorem, delivery) };
+      const { after, answer, isCommitted } = delivery;
+      return {
+        kind: "arrive",
+        text: isCommitted ? text : () => `${text()}, and is not committed`,
+        client: state,
+        object: { index: request.object, after },
+        told: [
+          answerEvent("invocation", request.method, answer),
+          ...this.#changes(request.object, object, after),
+        ],
+      };
+    });
+    return distinct(attempts);
   }
 
   /** The events for the committed fields that changed. Only a claim with a predicate needs them. */
@@ -143,6 +201,11 @@ export function callAttempt(client: Client, intent: Intent & { kind: "call" | "b
 export function askedText(client: Client, { began, request }: Intent & { kind: "operation" }): string {
   const start = began === undefined ? "" : `${callText(began.procedure, began.arguments)}: `;
   return `c${client.me}: ${start}${client.operationText(request)}`;
+}
+
+/** The text of a step in which a late request arrives, such as `c1's lk.release() arrives late`. */
+export function arrivalText(client: Client, { request }: Arrival): string {
+  return `c${client.me}'s ${client.operationText(request)} arrives late`;
 }
 
 /** The history's event for a step that leads to `progress`. `began` is the call that begins with the step, if any. */

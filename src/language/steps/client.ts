@@ -2,7 +2,7 @@
 
 import type { RemainingUse } from "../../ado/condensed.ts";
 import { entry } from "../../base/entry.ts";
-import { type Code, partsOfTerm, type Term } from "../compile/code.ts";
+import { type Code, partsOfTerm, sendsRequest, type Term } from "../compile/code.ts";
 import type { CompiledCall, CompiledTheorem } from "../compile/compile-theorem.ts";
 import { type Use, union, useInSequence, usesOf } from "../compile/ownership.ts";
 import {
@@ -13,12 +13,18 @@ import {
   requestAt,
   resume,
 } from "../compile/run-procedure.ts";
-import { printValue, type Value } from "../compile/values.ts";
+import { fail, nothingValue, printValue, type Value } from "../compile/values.ts";
 import { errorAt, formatError } from "../syntax/errors.ts";
+import { addRequest, type Invocation, invocationOf, type LateRequest } from "./late-requests.ts";
 import { changesOf } from "./readings.ts";
 
 /** The state of a client, as plain and canonical data. `call` counts the finished calls. */
-export type ClientState =
+export type ClientState = ClientPosition & {
+  /** Its requests that are still on their way; absent if there are none. */
+  readonly late?: readonly LateRequest[];
+};
+
+type ClientPosition =
   | { readonly kind: "idle"; readonly call: number; readonly variables: readonly Value[] }
   | {
       readonly kind: "calling";
@@ -57,6 +63,13 @@ export type Intent =
     }
   /** The program has an error before its next operation, in a new call or in the current one. */
   | { readonly kind: "broken"; readonly message: string; readonly began?: CompiledCall };
+
+/** A late request that can arrive. `state` is that of its client afterwards. */
+export interface Arrival {
+  readonly kind: "arrival";
+  readonly request: Invocation;
+  readonly state: ClientState;
+}
 
 export interface ClientOptions {
   /** The client's number, from 1. */
@@ -143,10 +156,38 @@ export class Client {
     return this.#progress(from, from.frame, resume(code, rest, answer, { me: this.me }));
   }
 
+  /** The client's progress if this attempt of its call fails while the request is on its way; `undefined` if it sends none. */
+  afterLateRequest(intent: Intent & { kind: "operation" }): Progress | undefined {
+    const { from } = intent;
+    const code = this.#code(from.procedure);
+    if (!sendsRequest(code.instructions[from.at]!)) return undefined;
+    // The client goes through the attempt as if only its push failed, so the request has its arguments and its number.
+    const context = { me: this.me };
+    const invoking = resume(code, { ...from, kind: "waiting" }, nothingValue, context);
+    if (invoking.kind !== "waiting") return this.#progress(from, from.frame, invoking);
+    const request = requestAt(code, invoking, context) as Invocation | Fault;
+    if (request.kind === "fault") return this.#broken(request);
+    const pushing = resume(code, invoking, nothingValue, context) as Rest & { kind: "waiting" };
+    const late = addRequest(from.late, request);
+    return this.#progress({ ...from, late }, from.frame, resume(code, pushing, fail, context));
+  }
+
+  arrivals(state: ClientState): readonly Arrival[] {
+    const { late = [], ...position } = state;
+    return late.map((request, i) => ({
+      kind: "arrival",
+      request: invocationOf(request, this.me),
+      state: withRequests(position, late.toSpliced(i, 1)),
+    }));
+  }
+
   crashed(state: ClientState): ClientState {
     const { length } = this.#theorem.application.variables;
     const variables = state.kind === "calling" ? state.frame.slice(0, length) : state.variables;
-    return { kind: "crashed", variables: this.#options.keepsVariables ? variables : [] };
+    return withRequests(
+      { kind: "crashed", variables: this.#options.keepsVariables ? variables : [] },
+      state.late,
+    );
   }
 
   /** For each object, what the client may still do with it before its next pull. */
@@ -167,7 +208,8 @@ export class Client {
     const shown = variables.flatMap(({ name }, i) =>
       name.startsWith("#") || own[i] === undefined ? [] : [`${name} = ${printValue(own[i])}`],
     );
-    return [this.#positionText(state), ...shown].join(", ");
+    const late = this.arrivals(state).map(({ request }) => `${this.operationText(request)} on its way`);
+    return [this.#positionText(state), ...shown, ...late].join(", ");
   }
 
   #positionText(state: ClientState): string {
@@ -194,7 +236,7 @@ export class Client {
   #begin(state: ClientState & { kind: "idle" }, call: CompiledCall): Intent {
     const code = this.#code(call.procedure);
     const rest = beginCall(code, state.variables, call.arguments, { me: this.me });
-    const from = { call: state.call, procedure: call.procedure };
+    const from = { ...state, procedure: call.procedure };
     const progress = this.#progress(from, state.variables, rest);
     if (progress.kind === "broken") return { ...progress, began: call };
     if (!this.#options.beginsLate || progress.state.kind !== "calling")
@@ -214,7 +256,7 @@ export class Client {
 
   /** Turns the interpreter's result into progress. `before` starts with the earlier values of the client's variables. */
   #progress(
-    { call, procedure }: { call: number; procedure: string },
+    { call, procedure, late }: Pick<ClientState & { kind: "calling" }, "call" | "procedure" | "late">,
     before: readonly Value[],
     rest: Rest,
   ): Progress {
@@ -223,12 +265,12 @@ export class Client {
         return this.#broken(rest);
       case "waiting": {
         const { at, frame } = rest;
-        const state = { kind: "calling", call, procedure, at, frame } as const;
+        const state = withRequests({ kind: "calling", call, procedure, at, frame }, late);
         return { kind: "moved", state, changes: this.#changes(before, frame) };
       }
       case "returned": {
         const { owned, value } = rest;
-        const state = this.#idle(call + 1, owned);
+        const state = withRequests(this.#idle(call + 1, owned), late);
         return { kind: "moved", state, ended: value, changes: this.#changes(before, owned) };
       }
     }
@@ -276,6 +318,9 @@ export class Client {
     return all;
   }
 }
+
+const withRequests = (position: ClientPosition, late: ClientState["late"]): ClientState =>
+  late?.length ? { ...position, late } : position;
 
 export function callText(name: string, given: readonly Value[]): string {
   return `${name}(${given.map(printValue).join(", ")})`;

@@ -4,7 +4,7 @@ import type { Condensed, RemainingUse } from "../../ado/condensed.ts";
 import { SharedObjects } from "../../ado/shared-objects.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { type Attempt, Attempts, type CallEvent, type Kind } from "./attempts.ts";
-import type { Client, ClientState, Intent } from "./client.ts";
+import type { Arrival, Client, ClientState, Intent } from "./client.ts";
 import { Memo } from "./memo.ts";
 import { Observer, type ObserverState } from "./observer.ts";
 
@@ -32,7 +32,7 @@ export interface ProgramStep {
 
 /** One intent of a client in one state, with its cached outcomes for each value of the object. */
 interface Plan {
-  readonly intent: Intent;
+  readonly intent: Intent | Arrival;
   /** The index of the object that the intent needs; −1 for none. */
   readonly object: number;
   readonly offers: Map<Condensed | undefined, Offer>;
@@ -65,6 +65,8 @@ const KIND_INDEX: { readonly [K in Kind]: number } = {
   pushFails: 5,
   lost: 6,
   fails: 7,
+  late: 8,
+  arrive: 9,
 };
 
 /** The caches are emptied beyond this many offers. The search rarely needs old ones again. */
@@ -112,7 +114,7 @@ export class Moves {
   optionsOf(
     i: number,
     state: ClientState,
-    intent: Intent,
+    intent: Intent | Arrival,
     object: Condensed | undefined,
   ): (kind: Kind) => readonly Option[] {
     const attempts = this.#attempts.of(this.clients[i]!, intent, object);
@@ -168,9 +170,10 @@ export class Moves {
   #plansOf(i: number, state: ClientState): readonly Plan[] {
     const known = this.#plans[i]!.get(state);
     if (known !== undefined) return known;
-    const plans = this.clients[i]!.intents(state).map((intent) => ({
+    const client = this.clients[i]!;
+    const plans = [...client.intents(state), ...client.arrivals(state)].map((intent) => ({
       intent,
-      object: intent.kind === "operation" ? intent.request.object : -1,
+      object: "request" in intent ? intent.request.object : -1,
       offers: new Map(),
     }));
     this.#plans[i]!.set(state, plans);

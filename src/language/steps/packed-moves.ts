@@ -175,10 +175,10 @@ export class PackedMoves implements PackedSteps {
   #offersOf(i: number, state: ClientState): Offer[] {
     const client = this.#moves.clients[i]!;
     const withoutObject = (steps: () => Step[]): Offer => new Table(this.#clients[i]!, steps);
-    const offers = client.intents(state).map((intent) => {
+    const offers = [...client.intents(state), ...client.arrivals(state)].map((intent) => {
       const steps = (object?: Condensed): Step[] =>
         this.#stepsOf(this.#moves.optionsOf(i, state, intent, object));
-      return intent.kind === "operation"
+      return "request" in intent
         ? new Table(this.#objects[intent.request.object]!, steps)
         : withoutObject(() => steps());
     });

@@ -6,15 +6,15 @@ import type { Kind } from "./attempts.ts";
 import type { Moves, ProgramStep, StateParts } from "./moves.ts";
 
 /** The kinds of steps that need no budget. Those that bring a call closer to its return come first. */
-const kinds: readonly Kind[] = ["push", "invoke", "pull", "call", "pushFails", "pullFails"];
+const kinds: readonly Kind[] = ["push", "invoke", "pull", "call", "arrive", "pushFails", "pullFails"];
 
 const outOfTimes = ranOut("times");
 
-/** The remaining budgets of the two faults. */
-export interface Budget {
-  readonly fails: number;
-  readonly lost: number;
-}
+/** The faults that may help a call to return. */
+const FAULTS = ["fails", "lost", "late"] as const;
+
+/** Their remaining budgets. */
+export type Budget = { readonly [Fault in (typeof FAULTS)[number]]: number };
 
 /** One way to search for the return of a call. */
 interface Strategy {
@@ -167,11 +167,12 @@ export class ReturnSearch {
   }
 
   #successors(client: number, before: Visit, isAlone: boolean): Visit[] {
-    const { fails, lost } = before.budget;
+    const { budget } = before;
     return [
-      ...this.#after(client, before, isAlone, kinds, before.budget),
-      ...(fails > 0 ? this.#after(client, before, isAlone, ["fails"], { fails: fails - 1, lost }) : []),
-      ...(lost > 0 ? this.#after(client, before, isAlone, ["lost"], { fails, lost: lost - 1 }) : []),
+      ...this.#after(client, before, isAlone, kinds, budget),
+      ...FAULTS.filter((fault) => budget[fault] > 0).flatMap((fault) =>
+        this.#after(client, before, isAlone, [fault], { ...budget, [fault]: budget[fault] - 1 }),
+      ),
     ];
   }
 
@@ -208,7 +209,7 @@ export class ReturnSearch {
     return {
       cells: { objects: objects.map(({ part }) => part), clients: clients.map(({ part }) => part) },
       budget,
-      key: [budget.fails, budget.lost, ...numbers].join(" "),
+      key: [budget.fails, budget.lost, budget.late, ...numbers].join(" "),
       size: parts.reduce((sum, { size }) => sum + size, 0),
       before,
     };

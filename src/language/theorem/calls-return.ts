@@ -4,8 +4,7 @@ import { pushable } from "../../ado/ado-21.ts";
 import { type Condensed, ownerOf, refillTimes } from "../../ado/condensed.ts";
 import type { Action, Fairness, Vocabulary } from "../../model/model.ts";
 import type { RunProperty } from "../../model/property.ts";
-import { range } from "../../schema/schema.ts";
-import type { NodeType } from "../../schema/types/values.ts";
+import { node, range } from "../../schema/schema.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { Kind } from "../steps/attempts.ts";
 import type { Moves, ProgramStep, StateParts } from "../steps/moves.ts";
@@ -82,16 +81,20 @@ const STEPS: readonly FairStep[] = [
   { name: "pushFails", kind: "pushFails", fair: undefined, isMeant: always },
 ];
 
+/** A late request need not arrive. */
+const ARRIVAL: FairStep = { name: "arrive", kind: "arrive", fair: undefined, isMeant: always };
+
 /** The actions for a liveness claim. Their fairness applies to each client separately. */
 export function fairActions<D>(
   { action, chosen }: Vocabulary<D>,
-  ids: NodeType,
-  objects: number,
+  { application, bounds }: CompiledTheorem,
   moves: Moves,
   read: (s: D) => StateParts,
   take: (s: D, move: ProgramStep) => void,
 ): { readonly [name: string]: Action<D> } {
-  const actions = STEPS.map(({ name, kind, fair, isMeant }) => {
+  const ids = node(bounds.clients, "c");
+  const objects = application.objects.length;
+  const actions = (bounds.late > 0 ? [...STEPS, ARRIVAL] : STEPS).map(({ name, kind, fair, isMeant }) => {
     const choose = (s: D): readonly ProgramStep[] => {
       const parts = read(s);
       return moves.of([kind], parts).filter((move) => move.broken !== undefined || isMeant(move, parts));

@@ -26,6 +26,7 @@ const OPEN_TIMES = 2;
 /**
  * The bound `times` for a theorem that states none. It is {@link ANY_TIMES} if the search stays finite without a bound. Otherwise
  * it is the times that the calls take one after another, plus one for a retry and one for each answer that may be lost.
+ * A late request takes no time, and neither does the attempt that sent it.
  */
 export function enoughTimes(theorem: CompiledTheorem, budgets: Assignments = {}): number {
   const { claim, bounds, showsLatePulls } = theorem;

@@ -30,11 +30,11 @@ import {
 } from "../steps/network-moves.ts";
 import { Observer } from "../steps/observer.ts";
 import { type ObjectIn, programSummarizer } from "../steps/step-summary.ts";
+import { actionsOf, isUsed, stepKindsOf } from "../steps/workload.ts";
 import { isLivenessClaim } from "./calls-return.ts";
 import { propertiesOf } from "./claim.ts";
 import { drawSite } from "./draw-site.ts";
 import { shortfalls } from "./enough-times.ts";
-import { actionsOf, isUsed, stepKindsOf } from "./workload.ts";
 
 type Protocol = NonNullable<CompiledTheorem["protocol"]>;
 type Actions = { [name: string]: Action<NetworkDraft> };
@@ -211,6 +211,10 @@ function refuse(
   }
   if (bounds.times !== undefined)
     throw new BoundsError(`${where}: \`times\` bounds the ADO, and the protocol bounds itself; ${its}`);
+  if (bounds.late > 0)
+    throw new BoundsError(
+      `${where}: no request can be late, since each client is its own leader; check \`late\` without \`over\`, and the result carries over by refinement`,
+    );
   if (claim.kind === "returns" || isLivenessClaim(claim)) {
     throw new BoundsError(
       `${where}: whether calls can return is a question about the ADO; over a protocol any call may wait for ever`,

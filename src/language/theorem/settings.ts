@@ -11,6 +11,8 @@ export interface Settings {
   readonly numbers: Assignments;
   /** Set only if the theorem states no `times`: `named` if the run gives that bound, and `chosen` if Muchado chooses it. */
   readonly times?: "named" | "chosen";
+  /** The run's budget of late requests, if it gives one. */
+  readonly late?: number;
   /** The fault budgets that the choice of `times` depends on. */
   readonly budgets?: Assignments;
 }
@@ -44,10 +46,11 @@ export function settingsOf(theorem: CompiledTheorem, { bounds, budgets, protocol
   // A budget for `fails` makes failed pulls and pushes faults, so the theorem is compiled again. Its size does not matter here.
   const startsCounting = theorem.bounds.fails === undefined && "fails" in budgets;
   const numbers = { ...Object.fromEntries(changed), ...(startsCounting && { fails: 0 }) };
-  if (theorem.protocol !== undefined || theorem.bounds.times !== undefined) return { numbers };
-  if ("times" in bounds) return { numbers, times: "named" };
+  const common = { numbers, ...(budgets.late !== undefined && { late: budgets.late }) };
+  if (theorem.protocol !== undefined || theorem.bounds.times !== undefined) return common;
+  if ("times" in bounds) return { ...common, times: "named" };
   const { fails = theorem.bounds.fails ?? 0, lost = theorem.bounds.lost } = budgets;
-  return { numbers, times: "chosen", budgets: { fails, lost } };
+  return { ...common, times: "chosen", budgets: { fails, lost } };
 }
 
 /**

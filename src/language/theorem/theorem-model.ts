@@ -7,6 +7,7 @@ import type { Renaming, SharedObjects } from "../../ado/shared-objects.ts";
 import { entry } from "../../base/entry.ts";
 import { product } from "../../base/product.ts";
 import type { Assignments } from "../../model/assignments.ts";
+import { faultNames } from "../../model/chosen-bounds.ts";
 import type { AdoImplementation, Over } from "../../model/implementation.ts";
 import { BoundsError, type Model, model, type System, system, type Vocabulary } from "../../model/model.ts";
 import { packedSteps } from "../../model/packed-steps.ts";
@@ -29,6 +30,8 @@ import type { Observed } from "../steps/observer.ts";
 import { PackedMoves } from "../steps/packed-moves.ts";
 import { type Budget, ReturnSearch } from "../steps/returning.ts";
 import { type ObjectIn, programSummarizer } from "../steps/step-summary.ts";
+import { actionsOf, kindsOfAction, sendsRequests, stepKindsOf } from "../steps/workload.ts";
+import { workloadRemarks } from "../steps/workload-gaps.ts";
 import { MAX_TIMES } from "../syntax/ast.ts";
 import { ProgramError } from "../syntax/errors.ts";
 import { fairActions, isLivenessClaim, renewTimes } from "./calls-return.ts";
@@ -38,10 +41,12 @@ import { enoughTimes, shortfalls } from "./enough-times.ts";
 import { networkSystem, protocolBounds } from "./network-model.ts";
 import { noteTheorem } from "./note-theorem.ts";
 import { fixedBounds, type Settings, settingsOf, timesBound } from "./settings.ts";
-import { actionsOf, kindsOfAction, stepKindsOf } from "./workload.ts";
 
 /** The most distinct values that one part of the state (an object, a client or the observer) can take in a search. */
 const MAX_VALUES = 2 ** 20;
+
+const NOTHING_IS_LATE =
+  "no request can be late: only calls with `?`, `+` or `!!` send one, and the clients make none";
 
 /** The state as bodies and properties get it. Each part is read and replaced whole. */
 interface Draft extends Observed {
@@ -72,7 +77,9 @@ const protocolOf = (over: Over | undefined): AdoImplementation | undefined =>
   over?.kind === "implementation" ? over.implementation : undefined;
 
 function modelWith(stated: CompiledTheorem, settings: Settings, over: Over | undefined): Model {
-  const theorem = Object.keys(settings.numbers).length === 0 ? stated : stated.restated(settings.numbers);
+  const restated = Object.keys(settings.numbers).length === 0 ? stated : stated.restated(settings.numbers);
+  const { late = restated.bounds.late } = settings;
+  const theorem = { ...restated, bounds: { ...restated.bounds, late } };
   const { name, text: about, protocol } = theorem;
   const common = {
     name,
@@ -152,7 +159,7 @@ function systemOf(
 ): System<unknown> {
   const { application, bounds } = theorem;
   const clients = clientsOf(theorem);
-  const budget = { fails: bounds.fails ?? 0, lost: bounds.lost, ...budgets };
+  const budget = { fails: bounds.fails ?? 0, lost: bounds.lost, late: bounds.late, ...budgets };
   const moves = new Moves(
     times === ANY_TIMES ? withoutOpenTimes(theorem) : theorem,
     clients,
@@ -205,7 +212,8 @@ function systemOf(
   const queries: StateQueries<Draft> = {
     observer,
     committed: (s, object) => s.objects[objectNames[object]!]!.committed as readonly Value[],
-    returns: (s) => returning.judge(read(s), { fails: left(s, "fails"), lost: left(s, "lost") }),
+    returns: (s) =>
+      returning.judge(read(s), { fails: left(s, "fails"), lost: left(s, "lost"), late: left(s, "late") }),
   };
   // A liveness claim is about infinite runs, so times must not run out.
   const isLiveness = isLivenessClaim(theorem.claim);
@@ -253,15 +261,11 @@ function systemOf(
         for (const [i, name] of objectNames.entries()) s.objects[name] = choice.start[i]!;
       }),
       actions: isLiveness
-        ? fairActions(
-            words as unknown as Vocabulary<Draft>,
-            node(clients.length, "c"),
-            objectNames.length,
-            moves,
-            read,
-            take,
-          )
-        : actionsOf(theorem, possible, step),
+        ? fairActions(words as unknown as Vocabulary<Draft>, theorem, moves, read, take)
+        : {
+            ...actionsOf(theorem, possible, step),
+            ...(bounds.late > 0 && { arrive: { ...step("arrive"), mayBeAbsent: true } }),
+          },
       faults: {
         crash: fault(
           move((parts) => moves.crashes(parts)),
@@ -272,15 +276,22 @@ function systemOf(
         ),
         lost: failure("lost", bounds.lost),
         ...(bounds.fails !== undefined && { fails: failure("fails", bounds.fails) }),
+        // Stored files know a run by its budgets, so a run that does not name this fault has none for it.
+        ...((bounds.late > 0 || "late" in budgets) && { late: failure("late", bounds.late) }),
       },
       properties: propertiesOf(theorem, queries, words as unknown as Vocabulary<Draft>),
       objects: (s: Draft) =>
         application.objects.map(({ name, type }) => drawObject(name, type.fields, s.objects[name]!)),
       isPure: true,
-      warnings: theorem.warnings,
+      warnings: [
+        ...theorem.warnings,
+        ...(bounds.late > 0 && !sendsRequests(theorem) ? [NOTHING_IS_LATE] : []),
+      ],
+      // The actions of a liveness claim count no events.
+      account: (told) =>
+        isLiveness ? { vacuous: [], remarks: workloadRemarks(theorem) } : accountOf(theorem, [supply], told),
       // These warnings are about times that run out, which never happens under a liveness claim.
       ...(!isLiveness && {
-        account: (told) => accountOf(theorem, [supply], told),
         shortfalls: () => (times === ANY_TIMES ? [] : shortfalls(theorem, supply)),
       }),
       // Prefer traces that use few times. One that wastes times would suggest that the violation depends on it.
@@ -291,12 +302,15 @@ function systemOf(
     ...Object.fromEntries(possible.map((kind, i) => [kind, kindsOfAction(possible, i)])),
     lost: ["lost"],
     fails: ["fails"],
+    late: ["late"],
+    arrive: ["arrive"],
   };
   const objectIn: ObjectIn = (state, object) => {
     const { committed, ado } = (state as Draft).objects[objectNames[object]!]!;
     return { committed: committed as readonly Value[], uncommitted: ado.tree.length };
   };
   noteTheorem(made, theorem);
+  if (sendsRequests(theorem)) faultNames.set(made, [...new Set([...Object.keys(made.faults!), "late"])]);
   summarizers.set(made, programSummarizer(theorem, clients, objectIn));
   if (!isLiveness)
     packedSteps.set(made, (instance) => new PackedMoves(instance, moves, objectNames, kindsOf));

@@ -74,7 +74,11 @@ function composedBriefly(composed: readonly Composed[]): string[] {
   if (composed.length <= 1) return composedInFull(composed);
   const programs = plural(new Set(composed.map(({ program }) => program)).size, "theorem");
   const protocols = plural(new Set(composed.map(({ protocol }) => protocol)).size, "protocol");
-  return [`By refinement, the claims of ${programs} also hold over ${protocols} (--verbose says which)`];
+  const assuming = new Set(composed.flatMap((one) => (one.assumesNoLateRequests ? one.program : []))).size;
+  const condition = assuming === 0 ? "" : `, ${assuming} only if no request arrives late`;
+  return [
+    `By refinement, the claims of ${programs} also hold over ${protocols}${condition} (--verbose says which)`,
+  ];
 }
 
 /** The theorems that follow from a run of a program and a run of a protocol. */
@@ -86,8 +90,8 @@ function composedInFull(composed: readonly Composed[]): string[] {
   return [
     `It follows, with each object on a cluster of its own, for every run ${isProved ? "at all these sizes" : "within the bounds of both"}:`,
     ...composed.map(
-      ({ theorem, bounds, free, clusterBounds, clusterFree }) =>
-        `  ${theorem} (${scope(bounds, free)}; each cluster: ${scope(clusterBounds, clusterFree)})`,
+      ({ theorem, bounds, free, clusterBounds, clusterFree, assumesNoLateRequests }) =>
+        `  ${theorem} (${scope(bounds, free)}; each cluster: ${scope(clusterBounds, clusterFree)})${assumesNoLateRequests ? ", if no request arrives late" : ""}`,
     ),
     ...(isProved ? [RESTS_ON] : []),
   ];

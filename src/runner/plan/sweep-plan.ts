@@ -4,7 +4,7 @@ import type { Assignments } from "../../model/assignments.ts";
 import { blackBoxOf } from "../../model/black-box.ts";
 import { MAX_BUDGET } from "../../model/chosen-bounds.ts";
 import { foreignCodeIn } from "../../model/foreign-code.ts";
-import type { Instance } from "../../model/instance.ts";
+import { type Instance, unnamedFaultsOf } from "../../model/instance.ts";
 import type { Model } from "../../model/model.ts";
 import { isFreeBound } from "../../prove/stages/scope.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
@@ -48,7 +48,10 @@ export function axesOf(instance: Instance, sweeping: Sweeping): Axis[] {
     const isTotal = kind === "restriction" && name === "inputs" && blackBoxOf(instance) !== undefined;
     return { name, isFault: false, kind, isTotal, min, max, usual: instance.bounds[name] ?? 0 };
   });
-  const budgets = { ...blackBoxOf(instance)?.unnamedFaults, ...instance.budgets };
+  const unnamed =
+    blackBoxOf(instance)?.unnamedFaults ??
+    Object.fromEntries(unnamedFaultsOf(instance).map((name) => [name, 0]));
+  const budgets = { ...unnamed, ...instance.budgets };
   const ofFaults = Object.entries(budgets).map(([name, usual]): Axis => {
     return { name, isFault: true, kind: "budget", min: 0, max: MAX_BUDGET, usual };
   });

@@ -1,6 +1,6 @@
 /** Finds the kinds of steps that a theorem's workloads can take, and makes an action for each kind. */
 
-import { isOperation, type Operation } from "../compile/code.ts";
+import { isOperation, type Operation, sendsRequest } from "../compile/code.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { mayEndAtOnce } from "../compile/ownership.ts";
 
@@ -54,6 +54,9 @@ export function kindsOfAction<Kind extends string>(
 ): (Kind | "call")[] {
   return i === 0 && !kinds.includes("call") ? ["call", kinds[i]!] : [kinds[i]!];
 }
+
+/** Whether the workload has a call with `?`, `+` or `!!`, whose request may be late. */
+export const sendsRequests = (theorem: CompiledTheorem): boolean => operationsIn(theorem).some(sendsRequest);
 
 /** Whether the workload may do something with the object of that number. */
 export function isUsed(theorem: CompiledTheorem, object: number): boolean {
