@@ -15,14 +15,11 @@ import {
 } from "../compile/run-procedure.ts";
 import { fail, nothingValue, printValue, type Value } from "../compile/values.ts";
 import { errorAt, formatError } from "../syntax/errors.ts";
-import { addRequest, type Invocation, invocationOf, type LateRequest } from "./late-requests.ts";
+import { type Invocation, invocationOf, lateRequestOf, type Sender, withRequests } from "./late-requests.ts";
 import { changesOf } from "./readings.ts";
 
 /** The state of a client, as plain and canonical data. `call` counts the finished calls. */
-export type ClientState = ClientPosition & {
-  /** Its requests that are still on their way; absent if there are none. */
-  readonly late?: readonly LateRequest[];
-};
+export type ClientState = ClientPosition & Sender;
 
 type ClientPosition =
   | { readonly kind: "idle"; readonly call: number; readonly variables: readonly Value[] }
@@ -168,8 +165,8 @@ export class Client {
     const request = requestAt(code, invoking, context) as Invocation | Fault;
     if (request.kind === "fault") return this.#broken(request);
     const pushing = resume(code, invoking, nothingValue, context) as Rest & { kind: "waiting" };
-    const late = addRequest(from.late, request);
-    return this.#progress({ ...from, late }, from.frame, resume(code, pushing, fail, context));
+    const sent = withRequests(from, [lateRequestOf(request)]);
+    return this.#progress(sent, from.frame, resume(code, pushing, fail, context));
   }
 
   arrivals(state: ClientState): readonly Arrival[] {
@@ -177,14 +174,14 @@ export class Client {
     return late.map((request, i) => ({
       kind: "arrival",
       request: invocationOf(request, this.me),
-      state: withRequests(position, late.toSpliced(i, 1)),
+      state: withRequests<ClientState>(position, late.toSpliced(i, 1)),
     }));
   }
 
   crashed(state: ClientState): ClientState {
     const { length } = this.#theorem.application.variables;
     const variables = state.kind === "calling" ? state.frame.slice(0, length) : state.variables;
-    return withRequests(
+    return withRequests<ClientState>(
       { kind: "crashed", variables: this.#options.keepsVariables ? variables : [] },
       state.late,
     );
@@ -265,7 +262,7 @@ export class Client {
         return this.#broken(rest);
       case "waiting": {
         const { at, frame } = rest;
-        const state = withRequests({ kind: "calling", call, procedure, at, frame }, late);
+        const state = withRequests<ClientState>({ kind: "calling", call, procedure, at, frame }, late);
         return { kind: "moved", state, changes: this.#changes(before, frame) };
       }
       case "returned": {
@@ -318,9 +315,6 @@ export class Client {
     return all;
   }
 }
-
-const withRequests = (position: ClientPosition, late: ClientState["late"]): ClientState =>
-  late?.length ? { ...position, late } : position;
 
 export function callText(name: string, given: readonly Value[]): string {
   return `${name}(${given.map(printValue).join(", ")})`;

@@ -22,12 +22,23 @@ export interface LateRequest {
   readonly number?: number;
 }
 
-/** The requests on their way, with one more. They are sorted, since they may arrive in any order. */
-export function addRequest(late: readonly LateRequest[] = [], invocation: Invocation): LateRequest[] {
+/** The part that any state of a client may have. */
+export interface Sender {
+  /** Its requests that are still on their way; absent if there are none. */
+  readonly late?: readonly LateRequest[];
+}
+
+/** The state of a client with further requests on their way. They are sorted, since they may arrive in any order. */
+export function withRequests<State extends Sender>(state: State, added: readonly LateRequest[] = []): State {
+  if (added.length === 0) return state;
+  const late = [...(state.late ?? []), ...added];
+  return { ...state, late: late.sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)) };
+}
+
+export function lateRequestOf(invocation: Invocation): LateRequest {
   const { object, method, request } = invocation;
   const [, number] = (request ?? []) as readonly number[];
-  const added = { object, method, arguments: invocation.arguments, ...(number !== undefined && { number }) };
-  return [...late, added].sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1));
+  return { object, method, arguments: invocation.arguments, ...(number !== undefined && { number }) };
 }
 
 /** The invocation that client `me` has sent as this request. */

@@ -12,7 +12,8 @@ import type { AnyType, Scalar } from "../../schema/drafts/type.ts";
 import type { RecordPlace } from "../../schema/types/record.ts";
 import { part } from "../../schema/types/record.ts";
 import type { CallEvent, Kind } from "./attempts.ts";
-import type { ClientState } from "./client.ts";
+import type { Arrival, ClientState, Intent } from "./client.ts";
+import { withRequests } from "./late-requests.ts";
 import { MAX_KEPT, type Moves, type Option } from "./moves.ts";
 import type { ObserverState } from "./observer.ts";
 
@@ -64,7 +65,10 @@ class Table<R> {
   }
 
   at(words: Int32Array): R {
-    const number = this.field.read(words);
+    return this.of(this.field.read(words));
+  }
+
+  of(number: number): R {
     return this.#known.get(number) ?? this.#fill(number);
   }
 
@@ -87,8 +91,12 @@ interface Step {
   readonly told: readonly string[];
 }
 
-/** The steps of one intent, for each value of the object that it needs. */
-type Offer = Table<readonly Step[]>;
+interface Offer {
+  /** The steps of one intent, for each value of the object that it needs. */
+  readonly steps: Table<readonly Step[]>;
+  /** Set if the client has late requests. The steps are then those of a client without any, and this corrects its next state. */
+  readonly correct: ((clientAfter: number) => number) | undefined;
+}
 
 export class PackedMoves implements PackedSteps {
   readonly #moves: Moves;
@@ -102,6 +110,8 @@ export class PackedMoves implements PackedSteps {
   /** For each transition that is a fault, its counter and its budget. */
   readonly #budgets: readonly ({ readonly spent: Field<number>; readonly most: number } | undefined)[];
   readonly #changes = new Map<string | CallEvent | number, Table<number>>();
+  /** The steps in which a request arrives, by its client and its JSON. */
+  readonly #arrivals = new Map<string, Offer["steps"]>();
   readonly #told = new Map<string, readonly string[]>();
   /** For each client, its offers in each of its states. */
   #plans: readonly Table<readonly Offer[]>[];
@@ -135,13 +145,14 @@ export class PackedMoves implements PackedSteps {
     for (let i = 0; i < this.#plans.length; i++) {
       const offers = this.#plans[i]!.at(before);
       for (let j = 0; j < offers.length; j++) {
-        const steps = offers[j]!.at(before);
+        const { steps: table, correct } = offers[j]!;
+        const steps = table.at(before);
         for (let k = 0; k < steps.length; k++) {
           const { transition, broken, clientAfter, objectAfter, changes, told } = steps[k]!;
           if (!this.#spend(transition, after)) continue;
           if (broken !== undefined) throw new Error(broken);
-          this.#clients[i]!.write(after, clientAfter);
-          if (objectAfter !== undefined) offers[j]!.field.write(after, objectAfter);
+          this.#clients[i]!.write(after, correct === undefined ? clientAfter : correct(clientAfter));
+          if (objectAfter !== undefined) table.field.write(after, objectAfter);
           for (let c = 0; c < changes.length; c++) changes[c]!.field.write(after, changes[c]!.at(before));
           take(transition, told);
         }
@@ -163,6 +174,7 @@ export class PackedMoves implements PackedSteps {
     this.#kept = 0;
     this.#moves.forget();
     this.#changes.clear();
+    this.#arrivals.clear();
     this.#plans = this.#newPlans();
   }
 
@@ -173,18 +185,42 @@ export class PackedMoves implements PackedSteps {
   }
 
   #offersOf(i: number, state: ClientState): Offer[] {
+    if (state.late !== undefined) return this.#offersWithLateRequests(i, state);
     const client = this.#moves.clients[i]!;
-    const withoutObject = (steps: () => Step[]): Offer => new Table(this.#clients[i]!, steps);
-    const offers = [...client.intents(state), ...client.arrivals(state)].map((intent) => {
-      const steps = (object?: Condensed): Step[] =>
-        this.#stepsOf(this.#moves.optionsOf(i, state, intent, object));
-      return "request" in intent
-        ? new Table(this.#objects[intent.request.object]!, steps)
-        : withoutObject(() => steps());
-    });
+    const tables = client.intents(state).map((intent) => this.#tableOf(i, state, intent));
     if (this.#crash >= 0 && client.canCrash(state))
-      offers.push(withoutObject(() => [this.#step(this.#crash, this.#moves.crashOf(i, state))]));
-    return offers;
+      tables.push(
+        new Table(this.#clients[i]!, () => [this.#step(this.#crash, this.#moves.crashOf(i, state))]),
+      );
+    return tables.map((steps) => ({ steps, correct: undefined }));
+  }
+
+  /** What a client can do does not depend on its late requests, and their arrivals do not depend on the client. So they share tables. */
+  #offersWithLateRequests(i: number, state: ClientState): Offer[] {
+    const field = this.#clients[i]!;
+    const { late, ...position } = state;
+    const carried = new Table(field, (after: ClientState) => field.encode(withRequests(after, late)));
+    const own = this.#plans[i]!.of(field.encode(position));
+    const arrivals = this.#moves.clients[i]!.arrivals(state).map((arrival): Offer => {
+      const key = JSON.stringify([i, arrival.request]);
+      const after = field.encode(arrival.state);
+      return {
+        steps: entry(this.#arrivals, key, () => this.#tableOf(i, state, arrival)),
+        correct: () => after,
+      };
+    });
+    return [
+      ...own.map(({ steps }): Offer => ({ steps, correct: (after) => carried.of(after) })),
+      ...arrivals,
+    ];
+  }
+
+  #tableOf(i: number, state: ClientState, intent: Intent | Arrival): Offer["steps"] {
+    const steps = (object?: Condensed): Step[] =>
+      this.#stepsOf(this.#moves.optionsOf(i, state, intent, object));
+    return "request" in intent
+      ? new Table(this.#objects[intent.request.object]!, steps)
+      : new Table(this.#clients[i]!, () => steps());
   }
 
   #stepsOf(options: (kind: Kind) => readonly Option[]): Step[] {

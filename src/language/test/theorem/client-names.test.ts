@@ -9,7 +9,7 @@ const models = new Map(applications(() => undefined).map(({ model }) => [model.n
 
 describe("clients that run the same code are interchangeable", () => {
   test("in random programs, decided as in a full search, with one state for each orbit", () => {
-    compareOnRandomPrograms(2, 1_000);
+    compareOnRandomPrograms(2, { maxStates: 1_000 });
   });
 
   test.each([
