@@ -11,13 +11,17 @@ export interface StepSummary {
   readonly cause?: string;
   /** `leads term 2`, `push: commits [v1]` */
   readonly effects: readonly string[];
-  /** In a program, the call that begins together with the operation. */
+  /** In a program, the call that begins with the step, unless it also ends there without an operation. */
   readonly call?: string;
   /** In a program, the operation that gets its answer. */
   readonly operation?: {
     readonly kind: "pull" | "invoke" | "push";
     readonly object: string;
     readonly answer: string;
+    /** What the line of its call says of it, which may be nothing. Absent over a protocol, and in traces of earlier versions. */
+    readonly brief?: readonly string[];
+    /** The call that fails with this pull, as in `catalog.list()`. */
+    readonly request?: string;
   };
 }
 

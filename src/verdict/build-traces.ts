@@ -11,6 +11,7 @@ import type { Property, StepProperty } from "../model/property.ts";
 import { isOfRuns, witnessesOf } from "../model/property.ts";
 import type { Arrival } from "../model/violation.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
+import { gatherCalls } from "../trace/gather-calls.ts";
 import type { Circumstances } from "./blank-run.ts";
 import type { Answers, Judged } from "./judge-properties.ts";
 import { failureIn, judgeAll, reason, reasonAt, withTrace } from "./judge-properties.ts";
@@ -59,7 +60,7 @@ function* judgeProperty(
   }
   const violated = { ...common, verdict: "violated", why: null } as const;
   const judged = yield* withTrace(violated, stepsTo(violation), function* () {
-    const path = yield* wholePath(instance, paths, violation);
+    const path = yield* gatherCalls(instance, yield* wholePath(instance, paths, violation), property);
     return {
       ...reason(instance, path, property),
       trace: yield* describePathInterruptibly(instance, path, property),
@@ -86,7 +87,7 @@ function* judgeWitness(
       return {
         trace: yield* describePathInterruptibly(
           instance,
-          yield* wholePath(instance, paths, witness),
+          yield* gatherCalls(instance, yield* wholePath(instance, paths, witness), property),
           property,
         ),
       };

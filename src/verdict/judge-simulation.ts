@@ -6,6 +6,7 @@ import type { Instance } from "../model/instance.ts";
 import { isOfRuns, type Property, witnessesOf } from "../model/property.ts";
 import type { SimulationResult } from "../simulate/simulate.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
+import { gatherCalls } from "../trace/gather-calls.ts";
 import { blankRun, type Circumstances } from "./blank-run.ts";
 import { cover } from "./coverage.ts";
 import type { Judged } from "./judge-properties.ts";
@@ -79,7 +80,7 @@ function* resultsOf(
       const { states, actions } = violation;
       const violated = { ...common, verdict: "violated", why: null } as const;
       const judged = yield* withTrace(violated, states.length - 1, function* () {
-        const path = yield* following(instance, states, actions);
+        const path = yield* gatherCalls(instance, yield* following(instance, states, actions), property);
         return {
           ...reason(instance, path, property),
           trace: yield* describePathInterruptibly(instance, path, property),

@@ -7,6 +7,7 @@ import { blackBoxOf } from "../model/black-box.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import type { StepProperty } from "../model/property.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
+import { gatherCalls } from "../trace/gather-calls.ts";
 import { depthCovered, searchViolations, type TriageProgress } from "../triage/search-violations.ts";
 import { exceptionIn, idOf, NO_TRAP, reasonIn, type Signature } from "../triage/signature.ts";
 import { prefixesOf, trailOf } from "../triage/trail.ts";
@@ -79,7 +80,7 @@ function* describe(
   if (isKnown(signature, known)) return untraced();
   try {
     const actions = prefixes.slice(1).map(({ action }) => instance.transitions[action]!.name);
-    const found = yield* following(instance, states, actions);
+    const found = yield* gatherCalls(instance, yield* following(instance, states, actions), property);
     const path = blackBoxOf(instance)?.withAllMessages(instance, found) ?? found;
     const trace = yield* describePathInterruptibly(instance, path, property);
     return violationOf(signature, { kind, ...reason(instance, path, property), trace }, run, known);

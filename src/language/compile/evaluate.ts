@@ -343,7 +343,8 @@ function clientOf(world: PredicateView, term: Term, inner: (term: Term) => Value
   return client;
 }
 
-function domainOf(
+/** The values that the variable of a quantifier takes. */
+export function domainOf(
   term: WorldTerm & { kind: "quantifier" },
   world: PredicateView,
   inner: (term: Term) => Value,

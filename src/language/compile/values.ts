@@ -135,20 +135,30 @@ export function hashOf(value: Value): number {
 }
 
 /** The value as a user writes it. */
-export function printValue(value: Value): string {
+export const printValue = (value: Value): string => printWith(value, recordLiteral);
+
+const recordLiteral: PrintRecord = (name, fields) =>
+  `${name} { ${fields.map((field) => field.join(": ")).join(", ")} }`;
+
+type PrintRecord = (name: string, fields: readonly (readonly [name: string, text: string])[]) => string;
+
+/** {@link printValue} with another form for records. */
+export function printWith(value: Value, printRecord: PrintRecord): string {
+  const print = (part: Value): string => printWith(part, printRecord);
   if (value === null) return "None";
   if (typeof value === "string") return JSON.stringify(value);
   if (typeof value !== "object") return String(value);
-  if (!("kind" in value)) return `(${value.map(printValue).join(", ")})`;
+  if (!("kind" in value)) return `(${value.map(print).join(", ")})`;
   switch (value.kind) {
     case "some":
-      return `Some(${printValue(value.value)})`;
+      return `Some(${print(value.value)})`;
     case "map":
-      return `[${value.entries.map(([key, entry]) => `${printValue(key)}: ${printValue(entry)}`).join(", ")}]`;
-    case "record": {
-      const fields = Object.entries(value.fields).map(([name, field]) => `${name}: ${printValue(field)}`);
-      return `${value.name} { ${fields.join(", ")} }`;
-    }
+      return `[${value.entries.map(([key, entry]) => `${print(key)}: ${print(entry)}`).join(", ")}]`;
+    case "record":
+      return printRecord(
+        value.name,
+        Object.entries(value.fields).map(([name, field]) => [name, print(field)]),
+      );
     case "member":
       return value.name;
     case "fail":

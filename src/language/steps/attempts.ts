@@ -8,8 +8,17 @@ import type { CompiledCall, CompiledTheorem } from "../compile/compile-theorem.t
 import type { CompiledObject } from "../compile/flow.ts";
 import { printState } from "../compile/print-state.ts";
 import { type Request, runRequest } from "../compile/run-procedure.ts";
-import { fail, isAborted, isFail, printValue, type Value } from "../compile/values.ts";
+import {
+  fail,
+  isAborted,
+  isFail,
+  nothingValue,
+  printValue,
+  sameValue,
+  type Value,
+} from "../compile/values.ts";
 import { answerEvent, methodLimitEvent, ranOut } from "./account.ts";
+import { briefValue } from "./brief-values.ts";
 import {
   type Arrival,
   type Client,
@@ -40,7 +49,14 @@ export type Attempt = {
   readonly kind: Kind;
   /** The step as a trace shows it, such as `c1: set("a", "x"): lk.pull() = FAIL`. */
   readonly text: () => string;
+  readonly brief?: (() => BriefWords) | undefined;
 } & (AttemptEffects | { readonly broken: string });
+
+/** What the one line of a call says of a step: its answer, which may need no words, and how the client's procedure ends. */
+interface BriefWords {
+  readonly answer: readonly string[];
+  readonly end?: string;
+}
 
 export interface AttemptEffects {
   readonly client: ClientState;
@@ -64,10 +80,13 @@ export interface CallEvent {
 }
 
 /** One possible answer of an operation, or the error that it runs into. */
-type Answer = { readonly kind: Kind; readonly how: () => string; readonly told?: string } & (
-  | { readonly value: Value; readonly after: CondenseResult }
-  | { readonly broken: string }
-);
+type Answer = {
+  readonly kind: Kind;
+  readonly how: () => string;
+  /** What the line of its call says, if not `how`. */
+  readonly brief?: () => readonly string[];
+  readonly told?: string;
+} & ({ readonly value: Value; readonly after: CondenseResult } | { readonly broken: string });
 
 /** The client's progress after an answer, and the event for the history. */
 interface Reaction {
@@ -115,7 +134,7 @@ export class Attempts {
     object: Condensed,
     answer: Answer,
   ): Attempt {
-    const { kind, how, told } = answer;
+    const { kind, how, brief = () => [how()], told } = answer;
     const text = () => `${askedText(client, intent)} = ${how()}`;
     if ("broken" in answer) return { kind, text, broken: answer.broken };
     const { progress, event } = this.#reaction(client, intent, answer.value);
@@ -123,19 +142,25 @@ export class Attempts {
     const index = intent.request.object;
     const after = answer.after(client.remainingUses(progress.state)[index]!);
     const changes = this.#changes(index, object, after);
-    return attempt(kind, text, progress, { object: { index, after }, event, told, changes });
+    return attempt(kind, text, progress, { object: { index, after }, event, told, changes, brief });
   }
 
   /** The attempt that fails while its request is on its way, if the operation sends one. */
   #lateAttempts(client: Client, intent: Intent & { kind: "operation" }, object: Condensed): Attempt[] {
-    const progress = client.afterLateRequest(intent);
+    const progress = client.sending(intent)?.progress;
     if (progress === undefined) return [];
     const text = () => `${askedText(client, intent)} = FAIL, but the request is on its way`;
     if (progress.kind === "broken") return [{ kind: "late", text, broken: progress.message }];
     const index = intent.request.object;
     const after = this.#objects.condense(object, client.me, client.remainingUses(progress.state)[index]!);
     const event = eventOf(client, intent.from, intent.began, progress);
-    return [attempt("late", text, progress, { object: { index, after }, event })];
+    return [
+      attempt("late", text, progress, {
+        object: { index, after },
+        event,
+        brief: () => ["FAIL", "the request is still on its way"],
+      }),
+    ];
   }
 
   #arrivals(client: Client, arrival: Arrival, object: Condensed): readonly Attempt[] {
@@ -154,6 +179,7 @@ export class Attempts {
       return {
         kind: "arrive",
         text: isCommitted ? text : () => `${text()}, and is not committed`,
+        brief: () => ({ answer: isCommitted ? [] : ["not committed yet"] }),
         client: state,
         object: { index: request.object, after },
         told: [
@@ -235,7 +261,9 @@ export function attempt(
     object,
     told,
     changes = [],
+    brief,
   }: {
+    brief?: () => readonly string[];
     event: CallEvent;
     object?: NonNullable<AttemptEffects["object"]>;
     told?: string | undefined;
@@ -250,6 +278,8 @@ export function attempt(
   return {
     kind,
     text: ended === undefined ? text : () => `${text()}, ${endText(ended)}`,
+    brief:
+      brief && (() => ({ answer: brief(), ...(ended !== undefined && { end: endText(ended, briefValue) }) })),
     client: state,
     object,
     event: ended === undefined && event.began === undefined ? undefined : event,
@@ -257,9 +287,9 @@ export function attempt(
   };
 }
 
-function endText(ended: Value): string {
+function endText(ended: Value, print = printValue): string {
   if (isFail(ended)) return isAborted(ended) ? "aborts" : "gives up";
-  return Array.isArray(ended) && ended.length === 0 ? "returns" : `returns ${printValue(ended)}`;
+  return Array.isArray(ended) && ended.length === 0 ? "returns" : `returns ${print(ended)}`;
 }
 
 /** Drops each attempt that has the same result as an earlier one. */
@@ -374,7 +404,7 @@ function answerOfInvoke(
   const value = objects.valueOf(done.answer as Method) as Value;
   const after = objects.invokes(object, me, done.state as Method, value as Method, methods !== undefined);
   const told = answerEvent("invocation", request.method, value);
-  return { kind: "invoke", value, after, how: () => answerText(value), told };
+  return { kind: "invoke", value, after, how: () => answerText(value), brief: () => [], told };
 }
 
 /** A push may fail even if it could succeed. It may also commit and lose its answer, so that the client sees a failure. */
@@ -389,9 +419,16 @@ function answersOfPush(
     const value = seen as Value;
     // With unbounded times the tree is flattened, so the number of methods that led to an adopted state is unknown.
     const what = count === 1 ? "" : `, with ${object.left === ANY_TIMES ? "others" : count - 1} before it`;
+    const more = count === 1 ? [] : ["also commits an earlier call"];
     return [
-      { kind: "push", value, after, how: () => `${answerText(value)}${what}` },
-      { kind: "lost", value: fail, after, how: () => `FAIL, though it was committed${what}` },
+      {
+        kind: "push",
+        value,
+        after,
+        how: () => `${answerText(value)}${what}`,
+        brief: () => [...briefAnswer(value), ...more],
+      },
+      { kind: "lost", value: fail, after, how: () => `${LOST}${what}`, brief: () => [LOST, ...more] },
     ];
   });
   if (won.length === 0) {
@@ -401,6 +438,10 @@ function answersOfPush(
   const kind = bounds.fails === undefined ? "pushFails" : "fails";
   return [...won, { kind, value: fail, after: asItWas, how: () => "FAIL" }];
 }
+
+const LOST = "FAIL, though it was committed";
+
+const briefAnswer = (value: Value): string[] => (sameValue(value, nothingValue) ? [] : [briefValue(value)]);
 
 export function answerText(value: Value): string {
   return Array.isArray(value) && value.length === 0 ? "OK" : printValue(value);

@@ -68,6 +68,14 @@ export interface Arrival {
   readonly state: ClientState;
 }
 
+/** An attempt whose request stays on its way. It has no request if the program has an error in the arguments. */
+interface Sending {
+  readonly request?: Invocation;
+  readonly progress: Progress;
+}
+
+type Waiting = Rest & { readonly kind: "waiting" };
+
 export interface ClientOptions {
   /** The client's number, from 1. */
   readonly me: number;
@@ -153,20 +161,18 @@ export class Client {
     return this.#progress(from, from.frame, resume(code, rest, answer, { me: this.me }));
   }
 
-  /** The client's progress if this attempt of its call fails while the request is on its way; `undefined` if it sends none. */
-  afterLateRequest(intent: Intent & { kind: "operation" }): Progress | undefined {
-    const { from } = intent;
+  /** The request that the client sends with this pull, and its progress if no answer comes; `undefined` if it sends none. */
+  sending({ from }: Intent & { kind: "operation" }): Sending | undefined {
     const code = this.#code(from.procedure);
     if (!sendsRequest(code.instructions[from.at]!)) return undefined;
     // The client goes through the attempt as if only its push failed, so the request has its arguments and its number.
     const context = { me: this.me };
-    const invoking = resume(code, { ...from, kind: "waiting" }, nothingValue, context);
-    if (invoking.kind !== "waiting") return this.#progress(from, from.frame, invoking);
+    const invoking = resume(code, { ...from, kind: "waiting" }, nothingValue, context) as Waiting;
     const request = requestAt(code, invoking, context) as Invocation | Fault;
-    if (request.kind === "fault") return this.#broken(request);
-    const pushing = resume(code, invoking, nothingValue, context) as Rest & { kind: "waiting" };
+    if (request.kind === "fault") return { progress: this.#broken(request) };
+    const pushing = resume(code, invoking, nothingValue, context) as Waiting;
     const sent = withRequests(from, [lateRequestOf(request)]);
-    return this.#progress(sent, from.frame, resume(code, pushing, fail, context));
+    return { request, progress: this.#progress(sent, from.frame, resume(code, pushing, fail, context)) };
   }
 
   arrivals(state: ClientState): readonly Arrival[] {
@@ -224,10 +230,10 @@ export class Client {
   }
 
   /** An operation as a trace shows it, such as `lk.insert(97, "x")`. */
-  operationText(request: Request): string {
+  operationText(request: Request, printCall = callText): string {
     const { name } = this.#theorem.application.objects[request.object]!;
     if (request.kind !== "invoke") return `${name}.${request.kind}()`;
-    return `${name}.${callText(request.method, request.arguments)}`;
+    return `${name}.${printCall(request.method, request.arguments)}`;
   }
 
   #begin(state: ClientState & { kind: "idle" }, call: CompiledCall): Intent {

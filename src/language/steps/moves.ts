@@ -19,6 +19,7 @@ export interface StateParts {
 /** The changes of one step. Every move has every field, so that V8 gives them one hidden class: each step reads one. */
 export interface ProgramStep {
   readonly text: () => string;
+  readonly brief: Attempt["brief"];
   /** The error message, if the program has an error in this step. */
   readonly broken: string | undefined;
   readonly objects: readonly (readonly [index: number, after: Condensed])[];
@@ -135,6 +136,7 @@ export class Moves {
     return this.#crashed.getOrMake(client, state, "", () => ({
       move: {
         text: () => `c${client.me} crashes`,
+        brief: undefined,
         broken: undefined,
         objects: [],
         client: [i, client.crashed(state)],
@@ -204,6 +206,7 @@ export class Moves {
       const { text, broken } = attempt;
       const move = {
         text,
+        brief: undefined,
         broken,
         objects: [],
         client: [i, state],
@@ -219,9 +222,10 @@ export class Moves {
     for (let index = 0; index < after.length; index++)
       if (after[index] !== before[index] && index !== attempt.object?.index)
         released.push([index, after[index]!]);
-    const { text, object, event, told } = attempt;
+    const { text, brief, object, event, told } = attempt;
     const move: ProgramStep = {
       text,
+      brief,
       broken: undefined,
       objects: object === undefined ? [] : [[object.index, object.after]],
       client: [i, attempt.client],
@@ -243,6 +247,7 @@ export class Moves {
     }
     return {
       text: move.text,
+      brief: move.brief,
       broken: undefined,
       objects: after,
       client: move.client,

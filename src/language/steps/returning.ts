@@ -1,9 +1,10 @@
 /** Searches for a path on which a client's pending call returns. */
 
+import type { Condensed } from "../../ado/condensed.ts";
 import { throwIfAbandoned } from "../../model/abandoned.ts";
 import { ranOut } from "./account.ts";
 import type { Kind } from "./attempts.ts";
-import type { Moves, ProgramStep, StateParts } from "./moves.ts";
+import type { Moves, StateParts } from "./moves.ts";
 
 /** The kinds of steps that need no budget. Those that bring a call closer to its return come first. */
 const kinds: readonly Kind[] = ["push", "invoke", "pull", "call", "arrive", "pushFails", "pullFails"];
@@ -33,6 +34,7 @@ const depthFirst = (most: number): Strategy[] =>
   [true, false].map((isAlone) => ({ isAlone, isDepthFirst: true, most }));
 
 const BRIEF = depthFirst(100);
+const LONGER = depthFirst(2_000);
 const WITH_CLOCK = depthFirst(MAX_STATES);
 /**
  * If times never run out, there may be infinitely many states. A depth-first search finds the end of a long call, but may
@@ -46,6 +48,8 @@ const WITHOUT_CLOCK: readonly Strategy[] = [
 
 /** Without a clock, a search gives up once a state's JSON has grown by this many characters, since larger states cost more. */
 const MAX_GROWTH = 10_000;
+
+const withOneTime = (object: Condensed): Condensed => ({ ...object, left: 1 });
 
 /** An interned part of a state, with its number and the length of its JSON. */
 interface Entry<P extends object = object> {
@@ -79,13 +83,10 @@ export class ReturnSearch {
   readonly #undecided: readonly Set<string>[];
   /** The same search with unlimited times. It decides the calls that cannot return in the times that are left. */
   readonly #renewTimes: ReturnSearch | undefined;
-  /** Whether to follow failed pulls that spend times. Without a clock, they would leave ever more times open for late pulls. */
-  readonly #spendsTimes: boolean;
 
-  constructor(moves: Moves, showsLatePulls: boolean, hasClock = true) {
-    this.#spendsTimes = hasClock || showsLatePulls;
+  constructor(moves: Moves, hasClock = true) {
     this.#moves = moves;
-    this.#renewTimes = hasClock ? new ReturnSearch(moves, showsLatePulls, false) : undefined;
+    this.#renewTimes = hasClock ? new ReturnSearch(moves, false) : undefined;
     this.#answers = moves.clients.map(() => new Map());
     this.#stuckAlone = moves.clients.map(() => new Set());
     this.#undecided = moves.clients.map(() => new Set());
@@ -101,10 +102,10 @@ export class ReturnSearch {
       if (state.kind !== "calling" || this.#canReturn(i, cells, budget, BRIEF)) continue;
       // A return with more times is as good, and is often found long before a search has shown that the times left are too few.
       if (this.#renewTimes!.#canReturn(i, cells, budget, BRIEF)) continue;
-      if (this.#canReturn(i, cells, budget, WITH_CLOCK)) continue;
+      if (this.#canReturn(i, cells, budget, LONGER)) continue;
       const canLater = this.#renewTimes!.#canReturn(i, cells, budget, WITHOUT_CLOCK);
       if (canLater === false) return `c${i + 1}'s ${state.procedure} can never return from here`;
-      if (canLater === undefined)
+      if (canLater === undefined && !this.#canReturn(i, cells, budget, WITH_CLOCK))
         return `c${i + 1}'s ${state.procedure} cannot return from here in the times left`;
     }
     return true;
@@ -179,7 +180,7 @@ export class ReturnSearch {
   #after(client: number, before: Visit, isAlone: boolean, kinds: readonly Kind[], budget: Budget): Visit[] {
     const visits: Visit[] = [];
     for (const kind of kinds) {
-      for (const move of this.#movesOf(kind, before.cells)) {
+      for (const move of this.#moves.of([kind], before.cells)) {
         const [index, state] = move.client;
         // Times run out only because of the bound, so a call may not rely on that failure to return.
         if ((isAlone && index !== client) || move.told.includes(outOfTimes)) continue;
@@ -194,15 +195,9 @@ export class ReturnSearch {
     return visits;
   }
 
-  #movesOf(kind: Kind, cells: StateParts): readonly ProgramStep[] {
-    const moves = this.#moves.of([kind], cells);
-    if (kind !== "pullFails" || this.#spendsTimes) return moves;
-    return moves.filter(({ objects }) => objects.every(([i, { left }]) => left === cells.objects[i]!.left));
-  }
-
   #visit(cells: StateParts, budget: Budget, before?: Visit): Visit {
     const hasClock = this.#renewTimes !== undefined;
-    const objects = cells.objects.map((object) => this.#entry(hasClock ? object : { ...object, left: 1 }));
+    const objects = cells.objects.map((object) => this.#entry(object, hasClock ? undefined : withOneTime));
     const clients = cells.clients.map((client) => this.#entry(client));
     const parts = [...objects, ...clients];
     const numbers = parts.map(({ number }) => number);
@@ -215,13 +210,15 @@ export class ReturnSearch {
     };
   }
 
-  #entry<P extends object>(part: P): Entry<P> {
-    let entry = this.#known.get(part);
+  /** The entry of a part after `change`. A part is changed and serialized only the first time that it is met. */
+  #entry<P extends object>(met: P, change?: (part: P) => P): Entry<P> {
+    let entry = this.#known.get(met);
     if (entry === undefined) {
+      const part = change?.(met) ?? met;
       const text = JSON.stringify(part);
       entry = this.#parts.get(text) ?? { part, number: this.#parts.size, size: text.length };
       this.#parts.set(text, entry);
-      this.#known.set(part, entry);
+      this.#known.set(met, entry);
     }
     return entry as Entry<P>;
   }

@@ -2,6 +2,7 @@
 
 import { entry } from "../../base/entry.ts";
 import type { Vocabulary } from "../../model/model.ts";
+import { draftOf } from "../../model/plain.ts";
 import type { Answer, Property } from "../../model/property.ts";
 import { asCostly } from "../../model/property.ts";
 import { explainers } from "../../model/violation.ts";
@@ -13,6 +14,7 @@ import { explainCalls } from "../steps/explain-calls.ts";
 import type { Observed, Observer } from "../steps/observer.ts";
 import { ProgramError } from "../syntax/errors.ts";
 import { callsReturn, isLivenessClaim } from "./calls-return.ts";
+import { explainPredicate } from "./explain-predicate.ts";
 
 /** What a claim can ask about a state with draft `D`, beyond the fields of {@link Observed}. */
 export interface StateQueries<D> {
@@ -62,11 +64,16 @@ function propertyOf<D extends Observed>(
           entry(worlds, s, () => worldOf(theorem, queries, s)),
         );
       if (claim.kind === "sometimes") return sometimes(holds);
-      return always(
+      const property = always(
         (s) =>
           holds(s) === (claim.kind === "always") ||
           `${claim.predicate.text} ${claim.kind === "always" ? "does not hold" : "holds"}`,
       );
+      explainers.set(property, (instance, { first, steps }) => {
+        const s = draftOf(instance, { state: steps.at(-1)?.after ?? first }) as D;
+        return [explainPredicate(theorem, claim.predicate, worldOf(theorem, queries, s))];
+      });
+      return property;
     }
   }
 }

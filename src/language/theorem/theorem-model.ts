@@ -205,7 +205,8 @@ function systemOf(
   };
   const objectNames = application.objects.map(({ name }) => name);
   const { read, write } = generateAccess<Draft>(objectNames, clientNames, observer !== undefined);
-  const returning = new ReturnSearch(moves, theorem.showsLatePulls);
+  // A pull that wastes times helps no call to return, unless a client can tell that it has pulled late.
+  const returning = new ReturnSearch(theorem.showsLatePulls ? moves : new Moves(withoutOpenTimes(theorem), clients));
   // A fault with a budget of 0 has no counter.
   const left = (s: Draft, fault: keyof Budget) =>
     budget[fault] === 0 ? 0 : budget[fault] - s.spent![fault]!;
@@ -294,8 +295,12 @@ function systemOf(
       ...(!isLiveness && {
         shortfalls: () => (times === ANY_TIMES ? [] : shortfalls(theorem, supply)),
       }),
-      // Prefer traces that use few times. One that wastes times would suggest that the violation depends on it.
-      cost: (state) => -Object.values((state as Draft).objects).reduce((sum, { left }) => sum + left, 0),
+      // Prefer traces with few faults and times. One that wastes them would suggest that the violation depends on it.
+      cost(state) {
+        const { objects, spent = {} } = state as Draft;
+        const amounts = [...Object.values(spent), ...Object.values(objects).map(({ left }) => -left)];
+        return amounts.reduce((sum, amount) => sum + amount, 0);
+      },
     };
   }) as System<unknown>;
   const kindsOf: { readonly [name: string]: Kind[] } = {

@@ -61,6 +61,7 @@ function drawLanes({ layout, rows }: View): SVGElement[] {
 function drawSteps({ story, layout, rows, at }: View): SVGElement[] {
   return layout.rows.slice(rows.first, rows.last + 1).flatMap((row) => {
     const { step, y } = row;
+    if (story.rowOf(step) !== step) return [];
     const isFirst = step === 0;
     const points = isFirst
       ? layout.lanes.flatMap(({ node, x }) => (node === null ? [] : [{ x, y }]))

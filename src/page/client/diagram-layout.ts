@@ -32,9 +32,12 @@ export interface DiagramLayout extends SpaceTime, Columns {
 }
 
 /** @param width the width of the whole diagram */
-export function columnsOf({ nodes, first, steps }: DisplayedPath, width: number): Columns {
+export function columnsOf(story: DisplayedPath, width: number): Columns {
+  const { nodes, first, steps } = story;
   const { lanes } = layOut({ nodes, trace: { first, steps } }, { lane: 1, row: 1 });
-  const gutter = AROUND_NUMBER + LETTER * Math.max(2, String(steps.length).length);
+  const digits = String(steps.length).length;
+  // The row of a call has a range of steps.
+  const gutter = AROUND_NUMBER + LETTER * Math.max(2, story.callAt(1) ? 2 * digits + 1 : digits);
   const beside = (words: number): number => Math.floor((width - gutter - words) / lanes.length);
   const longest = steps.reduce((most, { label }) => Math.max(most, label.length), 0);
   const wanted = Math.min(MAX_LANE, Math.max(MIN_LABELLED_LANE_WIDTH, beside(longest * LETTER)));

@@ -2,6 +2,7 @@
 
 import { drawRows } from "./diagram-drawing.ts";
 import { columnsOf, type DiagramLayout, diagramLayout, MODEL_LANE, ROW, stepAt } from "./diagram-layout.ts";
+import { diagramRow, isLostWork, rowId } from "./diagram-row.ts";
 import { classes, h, svg } from "./dom.ts";
 import { legendItems } from "./legend.ts";
 import type { DisplayedPath } from "./story.ts";
@@ -76,7 +77,8 @@ export class Diagram {
   }
 
   /** Selects a step, and scrolls it into view. */
-  select(step: number): void {
+  select(wanted: number): void {
+    const step = this.#story?.rowOf(wanted) ?? wanted;
     this.#at = step;
     const { scrollTop, clientHeight } = this.#scroller;
     const [top = 0, bottom = 0] = this.#layout?.tops.slice(step, step + 2) ?? [];
@@ -109,16 +111,22 @@ export class Diagram {
           ...notes.filter(isLostWork),
           story.suspicionAt(i + 1)?.tag,
           source?.text,
+          ...(story.callAt(i + 1)?.effects ?? []),
         ];
         return label.length + events.join().length + told.join("").length;
       }),
     ];
-    const wordiest = [...letters.keys()].sort((a, b) => letters[b]! - letters[a]!).slice(0, MEASURED_ROWS);
-    const rows = new Map([...wordiest, story.length].map((step) => [step, this.#row(story, step)]));
+    const wordiest = [...letters.keys()]
+      .filter((step) => story.rowOf(step) === step)
+      .sort((a, b) => letters[b]! - letters[a]!)
+      .slice(0, MEASURED_ROWS);
+    const rows = new Map(
+      [...wordiest, story.length].map((step) => [step, diagramRow(story, step, this.#at)]),
+    );
     this.#content.replaceChildren(...rows.values());
     const heights = new Map([...rows].map(([step, row]) => [step, Math.max(ROW, row.offsetHeight)]));
     const highest = Math.max(...wordiest.map((step) => heights.get(step)!));
-    return letters.map((_, step) => heights.get(step) ?? highest);
+    return letters.map((_, step) => (story.rowOf(step) === step ? (heights.get(step) ?? highest) : 0));
   }
 
   #request(): void {
@@ -151,7 +159,8 @@ export class Diagram {
     };
     this.#content.replaceChildren();
     for (let step = first; step <= last; step++) {
-      const row = this.#row(story, step);
+      if (story.rowOf(step) !== step) continue;
+      const row = diagramRow(story, step, this.#at);
       row.style.height = `${tops[step + 1]! - tops[step]!}px`;
       // In print, each row has its own slice of the drawing, so that a page can break after any row.
       if (this.#isPrinted) row.append(drawing(step, step));
@@ -193,80 +202,8 @@ export class Diagram {
     this.#heads.style.setProperty("--longest", `${longest}px`);
   }
 
-  #row(story: DisplayedPath, number: number): HTMLElement {
-    const step = story.stepAt(number);
-    const mark = story.markAt(number);
-    const suspicion = story.suspicionAt(number);
-    const isCurrent = number === this.#at;
-    // A client's move, and what a black-box node gets, are clear without the parameter's name.
-    const around = story.clusterAt(number) ? /^\((message: |point: )?|\)$/g : /^\((move: )?|\)$/g;
-    const parameters = step?.label.slice(step.action.length).replace(around, "") ?? "";
-    return h(
-      "div",
-      {
-        role: "option",
-        id: rowId(number),
-        "aria-selected": isCurrent ? "true" : "false",
-        "aria-posinset": number + 1,
-        "aria-setsize": story.length + 1,
-        title: step?.label,
-        class: classes(
-          "row",
-          isCurrent && "current",
-          number > this.#at && "ahead",
-          mark?.tone === "bad" && "bad",
-          suspicion && "suspect",
-        ),
-      },
-      h("span", { class: "number" }, String(number)),
-      h(
-        "span",
-        { class: "words" },
-        h(
-          "span",
-          { class: "action" },
-          h("b", {}, step?.action ?? story.firstLabel),
-          ...(step?.isFault === true ? [h("span", { class: "tag fault" }, "fault")] : []),
-          ...(step?.events ?? []).map((event) => h("span", { class: "tag good" }, event)),
-          suspicion === undefined
-            ? null
-            : h("span", { class: "tag suspect", title: suspicion.text }, suspicion.tag),
-          ...(mark === null
-            ? []
-            : [
-                h(
-                  "span",
-                  { class: mark.tone === "bad" ? "tag bad" : `mark ${mark.tone}`, title: mark.text },
-                  mark.verdict ?? signs[mark.tone],
-                ),
-              ]),
-        ),
-        parameters === "" ? null : h("span", { class: "parameters" }, parameters),
-        step?.source === undefined
-          ? null
-          : h(
-              "code",
-              { class: "parameters source-line" },
-              `${step.source.line} | ${step.source.text.trim()}`,
-            ),
-        ...(step?.notes ?? [])
-          .filter(isLostWork)
-          .map((note) => h("span", { class: "parameters loss" }, note)),
-        ...story.milestonesAt(number).map((text) => h("span", { class: "milestone" }, text)),
-      ),
-    );
-  }
-
   #choose(event: MouseEvent): void {
     if (this.#layout === undefined) return;
     this.#onSelect(stepAt(this.#layout, event.clientY - this.#content.getBoundingClientRect().top));
   }
 }
-
-/** The sign that shows a mark beside its step. */
-const signs = { good: "✓", bad: "violated", plain: "·", loop: "↻ here" } as const;
-
-/** Lost messages and answers seldom explain anything, so only the panel of the step lists them. */
-const isLostWork = (note: string): boolean => /^lost (write|job)/.test(note);
-
-const rowId = (step: number): string => `step-${step}`;

@@ -1,6 +1,7 @@
 /** The data that a page shows: a path through the state space, and a mark for each of its states. */
 
 import type { PrintedField } from "../../schema/fields.ts";
+import { type CallRow, callRows } from "../../trace/call-rows.ts";
 import { loopMarkerLines } from "../../trace/describe-loop.ts";
 import { type DocumentedState, type DocumentedStep, type FirstState, firstLabel } from "../../trace/trace.ts";
 import type { TraceDocument } from "../../trace/trace-document.ts";
@@ -25,6 +26,8 @@ export class DisplayedPath {
   readonly #clusters: readonly ClusterState[];
   readonly #milestones: readonly string[][];
   readonly #suspicions = new Map<number, Suspicion>();
+  /** By the number of a step, the call of a program that it is a part of. */
+  readonly #calls = new Map<number, CallRow>();
   #fields: { at: number; byPath: Map<string, PrintedField> };
 
   /** @param marks indexed by the number of steps taken; a state need not have one */
@@ -42,6 +45,14 @@ export class DisplayedPath {
       first.inputs === undefined ? [] : [first, ...steps].map(({ state }) => state as ClusterState);
     this.#milestones = milestones(this.#clusters);
     this.#findSuspects();
+    if (steps.some(({ source }) => source !== undefined)) this.#findCalls();
+  }
+
+  #findCalls(): void {
+    const summarized = this.steps.flatMap(({ summary, ...step }) => (summary ? { ...step, summary } : []));
+    if (summarized.length < this.length) return;
+    for (const call of callRows(summarized, { endsRow: (step) => this.markAt(step) !== null }))
+      for (let step = call.first; step <= call.last; step++) this.#calls.set(step, call);
   }
 
   #findSuspects(): void {
@@ -83,6 +94,15 @@ export class DisplayedPath {
 
   stepAt(at: number): DocumentedStep | undefined {
     return this.steps[at - 1];
+  }
+
+  callAt(at: number): CallRow | undefined {
+    return this.#calls.get(at);
+  }
+
+  /** The step in whose row this one is shown. The steps of a call share the row of the last. */
+  rowOf(at: number): number {
+    return this.callAt(at)?.last ?? at;
   }
 
   /** The state after `at` steps. */

@@ -1,6 +1,7 @@
 /** Prints a trace with one line for each step: who, what, and its effect. */
 
 import type { SourceLine, StepSummary } from "../../model/step-summary.ts";
+import { callRows } from "../../trace/call-rows.ts";
 import { loopMarkerLines } from "../../trace/describe-loop.ts";
 import { firstLabel, type Trace, type TraceStep } from "../../trace/trace.ts";
 import { printable } from "../text/printable.ts";
@@ -12,6 +13,8 @@ const WIDEST_ALIGNED_CAUSE = 48;
 /** Effects that would have less room than this begin on a line of their own. */
 const MIN_EFFECT_WIDTH = 30;
 const MIN_WIDTH = 40;
+/** The changes of a program's call can be long, so its lines have this width even where no terminal sets one. */
+const CALL_WIDTH = 100;
 /** The indent that the caller adds to each line, and that of continuation lines. */
 const INDENT = 2;
 const HANG = 2;
@@ -25,7 +28,7 @@ export interface Excerpt {
   readonly wrongAt?: number | undefined;
 }
 
-/** One line before it is wrapped: a step, or the three steps of a call. */
+/** One line before it is wrapped: a step, or the steps of a call. */
 interface Row {
   readonly number: string;
   readonly actor: string;
@@ -58,6 +61,7 @@ export function stepLines(
     widest((row) => row.actor),
     widest((row) => row.place),
   ];
+  const width = options.width ?? (places > 0 ? CALL_WIDTH : undefined);
   const causes = widest((row) => row.cause, WIDEST_ALIGNED_CAUSE);
   return rows.flatMap((row) => {
     const who = row.actor === "" ? [] : [row.actor.padEnd(actors), row.place.padEnd(places)];
@@ -66,14 +70,12 @@ export function stepLines(
     // A step that nobody takes begins in the column of the actors, and its effects line up all the same.
     const saved =
       row.actor === "" ? [actors, places].reduce((sum, width) => sum + (width && width + 2), 0) : 0;
-    return linesOf(row, { head, margin: numbers + 2 + HANG, causes: causes + saved }, options);
+    return linesOf(row, { head, margin: numbers + 2 + HANG, causes: causes + saved }, { ...options, width });
   });
 }
 
-function rowsOf(trace: Trace, { from = 0, to: wanted = Infinity, wrongAt }: Excerpt): Row[] {
-  const to = Math.min(wanted, trace.steps.length);
+function rowsOf(trace: Trace, { from = 0, to = Infinity, wrongAt }: Excerpt): Row[] {
   const steps = trace.steps as readonly Summarized[];
-  const rows = from === 0 ? firstRows(trace) : [];
   const remarksOn = (number: number): string[] => {
     const { firstWrong } = steps[number - 1]!;
     return [
@@ -81,25 +83,24 @@ function rowsOf(trace: Trace, { from = 0, to: wanted = Infinity, wrongAt }: Exce
       ...loopMarkerLines(trace, number),
     ];
   };
-  for (let first = Math.max(1, from), last = first; first <= to; first = last + 1) {
-    const three = steps.slice(first - 1, Math.min(to, first + 2));
-    const call = asOneCall(three);
-    const isJoined =
-      call !== undefined && [first, first + 1].every((number) => remarksOn(number).length === 0);
-    last = isJoined ? first + 2 : first;
-    const { summary, source, label } = isJoined ? call : three[0]!;
-    const { actor = "", call: begun, cause = label, operation, effects } = summary;
-    rows.push({
-      number: isJoined ? `${first}–${last}` : `${first}`,
+  const calls = callRows(steps, {
+    from: Math.max(1, from),
+    to: Math.min(to, steps.length),
+    endsRow: (number) => remarksOn(number).length > 0,
+  });
+  const isOneFile = new Set(steps.flatMap(({ source }) => source?.file ?? [])).size === 1;
+  const rows = calls.map(
+    ({ first, last, actor = "", source, cause, effects }): Row => ({
+      number: first === last ? `${first}` : `${first}–${last}`,
       actor: printable(actor),
-      place: source === undefined ? "" : printable(placeText(source)),
-      cause: printable(`${begun ? `${begun}: ` : ""}${cause}${operation ? ` = ${operation.answer}` : ""}`),
+      place: source === undefined ? "" : printable(isOneFile ? `:${source.line}` : placeText(source)),
+      cause: printable(cause),
       effects: effects.map(printable),
       isWrong: last === wrongAt,
       remarks: remarksOn(last).map(printable),
-    });
-  }
-  return rows;
+    }),
+  );
+  return [...(from === 0 ? firstRows(trace) : []), ...rows];
 }
 
 /** The first state is worth a row only if it is one of several, or if a loop leads back to it. */
@@ -112,29 +113,6 @@ function firstRows(trace: Trace): Row[] {
   return remarks.length === 0 ? [] : [{ ...row, remarks }];
 }
 
-/** The pull, invocation and push of one client on one object as one step; `undefined` for any other steps. */
-function asOneCall(steps: readonly Summarized[]): Summarized | undefined {
-  const [pull, invoke, push] = steps.map(({ summary }) => summary);
-  if (
-    pull?.operation?.kind !== "pull" ||
-    invoke?.operation?.kind !== "invoke" ||
-    push?.operation?.kind !== "push"
-  )
-    return undefined;
-  const isSameCall = ({ actor, call, operation }: StepSummary): boolean =>
-    actor === pull.actor && call === undefined && operation?.object === pull.operation?.object;
-  if (!isSameCall(invoke) || !isSameCall(push)) return undefined;
-  const [invoked, pushed] = [invoke.operation.answer, push.operation.answer];
-  const effects = [
-    `after pull = ${pull.operation.answer}`,
-    ...pull.effects,
-    ...(pushed === invoked || pushed.startsWith(`${invoked}, `) ? [] : [`invocation = ${invoked}`]),
-    ...invoke.effects,
-    ...push.effects,
-  ];
-  return { ...steps[1]!, summary: { ...pull, cause: invoke.cause!, operation: push.operation, effects } };
-}
-
 /** `bank.ado:27`. A bundled program may be built without the name of its file. */
 export const placeText = ({ file, line }: SourceLine): string =>
   file === "" ? `line ${line}` : `${file}:${line}`;
@@ -144,6 +122,17 @@ interface Layout {
   readonly head: string;
   readonly margin: number;
   readonly causes: number;
+}
+
+/** Wraps between effects, and within one only if it is too long for a line. */
+function wrapEffects(text: string, width: number): string[] {
+  const lines: string[] = [];
+  for (const effect of text.split(/(?<=;) /)) {
+    const last = lines.at(-1);
+    if (last !== undefined && last.length + 1 + effect.length <= width) lines[lines.length - 1] = `${last} ${effect}`;
+    else lines.push(...wrap(last === undefined ? effect : " ".repeat(HANG) + effect, width, 2 * HANG));
+  }
+  return lines;
 }
 
 function linesOf(
@@ -159,7 +148,7 @@ function linesOf(
   const left = `${head}${cause.padEnd(causes)} `;
   const below = remarks.flatMap((remark) => indented(remark, margin));
   if (left.length + Math.min(told.length, MIN_EFFECT_WIDTH) <= room) {
-    const [first, ...more] = wrap(told, Math.max(room - left.length, 1), 2 * HANG);
+    const [first, ...more] = wrapEffects(told, Math.max(room - left.length, 1));
     return [
       ...[(left + first).trimEnd(), ...more.map((line) => " ".repeat(left.length) + line)].map(tint),
       ...below,
