@@ -82,3 +82,7 @@ theorem KV_free_unopposed: unopposed KVLockFree returns
 theorem KV_free_survives_crash: sometimes KVLockFree
     exists c: c.crashed && meta.data[hash("a")] != None
   given clients = 2, each set("a", "x"), times = 2, crashes = 1;
+
+// A copy of a request that arrives after its call has returned is not served again.
+theorem KV_free_late: KVLockFree implements KV
+  given clients = 2, client 1 set("a", "x") then set("a", "yy"), client 2 get("a") then getmeta("a"), crashes = 1, late = 1;

@@ -106,3 +106,7 @@ DApp KVWaiting(lk: DLock, meta: DVec[int]) {
 
 counterexample KV_lock_blocks: unopposed KVWaiting returns
   given clients = 2, each getmeta("a"), times = 2, crashes = 1;
+
+// A copy of `tryAcquire` that arrives after the release takes the lock for a client that has left. `lock-numbered.ado` withstands that.
+counterexample KV_lock_taken_late: always KVWaiting forall c: c.idle ==> lk.owner != Some(c)
+  given clients = 1, each getmeta("a"), late = 1;

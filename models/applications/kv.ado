@@ -57,3 +57,10 @@ theorem KV_remembering: KVRemembering implements KV
 
 theorem KV_remembering_sizes: KVRemembering implements KV
   given clients = 2, each set("a", "x") | getmeta("a"), lost = 1;
+
+// The same memory turns away a copy of a request that arrives after its call has returned.
+theorem KV_remembering_late: KVRemembering implements KV
+  given clients = 2, client 1 set("a", "x") then set("a", "yy"), client 2 get("a") then get("a"), crashes = 1, late = 2;
+
+counterexample KV_again_late: KVAgain implements KV
+  given clients = 1, each set("a", "x") then set("a", "yy") then get("a"), late = 1;

@@ -60,3 +60,7 @@ theorem both_can_enter: sometimes Visiting forall c: c.visited
 
 theorem lock_can_be_taken: sometimes DLock owner == Some(2)
   given clients = 2, each tryAcquire() | release(), times = 2;
+
+// A copy of `release` that arrives after its client has entered again frees the lock. `lock-numbered.ado` withstands that.
+counterexample mutex_late: never Critical exists c, d: c != d && c.inside && d.inside
+  given clients = 2, each enter() then leave() then enter(), late = 1;

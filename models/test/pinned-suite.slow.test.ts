@@ -10,7 +10,12 @@ const catalog = await loadCatalog(undefined, "pinned");
 test.each([
   ["KV_correct", "a set stores no value", "data.insert(hash(k), v)!;", ""],
   ["KV_correct", "a set stores no size", "meta.insert(hash(k), len(v))!;", ""],
-  ["TM_linearizable", "the manager ignores a NO", "if (!debit.isYes) { abort; }", ""],
+  [
+    "TM_linearizable",
+    "the manager ignores a NO",
+    "if (firstVote == None) { abort; }",
+    "if (firstVote == None) { firstVote := Some(0); }",
+  ],
   [
     "TM_linearizable",
     "the manager never decides",

@@ -15,14 +15,7 @@ import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./audit/declarations.ts";
 import { beginRowWatch, noteInHand } from "./audit/row-watch.ts";
 import { choiceMaker, type MakeChoice } from "./choice.ts";
-import {
-  chooseBounds,
-  chooseBudgets,
-  faultNames,
-  MAX_BUDGET,
-  modelAt,
-  statedBounds,
-} from "./chosen-bounds.ts";
+import { chooseBounds, chooseBudgets, MAX_BUDGET, modelAt, statedBounds } from "./chosen-bounds.ts";
 import { declarationOf, wrapped } from "./declared.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Model, type System, vocabulary } from "./model.ts";
@@ -82,12 +75,6 @@ export interface Instance {
 
 /** The system that the transitions of an instance came from. A copy of an instance with other transitions has none. */
 export const systemOf = new WeakMap<Instance["transitions"], System<unknown>>();
-
-/** The faults that a run could name and does not. They have no budget, not even 0. */
-export function unnamedFaultsOf({ transitions, budgets }: Instance): string[] {
-  const system = systemOf.get(transitions);
-  return (system && faultNames.get(system))?.filter((name) => !(name in budgets)) ?? [];
-}
 
 /** The same instance of the full model, if its model omits unobservable steps; see {@link Model.whole}. */
 export function wholeOf({ model, bounds, budgets }: Instance): Instance | undefined {
