@@ -3,8 +3,9 @@
  * `docs/design.md` gives the argument, and `docs/reference/composition.md` its conditions.
  */
 
-import { type Instance, unnamedFaultsOf } from "../model/instance.ts";
+import type { Instance } from "../model/instance.ts";
 import type { Model } from "../model/model.ts";
+import { unnamedFaultsOf } from "../model/unnamed-faults.ts";
 import { isAdoSpecification } from "../refine/refines-ado.ts";
 import type { Proof } from "./proof.ts";
 import type { Run } from "./run.ts";

@@ -16,7 +16,7 @@ ADO Counters {
 // A replicated object that holds some of the keys.
 ADO Shard {
   shared counts : [int] := [];
-  // A client that gets no answer sends its request again, and must not be served twice.
+  // A client that gets no answer sends its request again, and a copy may arrive much later. Each is served once.
   shared answers : [option bool] := [];
   method add(key, n) {
     if (this.answers[request] == None) {
@@ -41,12 +41,12 @@ DApp Store(even: Shard, odd: Shard) {
   }
 }
 
-// Clients cannot tell the store from its specification, even if one crashes and one answer is lost.
+// Clients cannot tell the store from its specification, even if one crashes, one answer is lost and one request arrives late.
 theorem linearizable: Store implements Counters
-  given clients = 2, crashes = 1, lost = 1,
+  given clients = 2, crashes = 1, lost = 1, late = 1,
     each add(me, 1) then get(me) | add(2, -1);
 
 // An invariant: it must be true in every state. Two clients compete for the only unit.
 theorem never_negative: always Store even.counts[0] >= 0
-  given clients = 2, crashes = 1, lost = 1,
+  given clients = 2, crashes = 1, lost = 1, late = 1,
     client 1 add(0, 1) then add(0, -1), client 2 add(0, -1);

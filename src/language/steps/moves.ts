@@ -3,7 +3,8 @@
 import type { Condensed, RemainingUse } from "../../ado/condensed.ts";
 import { SharedObjects } from "../../ado/shared-objects.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import { type Attempt, Attempts, type CallEvent, type Kind } from "./attempts.ts";
+import type { Kind } from "./answers.ts";
+import { type Attempt, Attempts, type CallEvent } from "./attempts.ts";
 import type { Arrival, Client, ClientState, Intent } from "./client.ts";
 import { Memo } from "./memo.ts";
 import { Observer, type ObserverState } from "./observer.ts";

@@ -12,16 +12,8 @@ import { type Request, runRequest } from "../compile/run-procedure.ts";
 import { fail, type Value } from "../compile/values.ts";
 import { ProgramError } from "../syntax/errors.ts";
 import { answerEvent, methodLimitEvent, ranOut } from "./account.ts";
-import {
-  type Attempt,
-  answerText,
-  askedText,
-  attempt,
-  type CallEvent,
-  callAttempt,
-  eventOf,
-  type Kind,
-} from "./attempts.ts";
+import { answerText, type Kind } from "./answers.ts";
+import { type Attempt, askedText, attempt, type CallEvent, callAttempt, eventOf } from "./attempts.ts";
 import { type Client, type ClientState, type Intent, runtimeErrorText } from "./client.ts";
 import { type Ledger, replay, tenureOf, withCall, without, withTenure } from "./ledger.ts";
 import { Memo } from "./memo.ts";

@@ -3,7 +3,7 @@
 import type { Condensed } from "../../ado/condensed.ts";
 import { throwIfAbandoned } from "../../model/abandoned.ts";
 import { ranOut } from "./account.ts";
-import type { Kind } from "./attempts.ts";
+import type { Kind } from "./answers.ts";
 import type { Moves, StateParts } from "./moves.ts";
 
 /** The kinds of steps that need no budget. Those that bring a call closer to its return come first. */

@@ -49,6 +49,8 @@ export function workloadRemarks(theorem: CompiledTheorem): string[] {
   );
   return [
     ...(uncalled.length > 0 ? [remarkOn("uncalled", { names: uncalled.join(", ") })] : []),
-    ...(apart.length > 0 ? [remarkOn("never-overlap", { pairs: apart.join(", ") })] : []),
+    ...(apart.length > 0 && theorem.bounds.clients > 1
+      ? [remarkOn("never-overlap", { pairs: apart.join(", ") })]
+      : []),
   ];
 }

@@ -6,7 +6,7 @@ import type { Action, Fairness, Vocabulary } from "../../model/model.ts";
 import type { RunProperty } from "../../model/property.ts";
 import { node, range } from "../../schema/schema.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import type { Kind } from "../steps/attempts.ts";
+import type { Kind } from "../steps/answers.ts";
 import type { Moves, ProgramStep, StateParts } from "../steps/moves.ts";
 import type { Observed } from "../steps/observer.ts";
 import { RETURNING, type Returning } from "../syntax/ast.ts";

@@ -23,7 +23,7 @@ import { printObject } from "../compile/print-state.ts";
 import type { Value } from "../compile/values.ts";
 import { generateAccess } from "../steps/access.ts";
 import { accountOf } from "../steps/account.ts";
-import type { Kind } from "../steps/attempts.ts";
+import type { Kind } from "../steps/answers.ts";
 import { type Client, clientsOf } from "../steps/client.ts";
 import { Moves, type ProgramStep, type StateParts } from "../steps/moves.ts";
 import type { Observed } from "../steps/observer.ts";
@@ -206,7 +206,9 @@ function systemOf(
   const objectNames = application.objects.map(({ name }) => name);
   const { read, write } = generateAccess<Draft>(objectNames, clientNames, observer !== undefined);
   // A pull that wastes times helps no call to return, unless a client can tell that it has pulled late.
-  const returning = new ReturnSearch(theorem.showsLatePulls ? moves : new Moves(withoutOpenTimes(theorem), clients));
+  const returning = new ReturnSearch(
+    theorem.showsLatePulls ? moves : new Moves(withoutOpenTimes(theorem), clients),
+  );
   // A fault with a budget of 0 has no counter.
   const left = (s: Draft, fault: keyof Budget) =>
     budget[fault] === 0 ? 0 : budget[fault] - s.spent![fault]!;

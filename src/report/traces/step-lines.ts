@@ -129,7 +129,8 @@ function wrapEffects(text: string, width: number): string[] {
   const lines: string[] = [];
   for (const effect of text.split(/(?<=;) /)) {
     const last = lines.at(-1);
-    if (last !== undefined && last.length + 1 + effect.length <= width) lines[lines.length - 1] = `${last} ${effect}`;
+    if (last !== undefined && last.length + 1 + effect.length <= width)
+      lines[lines.length - 1] = `${last} ${effect}`;
     else lines.push(...wrap(last === undefined ? effect : " ".repeat(HANG) + effect, width, 2 * HANG));
   }
   return lines;

@@ -31,7 +31,7 @@ describe("what is given", () => {
       "theorem t: A returns given clients = 3, times = 2, N = 1, n = 2, lost = 1, LIMIT = 5, " +
         "each take() then give(me) | give(LIMIT), calls = 3, client 2 give(7);",
     );
-    expect(bounds).toEqual({ clients: 3, times: 2, crashes: 0, lost: 1 });
+    expect(bounds).toEqual({ clients: 3, times: 2, crashes: 0, lost: 1, late: 0 });
     const choice = (client: number) => [
       { procedure: "give", arguments: [client] },
       { procedure: "give", arguments: [5] },

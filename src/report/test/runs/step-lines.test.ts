@@ -116,8 +116,8 @@ theorem t: Twice implements Counter given clients = 1, each add(), times = 2;`;
 
   test("has one line for the pull, invocation and push of a call, with its place", () => {
     expect(traceLines(trace, plain)).toEqual([
-      "1–3  c1  twice.ado:7  add(): c.add() = 1       after pull = OK (count = 0); c commits count = 1",
-      "4–6  c1  twice.ado:8  c.add() = 2, returns 2 ✗ after pull = OK (count = 1); c commits count = 2",
+      "1–3  c1  :7  add(): c.add()   1; count: 0 → 1",
+      "4–6  c1  :8  c.add()        ✗ 2; count: 1 → 2; returns 2",
     ]);
   });
 
@@ -128,9 +128,9 @@ theorem t: Twice implements Counter given clients = 1, each add(), times = 2;`;
 
   test("joins no steps across the end of an excerpt, or the start of a loop", () => {
     const numbers = (lines: string[]) => lines.flatMap((line) => /^ *([\d–]+) /.exec(line)?.[1] ?? []);
-    expect(numbers(stepLines(trace, { from: 1, to: 5 }, plain))).toEqual(["1–3", "4", "5"]);
+    expect(numbers(stepLines(trace, { from: 1, to: 5 }, plain))).toEqual(["1–3", "4–5"]);
     const looped = traceLines({ ...trace, loop: { from: 1, fair: [] } }, plain);
-    expect(numbers(looped)).toEqual(["1", "2", "3", "4–6"]);
+    expect(numbers(looped)).toEqual(["1", "2–3", "4–6"]);
     expect(looped[1]).toContain("↻ step 6 leads back here");
     expect(looped.join()).not.toContain("✗");
   });
