@@ -12,11 +12,24 @@ from typing import Any
 from .classes import CACHED_CLASSES, class_named, fields_of, full_name, has_hidden_state
 from .host import Host
 from .omissions import Omissions
-from .shapes import ATOMS, Parts, is_hashed_by_address, is_value, items, namer_of, pickled_parts, reader_of
+from .shapes import (
+    ATOMS,
+    Parts,
+    cache_fields_of,
+    is_hashed_by_address,
+    is_value,
+    items,
+    namer_of,
+    pickled_parts,
+    reader_of,
+)
 from .sources import users_modules
 
 _LONG_PATH = 1000
 """Beyond so many characters, values have an identity too, because a frozen dataclass can contain itself."""
+
+_ANNOTATIONS = frozenset({"__annotate__", "__annotate_func__"})
+"""From Python 3.14 on, these functions compute annotations. They capture all bookkeeping of their class."""
 
 
 @dataclass(frozen=True)
@@ -57,7 +70,7 @@ def _layout_of(cls: type, omissions: Omissions) -> _Layout:
         is_set=base in (set, frozenset),
         is_local=_is_local(cls),
         is_omitted=omissions.has_class(cls),
-        omitted_fields=omissions.fields_of(cls),
+        omitted_fields=omissions.fields_of(cls) | _ANNOTATIONS | cache_fields_of(cls),
     )
 
 
@@ -71,7 +84,7 @@ def attributes_of(cls: type, omissions: Omissions) -> Parts:
     """What a class holds itself, without the bookkeeping of Python."""
     if issubclass(cls, Enum):
         return [(f".{name}", fields_of(member)["_value_"]) for name, member in cls.__members__.items()]
-    omitted = omissions.fields_of(cls) | {"_abc_impl"}
+    omitted = omissions.fields_of(cls) | _ANNOTATIONS | {"_abc_impl"}
     return [
         (f".{name}", value)
         for name, value in vars(cls).items()

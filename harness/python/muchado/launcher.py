@@ -13,7 +13,7 @@ from typing import Any, BinaryIO
 from .calls import Calls
 from .failures import Misuse
 from .harness import Harness, served
-from .sources import code_files, is_installed, is_users, pin_sources, run_main
+from .sources import code_files, is_installed, is_users, pin_sources, run_main, set_import_path
 from .watchdog import Watchdog
 from .world import replace_world
 
@@ -57,7 +57,7 @@ def _take_standard_streams() -> tuple[BinaryIO, BinaryIO]:
 
 
 def _load(plan: Any) -> Harness:
-    sys.path[:1] = plan["path"]
+    set_import_path(plan["path"], plan["installed"])
     replace_world()
     try:
         run_main(plan["main"])

@@ -78,9 +78,18 @@ def _all_classes() -> list[type]:
 def _likely_fields(cls: type) -> Iterator[str]:
     """A class need not declare its fields, so these include all names that its methods use."""
     for base in cls.__mro__:
-        names = [*vars(base), *getattr(base, "__annotations__", ())]
+        names = [*vars(base), *_annotated_names(base)]
         for attribute in vars(base).values():
             if type(attribute) is FunctionType:
                 names += getattr(inspect.unwrap(attribute), "__code__", attribute.__code__).co_names
         yield from names
         yield from (name.replace(_mangled(base, "__x")[:-1], "__", 1) for name in names)
+
+
+def _annotated_names(cls: type) -> Iterable[str]:
+    if sys.version_info >= (3, 14):
+        import annotationlib
+
+        # Plain `__annotations__` fails on a name that only a type checker imports.
+        return annotationlib.get_annotations(cls, format=annotationlib.Format.FORWARDREF)
+    return list(getattr(cls, "__annotations__", ()))

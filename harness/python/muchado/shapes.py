@@ -18,7 +18,7 @@ import weakref
 from collections import OrderedDict, defaultdict, deque
 from collections.abc import Callable, Iterable
 from enum import Enum
-from typing import Any, cast
+from typing import Any
 
 from .classes import CACHED_CLASSES, full_name
 
@@ -52,20 +52,29 @@ def _content(read: Callable[[Any], object]) -> Callable[[Any], Parts]:
     return lambda value: [(" (content)", read(value))]
 
 
-_DISPATCHER = cast(types.FunctionType, functools.singledispatch(repr)).__code__
-"""The code that all functions of `singledispatch` share."""
+def cache_fields_of(cls: type) -> frozenset[str]:
+    """The fields in which Python keeps what only saves time. The first releases of 3.13 have one."""
+    return frozenset({"_method_cache"} if issubclass(cls, functools.singledispatchmethod) else ())
+
+
+def _cells_of(function: types.FunctionType) -> dict[str, types.CellType]:
+    """What a function captures. The cache of `singledispatch` would look like state, although it only saves time."""
+    cells = dict(zip(function.__code__.co_freevars, function.__closure__ or ()))
+    if function.__globals__ is vars(functools):
+        cells.pop("cache_token", None)
+        if "dispatch_cache" in cells:
+            cells["dispatch_cache"].cell_contents.clear()
+        if "_clear_cache" in vars(function):
+            vars(function)["_clear_cache"]()
+    return cells
 
 
 def _of_function(function: types.FunctionType) -> Parts:
     code = function.__code__
-    if code is _DISPATCHER:
-        # Its cache would look like state, although it only saves time.
-        vars(function)["_clear_cache"]()
     name = f"{function.__globals__.get('__name__')}.{code.co_name}:{code.co_firstlineno}"
-    cells = zip(code.co_freevars, function.__closure__ or ())
     return [
         (" (code)", f"{name} {_digest_of_code(code)}"),
-        *[(f" (captured {variable})", cell) for variable, cell in cells],
+        *[(f" (captured {variable})", cell) for variable, cell in _cells_of(function).items()],
         *[(f" (default {index})", value) for index, value in enumerate(function.__defaults__ or ())],
         *[(f" (default {name})", value) for name, value in (function.__kwdefaults__ or {}).items()],
     ]
@@ -131,6 +140,7 @@ _READERS: dict[type, Callable[[Any], Parts]] = {
     types.MethodType: _attributes("__func__", "__self__"),
     types.BuiltinFunctionType: _attributes("__qualname__", "__self__"),
     functools.partial: _attributes("func", "args", "keywords"),
+    type(functools.cmp_to_key(min)): lambda key: items(gc.get_referents(key)),
     staticmethod: _attributes("__func__"),
     classmethod: _attributes("__func__"),
     property: _attributes("fget", "fset", "fdel"),

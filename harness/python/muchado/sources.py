@@ -3,16 +3,17 @@
 from __future__ import annotations
 
 import os
+import site
 import sys
 from collections.abc import Iterator, Mapping
 from functools import cache
-from importlib.machinery import SourceFileLoader, all_suffixes
+from importlib.machinery import PathFinder, SourceFileLoader, all_suffixes
 from types import CodeType, ModuleType
 
 _KIT = os.path.dirname(os.path.dirname(__file__))
 _STANDARD = (os.path.dirname(os.__file__), os.path.join(sys.base_exec_prefix, "DLLs"))
 
-_loaded_at_start = frozenset(sys.modules) - {"__main__"}
+_loaded_at_start = set(sys.modules) - {"__main__"}
 """These include the hooks of a virtual environment, which are no part of the harness."""
 
 
@@ -80,6 +81,20 @@ def pin_sources(texts: Mapping[str, bytes]) -> None:
         return compile(text, self.path, "exec", dont_inherit=True)
 
     SourceFileLoader.get_code = get_pinned_code  # type: ignore[method-assign, assignment]
+
+
+def set_import_path(folders: list[str], installed: list[str]) -> None:
+    """Imports look in `folders`, then in those that pip has `installed` into, and then in the environment."""
+    environment = sys.path[1:]
+    finders = list(sys.meta_path)
+    # An editable install is a `.pth` file, which adds a folder or a finder. Both would come after the environment.
+    for folder in installed:
+        site.addsitedir(folder, set())
+    sys.path[:] = [*folders, *sys.path[1 + len(environment) :], *environment]
+    added = [finder for finder in sys.meta_path if finder not in finders]
+    place = finders.index(PathFinder)
+    sys.meta_path[:] = [*finders[:place], *added, *finders[place:]]
+    _loaded_at_start.update(finder.__module__ for finder in added)
 
 
 def run_main(file: str) -> None:

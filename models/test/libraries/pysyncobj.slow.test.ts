@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { folderAt, runTool } from "../../../src/nodes/hosts/process/toolchain.ts";
+import { install } from "../../../src/nodes/hosts/python/install.ts";
 import { Interpreter } from "../../../src/nodes/hosts/python/interpreter.ts";
 import { lacksPip } from "../../../src/nodes/hosts/python/test/fixtures/python.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
@@ -19,7 +20,7 @@ describe.skipIf(lacksPip)("PySyncObj", () => {
   test("loses an answered write without Muchado", () => {
     const folder = folderAt(harness.folder);
     const interpreter = new Interpreter(folder);
-    const env = { PYTHONPATH: interpreter.install(join(folder, harness.requirements)) };
+    const env = { PYTHONPATH: install(interpreter, join(folder, harness.requirements)).packages };
     const printed = runTool({ command: interpreter.commandFor("findings/repeated_append.py"), folder, env });
     expect(printed.trim()).toBe("answered: a b c; the next leader has: a b d");
   });

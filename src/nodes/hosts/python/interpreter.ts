@@ -1,10 +1,10 @@
-/** Finds the user's Python, runs it, and has its pip install requirements. */
+/** Finds the user's Python, and runs it. */
 
 import { existsSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { sourceAt } from "../../../toolchain/sources.ts";
 import { HostError } from "../host.ts";
-import { buildOnce, digestOf, runTool } from "../process/toolchain.ts";
+import { runTool } from "../process/toolchain.ts";
 
 /** Texts hash alike in every process, assertions are on, and the time zone and the encoding are the same on every machine. */
 export const ENVIRONMENT = {
@@ -22,45 +22,32 @@ const ASK = "import json, sys; print(json.dumps([sys.executable, sys.version]))"
 export class Interpreter {
   /** Its release and its build. */
   readonly version: string;
-  readonly #folder: string;
-  readonly #executable: string;
+  /** Where it runs. */
+  readonly folder: string;
+  readonly executable: string;
 
   /** @param chosen a command, or the path of an executable or a virtual environment from `folder` */
   constructor(folder: string, chosen?: string | URL) {
-    this.#folder = folder;
+    this.folder = folder;
     // A command may be the slow script of a version manager. With -I, no file of the user can stand in for `json`.
     const command = [commandOf(folder, chosen), "-I", "-c", ASK];
     const told = runTool({ command, folder, advice: ADVICE }).trim().split("\n").at(-1)!;
     if (!told.startsWith('["')) throw new HostError(`\`${command[0]}\` is no Python: ${ADVICE}`);
-    [this.#executable, this.version] = JSON.parse(told) as [string, string];
+    [this.executable, this.version] = JSON.parse(told) as [string, string];
   }
 
   /** It writes no bytecode beside the user's files. */
   commandFor(...words: readonly string[]): string[] {
-    return [this.#executable, "-B", ...words];
+    return [this.executable, "-B", ...words];
   }
 
   /** Returns its stdout.  @throws HostError if it fails */
-  run(...words: readonly string[]): string {
-    return runTool({ command: this.commandFor(...words), folder: this.#folder, env: ENVIRONMENT });
-  }
-
-  /** The folder in the cache with the packages of a file of requirements. Each text of that file is installed once. */
-  install(requirements: string): string {
-    const key = digestOf(dirname(requirements), [requirements], ["pip", this.version]);
-    const kept = buildOnce(key, (out) => {
-      const options = ["--quiet", "--no-input", "--disable-pip-version-check", "--no-user"];
-      const target = ["--target", join(out, "site-packages")];
-      try {
-        this.run("-m", "pip", "install", ...options, ...target, "--requirement", requirements);
-      } catch (error) {
-        if (!String(error).includes("No module named pip")) throw error;
-        throw new HostError(
-          `${this.#executable} has no pip to install ${requirements}: add it, as with \`python -m ensurepip\``,
-        );
-      }
+  run(words: readonly string[], env: NodeJS.ProcessEnv = {}): string {
+    return runTool({
+      command: this.commandFor(...words),
+      folder: this.folder,
+      env: { ...ENVIRONMENT, ...env },
     });
-    return join(kept, "site-packages");
   }
 }
 

@@ -1,9 +1,9 @@
 /**
  * Runs a harness in Python that uses the kit in `harness/python`.
  *
- * `interpreter.ts` finds Python and installs requirements. The kit then loads the harness once and lists the files of its code, of
- * which this file makes the digest. The cache keeps the texts of the user's files, so a process that starts late in a search runs the
- * same code as the first. A `ProgramHost` runs the interpreter.
+ * `interpreter.ts` finds Python, and `install.ts` installs requirements. The kit then loads the harness once and lists the files of its
+ * code, of which this file makes the digest. The cache keeps the texts of the user's files, so a process that starts late in a search
+ * runs the same code as the first. A `ProgramHost` runs the interpreter.
  */
 
 import { readFileSync, realpathSync, statSync } from "node:fs";
@@ -24,7 +24,9 @@ import {
   oncePerRun,
   textsAfterReplacements,
 } from "../process/toolchain.ts";
+import { install } from "./install.ts";
 import { ENVIRONMENT, Interpreter } from "./interpreter.ts";
+import { copiesAmong, refuseStaleCopy } from "./origins.ts";
 
 /** The options of `python`. Paths are relative to `folder`. */
 export interface PythonOptions {
@@ -34,7 +36,7 @@ export interface PythonOptions {
   readonly main?: string;
   /** Further folders from which the harness imports, such as `../src`. */
   readonly sources?: readonly (string | URL)[];
-  /** A file of requirements, which pip installs into Muchado's cache on first use. */
+  /** A file of requirements, which pip installs into Muchado's cache. */
   readonly requirements?: string | URL;
   /** A command, an executable or a virtual environment. By default it is `VIRTUAL_ENV`, the nearest `.venv`, or `python3`. */
   readonly interpreter?: string | URL;
@@ -93,6 +95,8 @@ interface Plan {
   readonly main: string;
   /** The folders to import from. */
   readonly path: readonly string[];
+  /** Those that pip has filled, which come next. */
+  readonly installed: readonly string[];
 }
 
 function prepareHarness(options: PythonOptions): Built {
@@ -101,26 +105,42 @@ function prepareHarness(options: PythonOptions): Built {
   const main = realpathSync(existing("file", options.main ?? "main.py", folder));
   const interpreter = new Interpreter(folder, options.interpreter);
   const required = requirements === undefined ? [] : [existing("file", requirements, folder)];
-  const path = [
-    dirname(main),
-    ...sources.map((source) => existing("folder", source, folder)),
-    ...required.map((file) => interpreter.install(file)),
-  ];
+  const path = [dirname(main), ...sources.map((source) => existing("folder", source, folder))];
+  const installations = required.map((file) => install(interpreter, file));
+  const plan = { main, path, installed: installations.map(({ packages }) => packages) };
 
-  const code = listCode(interpreter, { main, path });
+  const code = listCode(interpreter, plan);
+  const copies = copiesAmong(code.filter((file) => isPython(file) && file.isInstalled));
+  for (const copy of copies)
+    if (!plan.installed.some((packages) => copy.path.startsWith(packages))) refuseStaleCopy(copy);
   const digest = digestOfCode(code.filter(isPython), [basename(main), replace]);
   const extensions = digestOf(folder, pathsOf(code.filter((file) => !isPython(file))), []);
-  const kit = digestOf(KIT, filesAt(KIT), []);
   return {
-    command: interpreter.commandFor(LAUNCH, "serve", keepPlan({ main, path }, code, replace)),
+    command: interpreter.commandFor(LAUNCH, "serve", keepPlan(plan, code, replace)),
     env: ENVIRONMENT,
     name: basename(main),
     folder,
     digest,
-    executableDigest: digestOf(folder, [], [digest, interpreter.version, kit, extensions]),
-    files: [...pathsOf(code.filter(isOwn)), ...required],
+    executableDigest: digestOf(folder, [], [digest, interpreter.version, kitDigest(), extensions]),
+    files: [
+      ...pathsOf(code.filter(isOwn)),
+      ...copies.map(({ original }) => original),
+      ...installations.flatMap(({ files }) => files),
+    ],
     assumptions: [...ASSUMPTIONS, ...assumptions],
   };
+}
+
+/** The current kit goes on from the checkpoints of the released one: its dumps only leave out more of Python's own caches. */
+const KIT_DIGESTS = {
+  current: "978d9ef27a026b49e987a0a6208ab6381cb99cdd2335a24ac3bac547291700e6",
+  released: "5689d2139db10fcea06277b648cf6f19265d9f82a15ad5671112d18949205cbd",
+};
+
+/** What ties a checkpoint to the kit. */
+export function kitDigest(): string {
+  const digest = digestOf(KIT, filesAt(KIT), []);
+  return digest === KIT_DIGESTS.current ? KIT_DIGESTS.released : digest;
 }
 
 const isPython = ({ name }: CodeFile): boolean => name.endsWith(".py");
@@ -128,7 +148,7 @@ const isOwn = (file: CodeFile): boolean => isPython(file) && !file.isInstalled;
 const pathsOf = (files: readonly CodeFile[]): string[] => files.map(({ path }) => path);
 
 function listCode(interpreter: Interpreter, plan: Plan): CodeFile[] {
-  const listed = interpreter.run(LAUNCH, "list", JSON.stringify(plan));
+  const listed = interpreter.run([LAUNCH, "list", JSON.stringify(plan)]);
   if (listed === "") throw new HostError(`the harness ${plan.main} exits while it loads`);
   return (JSON.parse(listed) as CodeFile[]).sort((a, b) => (a.name < b.name ? -1 : 1));
 }

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { firing, START } from "../../../test/process/fixtures/inputs.ts";
 import { type Files, projectOf, writeFiles } from "../../../test/process/fixtures/project.ts";
 import type { Host } from "../../host.ts";
-import { type PythonOptions, python } from "../python.ts";
+import { kitDigest, type PythonOptions, python } from "../python.ts";
 import { lacksPython } from "./fixtures/python.ts";
 
 const harnessWith = (serve = "serve(Server)"): string => `from muchado import Node, serve
@@ -43,6 +43,11 @@ test("without Python, a harness tells where to get it", () => {
   const root = projectOf(PROJECT);
   vi.stubEnv("PATH", root);
   expect(() => hostIn(root).prepare!()).toThrow(/which was not found: install Python 3.9 or later/);
+});
+
+test("the kit goes on from released checkpoints", () => {
+  const advice = "if an edit of the kit keeps its dumps, put the new digest into KIT_DIGESTS";
+  expect(kitDigest(), advice).toBe("5689d2139db10fcea06277b648cf6f19265d9f82a15ad5671112d18949205cbd");
 });
 
 describe.skipIf(lacksPython)("a project in Python", () => {
