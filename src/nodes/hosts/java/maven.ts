@@ -1,7 +1,7 @@
 /** Builds a Maven project in a copy of it, since only its own `pom.xml` could send `target` elsewhere. */
 
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { basename, delimiter, dirname, join, relative, sep } from "node:path";
+import { basename, delimiter, dirname, join, relative, resolve, sep } from "node:path";
 import { cacheFolder, readCached, writeCached } from "../../../toolchain/cache.ts";
 import { isStrayFile } from "../../../toolchain/source-digest.ts";
 import { HostError } from "../host.ts";
@@ -17,6 +17,13 @@ const SOURCE = /(^|[\\/])(src|\.mvn)[\\/]|(pom\.xml|\.java|\.kt|\.scala)$/;
 const UNREAD = /[\\/](\.mvn[\\/]wrapper[\\/]|(dependency-reduced|\.flattened)-pom\.xml$)/;
 const TEST_JAR = /<type>\s*test-jar\s*<|<classifier>\s*tests\s*</;
 const ADVICE = "install Maven from https://maven.apache.org";
+
+/** What the cache keeps of a build. */
+interface Listed {
+  readonly entries: string[];
+  /** The digest of the jars among them. */
+  readonly jars: string;
+}
 
 export class MavenProject {
   /** Its poms, code and resources. A checkpoint or a trace that a run writes into the project is none of them. */
@@ -36,31 +43,34 @@ export class MavenProject {
     const isLeftOut = (path: string): boolean =>
       path !== this.#root && (isForeign(path) || harness.includes(path));
     const found = filesBelow(this.#root, isLeftOut);
-    this.#files = found.filter((file) => !isStrayFile(file));
+    const own = found.filter((file) => !isStrayFile(file));
+    this.#files = [...new Set([...own, ...own.filter(isPom).flatMap(parentsOf)])];
     this.formerSources = found.filter((file) => SOURCE.test(relative(this.#root, file)));
     this.sources = this.formerSources.filter((file) => !isStrayFile(file) && !UNREAD.test(file));
   }
 
   /**
-   * The module's classes and its dependencies of all scopes. Maven runs unless it has built the very same files before.
+   * The module's classes and its dependencies of all scopes. Maven runs unless it has built the very same files against the same jars.
    * @param texts what stands in place of some files
    */
   build(jdk: Jdk, texts: ReadonlyMap<string, string>): string[] {
     const replaced = this.#files.map((file) => texts.get(file) ?? null);
     const settings = [this.#pom, jdk.version, process.env.MAVEN_ARGS, process.env.MAVEN_OPTS];
-    const name = `maven-${digestOf(this.#root, this.#files, [replaced, settings])}.json`;
-    const known: string[] | undefined = JSON.parse(readCached(name)?.toString() ?? "null") ?? undefined;
+    const name = `maven-build-${digestOf(this.#root, this.#files, [replaced, settings])}.json`;
+    const known: Listed | undefined = JSON.parse(readCached(name)?.toString() ?? "null") ?? undefined;
     // Only Maven knows whether a snapshot has a successor.
-    if (known?.every((entry) => existsSync(entry) && !entry.includes("-SNAPSHOT"))) return known;
+    const isFixed = known?.entries.every((entry) => existsSync(entry) && !entry.includes("-SNAPSHOT"));
+    if (known && isFixed && digestOfJars(known.entries) === known.jars) return known.entries;
     const entries = this.#buildCopy(texts);
-    writeCached(name, JSON.stringify(entries));
+    writeCached(name, JSON.stringify({ entries, jars: digestOfJars(entries) } satisfies Listed));
     return entries;
   }
 
   #buildCopy(texts: ReadonlyMap<string, string>): string[] {
     const scratch = mkdtempSync(join(cacheFolder(), "maven-"));
-    const workTree = workTreeOf(this.#root);
-    const original = workTree ?? this.#root;
+    const top = folderAround(this.#root, this.#files);
+    const workTree = workTreeOf(top);
+    const original = workTree ?? top;
     const copyOf = (path: string): string => join(scratch, relative(original, path));
     try {
       if (workTree !== undefined) cloneHistory(workTree, scratch);
@@ -106,7 +116,34 @@ export class MavenProject {
   }
 }
 
-const namesTestJar = (file: string): boolean => basename(file) === "pom.xml" && TEST_JAR.test(pomText(file));
+/** `mvn install` replaces a jar and its pom under one version, and the compiler has copied the constants of that jar. */
+function digestOfJars(entries: readonly string[]): string {
+  const jars = entries.filter((entry) => entry.endsWith(".jar"));
+  const poms = jars.map((jar) => jar.replace(/jar$/, "pom")).filter((pom) => existsSync(pom));
+  return digestOf("/", [...jars, ...poms], null);
+}
+
+/** The poms that this one inherits from, as far as they lie where `relativePath` says. Maven prefers those to installed ones. */
+function parentsOf(pom: string): string[] {
+  const chain = new Set([pom]);
+  for (const child of chain) {
+    const parent = /<parent>.*?<\/parent>/s.exec(pomText(child))?.[0];
+    if (parent === undefined || /<relativePath\s*\/>/.test(parent)) break;
+    const path = resolve(dirname(child), /<relativePath>\s*(.*?)\s*</s.exec(parent)?.[1] ?? "..");
+    const found = [join(path, "pom.xml"), path].find((one) => one.endsWith(".xml") && existsSync(one));
+    if (found !== undefined) chain.add(found);
+  }
+  return [...chain].slice(1);
+}
+
+/** The nearest folder, from this one upwards, that has all the files below it. */
+function folderAround(folder: string, files: readonly string[]): string {
+  const hasAll = files.every((file) => !relative(folder, file).startsWith(`..${sep}`));
+  return hasAll ? folder : folderAround(dirname(folder), files);
+}
+
+const isPom = (file: string): boolean => basename(file) === "pom.xml";
+const namesTestJar = (file: string): boolean => isPom(file) && TEST_JAR.test(pomText(file));
 
 /** Without its comments; empty if there is no such file. */
 const pomText = (pom: string): string =>

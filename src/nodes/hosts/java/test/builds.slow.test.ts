@@ -124,6 +124,36 @@ test.skipIf(lacksMaven || !isLong)(
   },
 );
 
+test.skipIf(lacksMaven || !isLong)(
+  "Maven follows a parent that lists no modules, and a jar that is built again",
+  () => {
+    const parentWith = (jar: string): string =>
+      pom(
+        "parent",
+        `<packaging>pom</packaging><dependencies><dependency><groupId>example</groupId><artifactId>terms</artifactId>
+      <version>1</version><scope>system</scope><systemPath>${join(root, jar)}</systemPath></dependency></dependencies>`,
+      );
+    const root = projectOf({
+      "core/pom.xml": pom(
+        "core",
+        "<parent><groupId>example</groupId><artifactId>parent</artifactId><version>1</version></parent>",
+      ),
+      "core/src/main/java/target/Library.java": library(1).replace("return 1", "return Terms.FIRST"),
+      "check/Main.java": HARNESS,
+    });
+    const terms = ["a.jar", "a.jar", "b.jar"].map((jar, i) => {
+      writeFiles(root, {
+        "pom.xml": parentWith(jar),
+        "Terms.java": `package target; public class Terms { public static final int FIRST = ${i + 1}; }`,
+      });
+      execFileSync("javac", ["-d", "classes", "Terms.java"], { cwd: root });
+      execFileSync("jar", ["--create", "--file", jar, "-C", "classes", "."], { cwd: root });
+      return termIn(root, { pom: "../core/pom.xml" });
+    });
+    expect(terms).toEqual([1, 2, 3]);
+  },
+);
+
 const plugin = (coordinates: string, goal: string): string => {
   const [group, name, version] = coordinates.split(":");
   return `<build><plugins><plugin>
