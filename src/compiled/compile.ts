@@ -8,7 +8,7 @@ import { dirname, join, relative, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { writeAtomically } from "../base/atomic-write.ts";
 import { isLeadingThread } from "../base/leading-thread.ts";
-import { foreignFiles, offerFormerDigests } from "../model/foreign-code.ts";
+import { foreignExecutables, foreignFiles, offerFormerDigests } from "../model/foreign-code.ts";
 import { requireOptions } from "../schema/arguments.ts";
 import { isFile, readWithIncludes } from "../toolchain/c-sources.ts";
 import { readCached, writeCached } from "../toolchain/cache.ts";
@@ -16,6 +16,7 @@ import { brokerAddress } from "../toolchain/processes/broker.ts";
 import { runToEnd } from "../toolchain/processes/run-to-end.ts";
 import { withLineFeeds } from "../toolchain/source-digest.ts";
 import { CompileError, type Replacement, replaceIn, sourceAt } from "../toolchain/sources.ts";
+import { digestOfBehaviour } from "./wasm/wasm-sections.ts";
 import { type WidthFindings, widthFindings } from "./widths/width-warnings.ts";
 
 /** C sources, with the macros and options to compile them with. */
@@ -141,6 +142,8 @@ export function compile(sources: Sources): CompiledCode {
   const findings = widthFindings({ trees, texts, options: command });
   writeCached(`${name}.wasm`, module);
   writeCached(`${name}.json`, JSON.stringify(findings));
+  // The digest of the sources misses such a library or header, so checkpoints and certificates must not go by that alone.
+  if (mayReadOutside(command)) foreignExecutables.set(codeDigest(sources), digestOfBehaviour(module));
   return { module, findings };
 }
 

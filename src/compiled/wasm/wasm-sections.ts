@@ -1,5 +1,6 @@
 /** The sections of a WebAssembly module. */
 
+import { createHash } from "node:crypto";
 import { ByteReader } from "./byte-reader.ts";
 
 export interface Section {
@@ -38,4 +39,12 @@ export function sectionsOf(module: Uint8Array): Section[] {
     reader.at = end;
   }
   return sections;
+}
+
+/** SHA-256, in hexadecimal, of a module without its custom sections, which name the folder of its build. */
+export function digestOfBehaviour(module: Uint8Array): string {
+  const hash = createHash("sha256");
+  for (const { id, start, end } of sectionsOf(module))
+    if (id !== SECTION.custom) hash.update(module.subarray(start, end));
+  return hash.digest("hex");
 }

@@ -3,6 +3,7 @@
 import { setTimeout as wait } from "node:timers/promises";
 import { writeFailureOf } from "../../base/write-error.ts";
 import type { Certificate } from "../../gate/certificate.ts";
+import { foreignCodeIn, foreignExecutables } from "../../model/foreign-code.ts";
 import type { Run } from "../../verdict/run.ts";
 import { oldFormatsOf } from "../old-formats/old-formats.ts";
 import type { PlannedRun } from "../plan/plan.ts";
@@ -39,11 +40,15 @@ export async function recall(
     const digest = await digestOf(plan, signal, isCertifying ? undefined : kept);
     const isDue = isFresh || isMerging || plan.proof !== undefined || !canBeSealed(demands);
     const isSame = kept !== undefined && digest === kept.digest && isSealed(kept);
-    const isKnown = !isDue && isSame && !(await reachesBeyondDigest(plan.origin));
+    const isKnown = !isDue && isSame && !dependsOnBuild(plan) && !(await reachesBeyondDigest(plan.origin));
     all.push(isKnown ? { digest, run: runFromCertificate(plan, kept) } : { digest });
   }
   return all;
 }
+
+/** Whether the model runs code whose build takes in more than the digest covers, such as a library of this machine. */
+const dependsOnBuild = ({ instance }: PlannedRun): boolean =>
+  foreignCodeIn(instance.root).some((code) => foreignExecutables.has(code));
 
 /** How much later this process may hear of an interrupt than its children. */
 const INTERRUPT_MILLISECONDS = 100;
