@@ -5,7 +5,7 @@ import { budget, feature, sourceFolderOf } from "../features.ts";
 export const folder = sourceFolderOf(import.meta.url);
 
 /** The structs of a node that lack `Debug`. */
-const STRUCTS = [
+export const STRUCTS = [
   "OmniPaxos",
   "SequencePaxos",
   "BallotLeaderElection",

@@ -2,13 +2,14 @@
 
 import type { Certificate } from "../../gate/certificate.ts";
 import type { PlannedRun } from "../plan/plan.ts";
+import { certifiedDigestsOf } from "./edited-harnesses.ts";
 import { formerDigests, hasOtherBundler, isFirstDigest, OLD_VERSION, oldDigests } from "./old-digests.ts";
 import { changeSinceRelease } from "./release-1-plan.ts";
 
 /** Whether an earlier version wrote `certificate` for this model. Where its digest cannot be computed, only its figures decide. */
 export async function isOldCertificate(plan: PlannedRun, certificate: Certificate): Promise<boolean> {
   const digest = certificate.digest.replace("sha256:", "");
-  if ((await formerDigests(plan)).includes(digest)) return true;
+  if ((await formerDigests(plan, undefined, certifiedDigestsOf)).includes(digest)) return true;
   if (certificate.tool?.version !== OLD_VERSION) return false;
   return (
     (await oldDigests(plan)).includes(digest) ||

@@ -41,11 +41,12 @@ export const oldDigests = (plan: PlannedRun): Promise<string[]> => formerDigests
 export async function formerDigests(
   { origin, instance }: PlannedRun,
   scheme = canonicalScheme({ isPortable: false }),
+  formerOf = formerDigestsOf,
 ): Promise<string[]> {
   const own = await moduleDigest(origin, scheme);
   let choices: string[][] = [[]];
   for (const code of foreignCodeIn(instance.root)) {
-    const digests = [...new Set([code, ...formerDigestsOf(code)])];
+    const digests = [...new Set([code, ...formerOf(code)])];
     choices = choices.flatMap((chosen) => digests.map((digest) => [...chosen, digest]));
   }
   return choices.map((foreign) => joinDigests(own, foreign));

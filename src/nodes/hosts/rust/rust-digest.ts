@@ -93,8 +93,10 @@ const RELEASED_HASHES = {
 function formerDigests({ folder, files, choice }: BuiltCrate, kitFolder: string | undefined): string[] {
   const plain = digestOf(folder, files, choice);
   if (kitFolder === undefined) return [plain];
-  const hashes = Object.entries(RELEASED_HASHES).map(
-    ([name, hash]) => [join(kitFolder, name), hash] as const,
+  const hashes = new Map(
+    Object.entries(RELEASED_HASHES).map(([name, hash]) => [join(kitFolder, name), hash]),
   );
-  return [digestOf(folder, files, choice, new Map(hashes)), plain];
+  // The crate has gained files since.
+  const released = files.filter((file) => !file.startsWith(kitFolder + sep) || hashes.has(file));
+  return [digestOf(folder, released, choice, hashes), plain];
 }

@@ -1,0 +1,112 @@
+/**
+ * Released certificates of bundled libraries must pass. `results/released/libraries` has the digests that each release gave
+ * to the harnesses, each with the targets that ran it.
+ */
+
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { entry } from "../../../src/base/entry.ts";
+import { folder, muchado } from "../../../src/cli/test/fixtures/command.ts";
+import { type CatalogEntry, instantiate } from "../../../src/index.ts";
+import { foreignCodeIn } from "../../../src/model/foreign-code.ts";
+import { packageFolder } from "../../../src/model/stack.ts";
+import { lacksJava, lacksMaven } from "../../../src/nodes/hosts/java/test/fixtures/java.ts";
+import { filesAt } from "../../../src/nodes/hosts/process/toolchain.ts";
+import { lacksPip } from "../../../src/nodes/hosts/python/test/fixtures/python.ts";
+import { Cargo } from "../../../src/nodes/hosts/rust/cargo.ts";
+import { digestOfCrate } from "../../../src/nodes/hosts/rust/rust-digest.ts";
+import { lacksCargo } from "../../../src/nodes/test/fixtures/cargo.ts";
+import { lacksGo } from "../../../src/nodes/test/process/fixtures/go.ts";
+import { certifiedDigestsOf } from "../../../src/runner/old-formats/edited-harnesses.ts";
+import { isLong, sampleOf } from "../../../src/test/fixtures/tiers.ts";
+import { loadCatalog } from "../../all.ts";
+import { STRUCTS } from "../../libraries/omnipaxos/omnipaxos.ts";
+
+const released = join(packageFolder, "results/released/libraries");
+const config: { runs: { target: string }[] } = JSON.parse(
+  readFileSync(join(released, "3383f2e/muchado.config.json"), "utf8"),
+);
+const catalog = await loadCatalog();
+
+/** Each released digest, with the first target that had it and still has that revision. */
+const harnesses = readdirSync(released)
+  .filter((file) => file.endsWith(".json"))
+  .flatMap((file) => {
+    const targets: { [digest: string]: string[] } = JSON.parse(readFileSync(join(released, file), "utf8"));
+    return Object.entries(targets).flatMap(([digest, identities]) => {
+      const target = catalog.find(({ reference }) => identities.includes(reference.identity ?? ""));
+      // A mutant that has a build of its own differs from its harness only by a replacement.
+      const isVariant = identities.length === 1 && target?.mutant !== undefined;
+      return target === undefined || (isVariant && !isLong)
+        ? []
+        : { name: target.model.name, file, target, digest };
+    });
+  });
+
+const IS_SKIPPED: { readonly [library: string]: boolean } = {
+  "etcd-raft": lacksGo,
+  "hashicorp-raft": lacksGo,
+  microraft: lacksJava || lacksMaven,
+  omnipaxos: lacksCargo,
+  pysyncobj: lacksPip,
+  "raft-rs": lacksCargo,
+};
+
+/** The folders of the harnesses in Rust with their options to Cargo, by the first targets that run them. */
+const CRATES: { readonly [target: string]: readonly [folder: string, ...choice: string[]] } = {
+  "raft-rs": ["raft-rs"],
+  "raft-rs/read-removed-leader": ["raft-rs/deployed"],
+  omnipaxos: ["omnipaxos", "--features=dump", JSON.stringify(["omnipaxos", STRUCTS])],
+};
+
+/** A build takes minutes, so this lists the files that Cargo would read. The long tier asks Cargo. */
+function digestWithoutBuild(path: string, choice: readonly string[]): string {
+  const folder = join(packageFolder, "models/libraries", path);
+  const crates = [folder, join(packageFolder, "harness/rust")];
+  const manifests = crates.map((crate) => join(crate, "Cargo.toml"));
+  const sources = crates.flatMap((crate) => filesAt(join(crate, "src")));
+  const files = [join(folder, "Cargo.lock"), ...manifests, ...sources].sort();
+  const cargo = new Cargo(folder, []);
+  const locals = manifests.map((manifest) => ({
+    manifest_path: manifest,
+    target: cargo.packagesAt(manifest)[0]!.targets[0]!,
+    executable: manifest === manifests[0] ? "harness" : null,
+  }));
+  return digestOfCrate(cargo, { folder, files, locals, choice });
+}
+
+const digests = new Map<string, string>();
+
+function digestOf({ model, mutant }: CatalogEntry): string {
+  const [crate, ...choice] = CRATES[model.name] ?? [];
+  return entry(digests, model.name, () =>
+    crate === undefined || isLong
+      ? foreignCodeIn(instantiate(model, mutant?.at.bounds, mutant?.at.faults).root)[0]!
+      : digestWithoutBuild(crate, choice),
+  );
+}
+
+describe("a released certificate", () => {
+  test.for(harnesses)("of $name may have the digest in $file", ({ name, target, digest }, { skip }) => {
+    skip(IS_SKIPPED[name.split("/")[0]!] ?? false);
+    const today = digestOf(target);
+    const advice = `if its steps are as they were, put ${today} into edited-harnesses.json; otherwise raise its revision`;
+    expect([today, ...certifiedDigestsOf(today)], advice).toContain(digest);
+  });
+
+  test.for(sampleOf(config.runs, 1))(
+    "that 3383f2e wrote of $target passes a new search",
+    async (run, { skip }) => {
+      skip(IS_SKIPPED[run.target] ?? false);
+      const certificates = join(released, "3383f2e/certificates");
+      const name = readdirSync(certificates).find((file) => file.startsWith(run.target))!;
+      const cwd = folder({
+        "muchado.config.json": JSON.stringify({ ...config, runs: [run] }),
+        [`certificates/${name}`]: readFileSync(join(certificates, name), "utf8"),
+      });
+      const { stdout, exitCode } = await muchado(["ci", "--json", "--quiet", "--workers", "1"], { cwd });
+      expect([exitCode, JSON.parse(stdout).gates]).toEqual([0, []]);
+    },
+  );
+});
