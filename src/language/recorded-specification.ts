@@ -151,7 +151,9 @@ function recordedObject(
       const values = parameters.map((parameter, i) => parameter.read(given[i]!)!);
       const args = [me!, request!, ...(values as unknown as readonly HistoryValue[])];
       const [after, answer] = object.apply(state, method, args);
-      return [after, result.write(answer as unknown as Value)];
+      // A search then sees without a key that nothing has changed.
+      const isUnchanged = after.every((field, i) => field === state[i]);
+      return [isUnchanged ? state : after, result.write(answer as unknown as Value)];
     },
   };
 }

@@ -1,7 +1,15 @@
 /** Converts between the language's typed values and the values in recorded histories. */
 
+import { addField } from "../history/formats/record-file.ts";
 import { canonicalText, type Value as HistoryValue, isList } from "../history/operations/value.ts";
-import { emptyMap, isKind, type MapValue, nothingValue, type Value, withEntry } from "./compile/values.ts";
+import {
+  compareValues,
+  isKind,
+  type MapValue,
+  nothingValue,
+  sameValue,
+  type Value,
+} from "./compile/values.ts";
 import type { Signature, TypedProgram } from "./types/typed.ts";
 import type { Type } from "./types/types.ts";
 
@@ -138,13 +146,23 @@ function map(key: RecordedForm, entry: RecordedForm): RecordedForm {
     read(recorded) {
       const entries = entriesOf(recorded);
       if (entries?.every((pair) => !pair.includes(undefined)) !== true) return undefined;
-      return entries.reduce<Value>((found, [k, v]) => withEntry(found as MapValue, k!, v!), emptyMap);
+      const sorted = (entries as [Value, Value][]).sort(([a], [b]) => compareValues(a, b));
+      // Of entries with the same key, the last counts.
+      const isLast = ([k]: [Value, Value], i: number) =>
+        i + 1 === sorted.length || !sameValue(k, sorted[i + 1]![0]);
+      return { kind: "map", entries: sorted.filter(isLast) };
     },
     write(value) {
       const { entries } = value as MapValue;
       const isDense = entries.every(([k], i) => k === i);
       if (isDense && entries.length > 0) return entries.map(([, v]) => entry.write(v));
-      return Object.fromEntries(entries.map(([k, v]) => [keyName(key.write(k)), entry.write(v)]));
+      const fields: Record<string, HistoryValue> = {};
+      // This is the hot path for a large map, and a number is many times quicker as an index than as a name.
+      for (const [k, v] of entries) {
+        if (typeof k === "number") fields[k] = entry.write(v);
+        else addField(fields, keyName(key.write(k)), entry.write(v));
+      }
+      return fields;
     },
   };
 }

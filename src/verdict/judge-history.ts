@@ -1,6 +1,6 @@
 /** Checks a recorded history for linearizability, and returns the result as data. */
 
-import { isVacuous, type RecordedHistory } from "../history/formats/history-file.ts";
+import { type HistoryPlace, placeAt, type RecordedHistory } from "../history/formats/history-file.ts";
 import type { Attempt } from "../history/linearizability/explain.ts";
 import { explain } from "../history/linearizability/explain.ts";
 import { type Linearizability, linearize, type Progress } from "../history/linearizability/linearize.ts";
@@ -10,12 +10,13 @@ import type { Specification } from "../history/objects/specifications.ts";
 import { resultOf } from "../history/operations/history.ts";
 import type { FailedCall } from "../history/operations/history-recorder.ts";
 import type { Value } from "../history/operations/value.ts";
+import { type Evidence, evidenceOfCalls } from "./history-evidence.ts";
 
-export interface HistoryJudgement {
+export interface HistoryJudgement extends Evidence {
   readonly verdict: Linearizability["kind"];
   /** The limit that stopped the search; `null` if it reached a verdict. */
   readonly limit: HistoryLimit | null;
-  /** Whether the verdict is unknown because no call has an answer. */
+  /** Whether the verdict is unknown because no call, or no read, has an answer. */
   readonly isVacuous: boolean;
   /** How many configurations were explored. */
   readonly configurations: number;
@@ -32,13 +33,19 @@ export interface HistoryProgress {
   /** The number of independent objects or parts, and how many of them are known to be linearizable. */
   readonly parts: number;
   readonly decided: number;
-  /** In the first undecided part, some order explains all answers before this line; `null` if no answer is explained. */
+  /** In the first undecided part, some order explains all answers that came before the one in this line; `null` if there are none. */
   readonly line: number | null;
+  /** The file of that line, if files were joined. */
+  readonly file?: string;
+  /** How many answers those are. @optional */
+  readonly explained: number;
+  /** Whether the lines are in the order of time, so that those answers are the ones above that line. @optional */
+  readonly isInOrderOfTime: boolean;
 }
 
 export type HistoryLimit = "configurations" | "memory" | "time";
 
-export interface JudgedOperation {
+export interface JudgedOperation extends HistoryPlace {
   readonly client: string;
   /** Which of several independent objects is called; `null` if the history is about one. */
   readonly instance: string | null;
@@ -56,7 +63,7 @@ export interface JudgedOperation {
 }
 
 /** Why a history is not linearizable. */
-export interface HistoryExplanation {
+export interface HistoryExplanation extends HistoryPlace {
   /** The object or part whose operations cannot be linearized; empty if there is only one. */
   readonly part: string;
   /** The operation that returns at the end of the shortest non-linearizable prefix, and the line of its return. */
@@ -76,9 +83,11 @@ export interface HistoryExplanation {
   readonly failed: HistoryFailedCall | null;
   /** An initial value of the object that would make the answer correct. */
   readonly initial: Value | undefined;
+  /** Whether the answer is null from a read of the built-in register, which some checkers take for "unknown". */
+  readonly isNullRead: boolean;
 }
 
-export interface HistoryFailedCall {
+export interface HistoryFailedCall extends HistoryPlace {
   readonly client: string;
   readonly method: string;
   readonly args: readonly Value[];
@@ -100,8 +109,10 @@ export function judgeHistory(
       .filter(({ returns }) => returns === "nothing")
       .map(({ method }) => method),
   );
-  const isInVain = isVacuous(recorded);
+  const evidence = evidenceOfCalls(recorded, specification);
+  const isInVain = evidence.lacking !== null && answer.kind === "linearizable";
   return {
+    ...evidence,
     verdict: isInVain ? "unknown" : answer.kind,
     isVacuous: isInVain,
     limit: answer.kind === "unknown" ? LIMITS[answer.limit] : null,
@@ -113,7 +124,7 @@ export function judgeHistory(
       args: operation.args,
       isPending: operation.kind === "pending",
       result: returnsNothing.has(operation.method) ? undefined : resultOf(operation),
-      line: lines[operation.invoked]!,
+      ...placeAt(recorded, operation.invoked),
       called: operation.invoked,
       ended: (operation.kind === "complete" ? operation.returned : operation.abandoned) ?? null,
     })),
@@ -123,22 +134,28 @@ export function judgeHistory(
   };
 
   function failedCallOf({ client, method, args, invoked }: FailedCall): HistoryFailedCall {
-    return { client, method, args, line: lines[invoked]! };
+    return { client, method, args, ...placeAt(recorded, invoked) };
   }
 
-  function progressOf({ parts, decided, furthest }: Progress): HistoryProgress {
-    return { parts, decided, line: lines[furthest] ?? null };
+  function progressOf({ parts, decided, furthest, explained }: Progress): HistoryProgress {
+    const isInOrderOfTime =
+      recorded.files === undefined && lines.every((line, i) => i === 0 || lines[i - 1]! <= line);
+    const place = explained === 0 ? { line: null } : placeAt(recorded, furthest);
+    return { parts, decided, ...place, explained, isInOrderOfTime };
   }
 
   function explanationOf(
     refuted: Extract<Linearizability, { kind: "not-linearizable" }>,
   ): HistoryExplanation {
     const explanation = explain(calls, object, refuted, limits);
+    const answered = history[explanation.returning]!;
     const source = failedSourceOf(explanation, history, failed, object);
     return {
       ...explanation,
       part: refuted.part.name,
-      line: lines[explanation.position]!,
+      ...placeAt(recorded, explanation.position),
+      isNullRead:
+        specification.name === "register" && answered.method === "read" && resultOf(answered) === null,
       unwritten: refuted.unwritten?.value,
       failed: source === undefined ? null : failedCallOf(source),
       initial: initialValueFrom(explanation, calls, specification),

@@ -1,6 +1,6 @@
 /** Checks the transaction isolation of a recorded history, and returns the result as data. */
 
-import { isVacuous, type RecordedHistory } from "../history/formats/history-file.ts";
+import { type HistoryPlace, placeAt, type RecordedHistory } from "../history/formats/history-file.ts";
 import {
   type Conflict,
   checkIsolation,
@@ -10,13 +10,14 @@ import {
 import type { IsolationLevel } from "../history/isolation/isolation-level.ts";
 import { type Transaction, transactionsOf } from "../history/isolation/transaction.ts";
 import type { Anomaly, Doubt } from "../history/isolation/versions.ts";
+import { type Evidence, evidenceOfTransactions } from "./history-evidence.ts";
 
-export interface IsolationJudgement {
+export interface IsolationJudgement extends Evidence {
   readonly level: IsolationLevel;
   readonly verdict: "satisfied" | "violated" | "unknown";
   /** The limit that stopped the search; `null` if it reached a verdict or the history lacks information. */
   readonly limit: "configurations" | "time" | null;
-  /** Whether the verdict is unknown because no transaction committed for certain. */
+  /** Whether the verdict is unknown because no transaction, or none that reads, committed for certain. */
   readonly isVacuous: boolean;
   /** In invocation order. Other fields refer to transactions by their index in this list. */
   readonly transactions: readonly JudgedTransaction[];
@@ -30,7 +31,7 @@ export interface IsolationJudgement {
   readonly doubts: readonly Doubt[];
 }
 
-export interface JudgedTransaction extends Transaction {
+export interface JudgedTransaction extends Transaction, HistoryPlace {
   /** The line of the call in the file. */
   readonly line: number;
 }
@@ -38,16 +39,17 @@ export interface JudgedTransaction extends Transaction {
 /** @param recorded read with `transactionRecording` */
 export function judgeIsolation(recorded: RecordedHistory, options: IsolationOptions): IsolationJudgement {
   const transactions = transactionsOf(recorded);
-  const isInVain = isVacuous(recorded);
-  const answer: Isolation = isInVain
-    ? { kind: "unknown", doubts: [], limit: null }
-    : checkIsolation(transactions, options);
+  const evidence = evidenceOfTransactions(recorded, transactions);
+  const checked = checkIsolation(transactions, options);
+  const isInVain = evidence.lacking !== null && checked.kind !== "violated";
+  const answer: Isolation = isInVain ? { kind: "unknown", doubts: [], limit: null } : checked;
   return {
+    ...evidence,
     level: options.level,
     verdict: answer.kind,
     limit: answer.kind === "unknown" && answer.limit !== null ? LIMITS[answer.limit] : null,
     isVacuous: isInVain,
-    transactions: transactions.map((one) => ({ ...one, line: recorded.lines[one.invoked]! })),
+    transactions: transactions.map((one) => ({ ...one, ...placeAt(recorded, one.invoked) })),
     order: answer.kind === "satisfied" ? answer.order : null,
     anomalies: answer.kind === "violated" ? answer.anomalies : [],
     conflicts: answer.kind === "violated" ? answer.conflicts : [],

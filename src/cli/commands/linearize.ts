@@ -1,10 +1,20 @@
 /** `muchado linearize`: checks recorded histories for linearizability or transaction isolation. */
 
 import { defaultLimits } from "../../history/linearizability/linearize.ts";
-import { type BatchAnswer, historiesDocument, historiesText } from "../../report/histories/histories.ts";
+import {
+  type BatchAnswer,
+  historiesDocument,
+  historiesText,
+  oneRunWarning,
+} from "../../report/histories/histories.ts";
 import { printableLines } from "../../report/text/printable.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
-import { historyFiles, readStandardInput, STANDARD_INPUT } from "../../runner/histories/find-histories.ts";
+import {
+  filesOfOneRun,
+  historyFiles,
+  readStandardInput,
+  STANDARD_INPUT,
+} from "../../runner/histories/find-histories.ts";
 import type { HistoryReply, HistoryTask } from "../../runner/histories/history-worker.ts";
 import { judgeHistories } from "../../runner/histories/judge-histories.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
@@ -37,11 +47,10 @@ export async function linearizeHistory(typed: Typed): Promise<number> {
   interrupts.signal.addEventListener("abort", () => Atomics.store(shared, 0, 1));
   const isJson = typed.has("json");
   const task: HistoryTask = {
-    histories: files.map((file) => ({
-      file,
-      text: file === STANDARD_INPUT ? input : undefined,
-      repeat: repeatCommand(file, typed),
-    })),
+    histories: typed.has("join")
+      ? [{ file: typed.targets.join(" "), joined: files, repeat: repeatCommand(typed.targets, typed) }]
+      : files.map((file) => ({ file, joined: undefined, repeat: repeatCommand([file], typed) })),
+    input,
     comparison,
     initial: typed.value("initial"),
     ...limits,
@@ -51,7 +60,7 @@ export async function linearizeHistory(typed: Typed): Promise<number> {
     shared,
   };
   const display = new TerminalProgress(process.stderr, typed.has("quiet"));
-  if (files.length === 1) {
+  if (task.histories.length === 1) {
     const [reply] = await judgeHistories(task, interrupts.signal, display, () => {});
     if (reply === undefined) return noAnswer(INTERRUPTED, "interrupted before there was an answer");
     if (reply.kind !== "judged") return reportMistake(reply);
@@ -69,6 +78,12 @@ export async function linearizeHistory(typed: Typed): Promise<number> {
   const exitCode = isInterrupted ? INTERRUPTED : gravest(replies.map(exitCodeOf));
   const answers = files.map((file, i) => answerOf(file, replies[i]));
   print(isJson ? historiesDocument({ tool: task.tool, exitCode, answers }) : historiesText(answers));
+  const run = filesOfOneRun(
+    replies.flatMap((reply, i) =>
+      reply.kind === "judged" ? [{ file: files[i]!, clients: reply.clients }] : [],
+    ),
+  );
+  if (run !== undefined) remark(oneRunWarning(run));
   return exitCode;
 }
 
@@ -115,7 +130,12 @@ function limitsOf(typed: Typed): Pick<HistoryTask, "maxConfigurations" | "maxByt
   };
 }
 
-function repeatCommand(file: string, typed: Typed): string {
+function repeatCommand(files: readonly string[], typed: Typed): string {
   const options = ["spec", "consistency", "initial", "max-configurations", "max-seconds", "max-memory"];
-  return ["muchado linearize", shellWord(file), ...asTyped(typed, options)].join(" ");
+  return [
+    "muchado linearize",
+    ...files.map((file) => shellWord(file)),
+    ...(typed.has("join") ? ["--join"] : []),
+    ...asTyped(typed, options),
+  ].join(" ");
 }

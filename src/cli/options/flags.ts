@@ -233,6 +233,7 @@ export const commands = {
         "LEVEL",
         "linearizable, which is the default, or for transactions a level by its name in Elle, such as serializable, strong-session-snapshot-isolation or read-committed",
       ),
+      join: flag("read all files as one history, such as one file for each client"),
       initial: text(
         "VALUE",
         "the object's initial value, for instance 0; for kv, the value of an absent key",

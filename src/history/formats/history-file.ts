@@ -3,6 +3,7 @@
 import type { History } from "../operations/history.ts";
 import type { FailedCall } from "../operations/history-recorder.ts";
 import { readEdnRecords, readEdnValue } from "./edn-reader.ts";
+import { joinFiles } from "./joined-files.ts";
 import { readJsonRecords, readJsonValue } from "./json-reader.ts";
 import { isLog, readLogRecords } from "./log-reader.ts";
 import { readWithNested } from "./nested-records.ts";
@@ -23,6 +24,8 @@ export interface RecordedHistory {
   readonly history: History;
   /** By position in the history, the line of that event, from 1. */
   readonly lines: readonly number[];
+  /** By position in the history, the file of that event; absent unless files were joined. */
+  readonly files?: readonly string[];
   /** The calls that certainly did not take effect; absent if there are none. */
   readonly failed?: readonly FailedCall[];
   /** Set if the file has records and none is of a client, as when only the nemesis ran. */
@@ -39,6 +42,28 @@ export interface RecordedHistory {
  */
 export function parseHistory(text: string, options: HistoryFileOptions): RecordedHistory {
   const file = readRecords(text, options.file);
+  return historyIn(file, options, (offsets) => ({ lines: linesAt(file.cursor.text, offsets) }));
+}
+
+export interface HistoryText {
+  readonly file: string;
+  readonly text: string;
+}
+
+/** The one history that several files tell together, each in any format.  @throws HistoryFileError */
+export function parseJoinedHistory(
+  texts: readonly HistoryText[],
+  options: EventReadingOptions,
+): RecordedHistory {
+  const joined = joinFiles(texts.map(({ file, text }) => readRecords(text, file)));
+  return historyIn(joined, options, joined.placesOf);
+}
+
+function historyIn(
+  file: RecordFile,
+  options: EventReadingOptions,
+  placesOf: (offsets: readonly number[]) => Pick<RecordedHistory, "lines" | "files">,
+): RecordedHistory {
   const { cursor, records, isEmpty } = file;
   // Nobody wants to hear that a file which was cut or mixed up is linearizable.
   if (isEmpty) cursor.fail("no event", "write one a line, or [] if nothing happened", 0);
@@ -48,15 +73,22 @@ export function parseHistory(text: string, options: HistoryFileOptions): Recorde
     : historyOfEvents(file, options);
   return {
     history,
-    lines: linesAt(cursor.text, offsets),
+    ...placesOf(offsets),
     ...(failed.length > 0 && { failed }),
     ...(records.length > 0 && offsets.length === 0 && { hasNoClients: true }),
   };
 }
 
-/** Whether any object would pass for lack of answers. An empty list, or calls that all failed, say exactly what happened. */
-export function isVacuous({ history, hasNoClients = false }: RecordedHistory): boolean {
-  return history.length === 0 ? hasNoClients : history.every(({ kind }) => kind === "pending");
+/** Where an event stands. */
+export interface HistoryPlace {
+  /** Absent unless files were joined. */
+  readonly file?: string;
+  readonly line: number;
+}
+
+export function placeAt({ lines, files }: RecordedHistory, position: number): HistoryPlace {
+  const line = lines[position]!;
+  return files === undefined ? { line } : { file: files[position]!, line };
 }
 
 /**

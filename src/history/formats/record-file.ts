@@ -9,6 +9,8 @@ export interface RecordFile {
   readonly records: readonly RecordedMap[];
   /** Whether the file says nothing at all, not even that there are no records. */
   readonly isEmpty: boolean;
+  /** Set if the records come from several files, so that their order says nothing of time. */
+  readonly isJoined?: boolean;
   /** Where the value of a field stands; costs as much as to read the record again. */
   readonly placeOf: (record: RecordedMap, field: string) => number;
 }

@@ -146,7 +146,11 @@ function eventOf(
     return cursor.fail("this is neither an event nor a whole operation", hint, at);
   }
   if (process === undefined)
-    return cursor.fail("an event without a process", "write which client it is of", at);
+    return cursor.fail(
+      "an event without a process",
+      "write which client it is of, or give --join to take it from the name of the file",
+      at,
+    );
   const client = nameOf(process);
   if (client === "nemesis") return undefined;
   const type = eventTypes.find((candidate) => candidate === name) ?? eventTypeOf(name);
@@ -178,6 +182,14 @@ function inTheirOrder(events: readonly RecordedEvent[], file: RecordFile): reado
   for (const order of [byIndex, byTime]) {
     const ordered = order(events, file);
     if (ordered !== undefined && (ordered === events || isAlternating(ordered))) return ordered;
+  }
+  if (file.isJoined && events.length > 0) {
+    const timed = byTime(events, file);
+    // The pairing of these events names the one that is out of turn.
+    if (timed !== undefined) return timed;
+    const hint = "write a time from one clock in each event, or an index that counts through all files";
+    const untimed = events.find(({ fields }) => (fields.time ?? null) === null) ?? events[0]!;
+    file.cursor.fail("nothing orders the events of the joined files", hint, untimed.record.at);
   }
   return events;
 }

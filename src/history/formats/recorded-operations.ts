@@ -105,7 +105,7 @@ class OperationReading {
     const need = (name: string, meaning: string): Value =>
       fields[name] ??
       this.#file.cursor.fail(`an operation without ${name}`, `write ${meaning} as ${name}`, record.at);
-    const client = nameOfKey(need("client", "which client called"));
+    const client = nameOfKey(fields.client ?? this.#fail("an operation without client", CLIENT_HINT, record));
     const method = this.#methodOf(record, need("method", "what was called"));
     need("invoked", "the time of the call");
     const invoked = times[0] ?? this.#refuseTime(record, "invoked", fields);
@@ -187,4 +187,6 @@ class OperationReading {
   }
 }
 
+const CLIENT_HINT =
+  "write which client called as client, or give --join to take it from the name of the file";
 const FIELDS = ["client", "method", "args", "key", "result", "invoked", "returned"];

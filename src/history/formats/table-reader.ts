@@ -14,6 +14,8 @@ const MAX_ROWS_ABOVE = 10;
 const NEEDED = [
   ["process", "type"],
   ["client", "invoked"],
+  ["type", "f"],
+  ["method", "invoked"],
 ];
 
 interface Row {

@@ -49,6 +49,10 @@ function stepsIn(value: Value, isResult = false): readonly Step[] | undefined {
   return steps;
 }
 
+/** Whether the arguments of a call are the steps of a transaction that reads. */
+export const hasReadStep = (args: readonly Value[]): boolean =>
+  stepsIn(args)?.some(({ kind }) => kind === "read") === true;
+
 /** Whether a return tells of the steps that were called, perhaps with what was read. */
 function isAnswerTo(value: Value, args: readonly Value[]): boolean {
   const [told, called] = [stepsIn(value), stepsIn(args)!];

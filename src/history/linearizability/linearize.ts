@@ -3,19 +3,19 @@
  * file (`history/formats`). This file decides whether it is linearizable with respect to a sequential object, such as those of
  * `history/objects`. `history/isolation/check-isolation.ts` decides the like for transactions.
  *
- * `parts.ts` splits the history into independent parts, and `search.ts` looks for a linearization of each. For a queue, a stack or a
- * set, `collections.ts` may have a polynomial monitor decide instead. The orders of the parts are merged, and `replay.ts` checks the
+ * `parts.ts` splits the history into independent parts, and `decide-part.ts` chooses for each among the exhaustive search of
+ * `search.ts`, the guided search for many pending calls, and the polynomial monitors for queues, stacks and sets. The orders of the parts are merged, and `replay.ts` checks the
  * result on the object, so the answer "linearizable" never rests on the search alone. A part that a limit leaves undecided is never
  * taken for a violation. If there is no linearization, `explain.ts` finds out why.
  */
 
 import { endOf, type History, requireWellFormed } from "../operations/history.ts";
-import { firstUnwritten, type Unwritten } from "../operations/origins.ts";
+import type { Unwritten } from "../operations/origins.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { decideCollection } from "./collections.ts";
+import { decidePart } from "./decide-part.ts";
 import { type IndependentHistory, partsOf } from "./parts.ts";
 import { refutationOf } from "./replay.ts";
-import { type SearchLimit, type SearchLimits, search, searchAhead } from "./search.ts";
+import type { SearchLimit, SearchLimits } from "./search.ts";
 
 /** The answer of `linearize`. Operations are indices into the history. */
 export type Linearizability = (
@@ -51,6 +51,8 @@ export interface Progress {
   readonly decided: number;
   /** In the first part that is undecided, all returns before this position can be linearized. */
   readonly furthest: number;
+  /** How many returns those are. */
+  readonly explained: number;
 }
 
 /** Limits that hardly any history needs. To reach them takes seconds on a register, a minute on an object
@@ -60,19 +62,6 @@ export const defaultLimits: SearchLimits = {
   maxBytes: 2 ** 30,
   keepGoing: () => true,
 };
-
-/**
- * The configurations that the first search of a part may visit: a fixed number, or a number for each operation if that is more. Most
- * searches end within them. Before a harder one goes on, the part is scanned for values that nobody wrote.
- */
-const CONFIGURATIONS_BEFORE_LOOKING = 2000;
-const CONFIGURATIONS_OF_EACH = 5;
-/**
- * If a part has more additions than this, a search that looks ahead comes first. It may visit `AHEAD_FACTOR` times as many
- * configurations.
- */
-const FEW_ADDITIONS = 8;
-const AHEAD_FACTOR = 20;
 
 /** Whether `history` is linearizable with respect to `object`: each operation seems to take effect at one
  *  moment between its call and its return (Herlihy & Wing 1990). A call without return is pending: it may
@@ -89,35 +78,22 @@ export function linearize<State>(
   const parts = partsOf(history, object).sort((a, b) => a.operations.length - b.operations.length);
   const orders: (readonly number[])[] = [];
   let configurations = 0;
-  let cutBy: { readonly limit: SearchLimit; readonly furthest: number } | undefined;
+  let cutBy:
+    | { readonly limit: SearchLimit; readonly furthest: number; readonly explained: number }
+    | undefined;
   const unknown = (cut: NonNullable<typeof cutBy>): Linearizability => {
-    const progress = { parts: parts.length, decided: orders.length, furthest: cut.furthest };
+    const progress = {
+      parts: parts.length,
+      decided: orders.length,
+      furthest: cut.furthest,
+      explained: cut.explained,
+    };
     return { kind: "unknown", limit: cut.limit, progress, configurations };
   };
   for (const [index, part] of parts.entries()) {
     const share = Math.ceil((maxConfigurations - configurations) / (parts.length - index));
     const operations = part.operations.map((operation) => history[operation]!);
-    const searchUpTo = (most: number, method = search<State>) =>
-      method(operations, object, { maxConfigurations: Math.min(most, share), maxBytes, keepGoing });
-    const first = Math.max(CONFIGURATIONS_BEFORE_LOOKING, CONFIGURATIONS_OF_EACH * operations.length);
-    const additions = operations.filter((operation) => object.growth?.isAddition(operation)).length;
-    const ahead = additions > FEW_ADDITIONS ? searchUpTo(AHEAD_FACTOR * first, searchAhead) : undefined;
-    let outcome =
-      ahead?.kind === "found"
-        ? ahead
-        : (decideCollection(operations, object, { maxConfigurations: share, maxBytes, keepGoing }) ??
-          searchUpTo(first));
-    if (outcome.kind === "cut") {
-      const unwritten = firstUnwritten(operations, object);
-      if (unwritten !== undefined) {
-        const operation = part.operations[unwritten.operation]!;
-        const furthest = endOf(history[operation]!);
-        const found = { operation, value: unwritten.value };
-        configurations += outcome.configurations;
-        return { kind: "not-linearizable", part, furthest, unwritten: found, configurations };
-      }
-      if (outcome.limit === "configurations" && share > first) outcome = searchUpTo(share);
-    }
+    const outcome = decidePart(operations, object, { maxConfigurations: share, maxBytes, keepGoing });
     configurations += outcome.configurations;
     switch (outcome.kind) {
       case "found":
@@ -125,8 +101,18 @@ export function linearize<State>(
         break;
       case "none":
         return { kind: "not-linearizable", part, furthest: outcome.furthest, configurations };
+      case "unwritten": {
+        const operation = part.operations[outcome.operation]!;
+        const furthest = endOf(history[operation]!);
+        const unwritten = { operation, value: outcome.value };
+        return { kind: "not-linearizable", part, furthest, unwritten, configurations };
+      }
       case "cut":
-        cutBy ??= outcome;
+        cutBy ??= {
+          ...outcome,
+          explained: operations.filter((one) => one.kind === "complete" && one.returned < outcome.furthest)
+            .length,
+        };
         if (outcome.limit === "deadline") return unknown(cutBy);
     }
   }

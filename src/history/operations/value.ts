@@ -25,9 +25,19 @@ export function distinctText(value: Value): string {
   return isList(value) ? `[${value.map(distinctText).join()}]` : canonicalText(value);
 }
 
+/** Whether two values have the same canonical text. */
 export function isSame(a: Value, b: Value): boolean {
   if (a === b) return true;
-  return typeof a !== "string" && typeof b !== "string" && canonicalText(a) === canonicalText(b);
+  if (typeof a === "string" || typeof b === "string" || a === null || b === null) return false;
+  if (typeof a !== "object" || typeof b !== "object")
+    return typeof a !== "object" && typeof b !== "object" && String(a) === String(b);
+  if (isList(a) || isList(b))
+    return isList(a) && isList(b) && a.length === b.length && a.every((item, i) => isSame(item, b[i]!));
+  const fields = Object.keys(a);
+  return (
+    fields.length === Object.keys(b).length &&
+    fields.every((field) => Object.hasOwn(b, field) && isSame(a[field]!, b[field]!))
+  );
 }
 
 export function isList(value: Value): value is readonly Value[] {

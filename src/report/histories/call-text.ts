@@ -1,5 +1,6 @@
 /** Formats the calls and values of a history, shortened to fit a line. */
 
+import type { HistoryPlace } from "../../history/formats/history-file.ts";
 import { ANY_OF } from "../../history/objects/nondeterministic.ts";
 import { membersOf } from "../../history/objects/value-set.ts";
 import { canonicalText, isList, type Value } from "../../history/operations/value.ts";
@@ -10,6 +11,11 @@ import { truncate } from "../text/wrap.ts";
 /** `write(1)` */
 export function callText({ method, args }: Pick<JudgedOperation, "method" | "args">): string {
   return `${printable(method)}(${args.map(valueText).join(", ")})`;
+}
+
+/** `line 3`, or `line 3 of bob.jsonl` where files were joined. */
+export function placeText({ file, line }: HistoryPlace): string {
+  return file === undefined ? `line ${line}` : `line ${line} of ${printable(file)}`;
 }
 
 const LONGEST_VALUE = 60;

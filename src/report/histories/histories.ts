@@ -3,6 +3,7 @@
 import type { HistoryJudgement } from "../../verdict/judge-history.ts";
 import type { IsolationJudgement } from "../../verdict/judge-isolation.ts";
 import { count } from "../text/figures.ts";
+import { printable } from "../text/printable.ts";
 
 /** The result for one of several histories. */
 export type BatchAnswer = { readonly file: string } & (
@@ -31,6 +32,13 @@ export function historiesText(answers: readonly BatchAnswer[]): string {
     return number === 0 ? [] : [`${count(number)} ${kind.replace("-", " ")}`];
   });
   return `${count(answers.length)} histories: ${parts.join(", ")}\n`;
+}
+
+/** The warning for files that were checked one by one, and look like one run. */
+export function oneRunWarning([first, second, ...others]: readonly string[]): string {
+  const names =
+    others.length === 0 ? `${first} and ${second}` : `${first}, ${second} and ${count(others.length)} more`;
+  return `warning: ${printable(names)} have no client in common, and each was checked alone; if they are one run, check them together with --join`;
 }
 
 interface HistoriesAnswer {

@@ -26,14 +26,16 @@ export function historyDocument(answer: HistoryAnswer) {
     exitCode,
     /** What ended the search before the verdict was known. */
     limit,
-    /** Whether the verdict is unknown because no call ended in ok. @optional */
+    /** Whether the verdict is unknown because no call, or no read, ended in ok. @optional */
     isVacuous: judgement.isVacuous,
+    /** The methods that were tried and never ended in ok. @optional */
+    neverSucceeded: judgement.neverSucceeded,
     history: file,
     specification,
     configurations,
     seconds,
     /** By invocation. Elsewhere in the document an operation is its index in this list, from 0. */
-    operations: operations.map(({ client, instance, method, args, isPending, result, line }) => ({
+    operations: operations.map(({ client, instance, method, args, isPending, result, line, file }) => ({
       client,
       /** Which of several independent objects is called. */
       instance,
@@ -44,6 +46,8 @@ export function historyDocument(answer: HistoryAnswer) {
       result: result ?? null,
       /** The line of the call in the file, from 1. */
       line,
+      /** Its file, if files were joined. */
+      file,
     })),
     /** Every operation that took effect, in an order that explains all results. */
     linearization,
@@ -53,6 +57,8 @@ export function historyDocument(answer: HistoryAnswer) {
       /** The operation that returns at the end of the shortest prefix that cannot be linearized, and its line. */
       returning: explanation.returning,
       line: explanation.line,
+      /** Its file, if files were joined. */
+      file: explanation.file,
       /** False if the search for a shorter prefix was cut. */
       isShortest: explanation.isShortest,
       /** The part's operations that were called before the prefix ends. */

@@ -2,13 +2,14 @@
 
 import type { Attempt } from "../../history/linearizability/explain.ts";
 import { canonicalText } from "../../history/operations/value.ts";
+import type { Evidence } from "../../verdict/history-evidence.ts";
 import type { HistoryExplanation, HistoryProgress, JudgedOperation } from "../../verdict/judge-history.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
 import { truncate } from "../text/wrap.ts";
-import { callText, mismatchText, valueText } from "./call-text.ts";
+import { callText, mismatchText, placeText, valueText } from "./call-text.ts";
 import { diagramLines } from "./history-diagram.ts";
 import type { HistoryAnswer } from "./history-document.ts";
 
@@ -37,7 +38,7 @@ export function historyText(answer: HistoryAnswer, { width, paint }: HistoryText
   const status = judgement.verdict.replace("-", " ");
   const lines = [
     `${paint[STATUS_COLOURS[judgement.verdict]](status)} ${paint.strong(printable(file))} (${printable(specification)}): ${figures(answer)}`,
-    ...(judgement.operations.every(({ isPending }) => isPending) ? [nothingToDecide("call")] : []),
+    ...evidenceLines(judgement, "call", judgement.operations.length === 0),
     ...(answer.limit !== null ? [`  ${describeLimit(answer.limit)}: it may be linearizable or not`] : []),
     ...(judgement.progress === null ? [] : wrapped(progressText(judgement.progress), room, "  ")),
     ...(judgement.explanation === null
@@ -69,8 +70,20 @@ function figures({
   ].join(", ");
 }
 
-export const nothingToDecide = (what: string): string =>
-  `  there was nothing to decide: no ${what} ended in ok`;
+/** Says which kinds of calls never ended in ok, and whether that leaves nothing to decide. */
+export function evidenceLines(
+  { lacking, neverSucceeded, isVacuous }: Evidence & { readonly isVacuous: boolean },
+  what: "call" | "transaction",
+  isEmpty: boolean,
+): string[] {
+  if (lacking === "calls" || isEmpty) return [`  there was nothing to decide: no ${what} ended in ok`];
+  return [
+    ...(isVacuous ? ["  there was nothing to decide: no read ended in ok"] : []),
+    ...(neverSucceeded.length === 0
+      ? []
+      : [`  tried, but never ended in ok: ${neverSucceeded.map(printable).join(", ")}`]),
+  ];
+}
 
 /** Says which limit ended a search. */
 export function describeLimit(limit: HistoryAnswer["limit"]): string {
@@ -84,11 +97,21 @@ export function describeLimit(limit: HistoryAnswer["limit"]): string {
   }
 }
 
-function progressText({ parts, decided, line }: HistoryProgress): string {
+function progressText({
+  parts,
+  decided,
+  line,
+  explained,
+  isInOrderOfTime,
+  ...place
+}: HistoryProgress): string {
   const some =
     line === null
       ? "no order was found yet for the first answers"
-      : `an order explains all answers before line ${line}`;
+      : isInOrderOfTime
+        ? `an order explains all answers before line ${line}`
+        : `an order explains ${plural(explained, "answer")}, up to the time of the answer in ` +
+          `${placeText({ ...place, line })}; the lines are not in the order of time`;
   if (parts === 1) return some;
   return `${count(decided)} of ${count(parts)} independent parts are linearizable; of the next one, ${some}`;
 }
@@ -99,7 +122,7 @@ function explanationLines(
   room: number,
   paint: Painter,
 ): string[] {
-  const { part, returning, line, isShortest, attempts, unwritten } = explanation;
+  const { part, returning, isShortest, attempts, unwritten } = explanation;
   const whose = part === "" ? "" : ` of ${printable(part)}`;
   const rest = isShortest
     ? "without this answer, one does"
@@ -107,9 +130,9 @@ function explanationLines(
   const answered = operations[returning]!;
   const claim =
     unwritten === undefined
-      ? `No order of the calls${whose} explains their answers up to line ${line}, ` +
+      ? `No order of the calls${whose} explains their answers up to ${placeText(explanation)}, ` +
         `where ${stepText(answered)} ${resultText(answered)}; ${rest}.`
-      : `No order of the calls${whose} explains line ${line}, where ${stepText(answered)} ` +
+      : `No order of the calls${whose} explains ${placeText(explanation)}, where ${stepText(answered)} ` +
         `${resultText(answered)}: nobody had written ${valueText(unwritten)} by then.`;
   return [
     ...wrapped(claim, room, "  "),
@@ -121,12 +144,12 @@ function explanationLines(
 }
 
 /** Hints at likely mistakes in the log or the command line. */
-function hintsOf({ failed, initial }: HistoryExplanation): string[] {
+function hintsOf({ failed, initial, isNullRead }: HistoryExplanation): string[] {
   const hints: string[] = [];
   if (failed !== null) {
     const call = `${callText(failed)} by ${printable(failed.client)}`;
     hints.push(
-      `Line ${failed.line} calls ${call}, which is recorded as failed; what may have taken effect all the same, ` +
+      `${placeText(failed).replace("line", "Line")} calls ${call}, which is recorded as failed; what may have taken effect all the same, ` +
         "such as a request that timed out, has to end in info.",
     );
   }
@@ -134,6 +157,10 @@ function hintsOf({ failed, initial }: HistoryExplanation): string[] {
     const value = shellWord(printable(canonicalText(initial)));
     hints.push(`If the object began with ${valueText(initial)}, say so: --initial ${value}`);
   }
+  if (isNullRead)
+    hints.push(
+      "Knossos lets a read of nil pass in any state. Here nil is a value, so a read without an answer has to end in fail or info.",
+    );
   return hints;
 }
 

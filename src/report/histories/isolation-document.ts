@@ -35,8 +35,14 @@ export function isolationDocument(answer: IsolationAnswer) {
     name: problem.name,
     /** The reasons call them T1, T2 and so on. A step has its kind, its key, and what was read or written. */
     transactions: problem.transactions.map((index) => {
-      const { client, steps, outcome, line } = transactions[index]!;
-      return { line, client, outcome, steps: steps.map(({ kind, key, value }) => [kind, key, value]) };
+      const { client, steps, outcome, line, file } = transactions[index]!;
+      return {
+        ...(file !== undefined && { file }),
+        line,
+        client,
+        outcome,
+        steps: steps.map(({ kind, key, value }) => [kind, key, value]),
+      };
     }),
     /** Why no order of these transactions explains what they read. */
     reasons: problem.reasons.flatMap((reason) => sentences(reason)),
@@ -47,8 +53,10 @@ export function isolationDocument(answer: IsolationAnswer) {
     verdict,
     exitCode,
     limit,
-    /** Whether the verdict is unknown because no transaction committed. @optional */
+    /** Whether the verdict is unknown because no transaction, or none that reads, committed. @optional */
     isVacuous: judgement.isVacuous,
+    /** The kinds of steps that were tried and never ended in ok. @optional */
+    neverSucceeded: judgement.neverSucceeded,
     history: file,
     seconds,
     /** How many transactions returned, how many may have committed, and how many certainly did not. */
@@ -57,6 +65,9 @@ export function isolationDocument(answer: IsolationAnswer) {
     failed: transactions.filter(({ outcome }) => outcome === "failed").length,
     /** The lines of the transactions that did not fail, in an order that explains what they read. */
     order: order?.map(lineOf) ?? null,
+    /** The file of each line of `order`, if files were joined. */
+    orderFiles:
+      transactions[0]?.file === undefined ? undefined : order?.map((index) => transactions[index]!.file!),
     /** Of very many anomalies, only the first are listed. */
     anomalyCount: anomalies.length + conflicts.length,
     anomalies: [

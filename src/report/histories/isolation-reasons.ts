@@ -8,7 +8,7 @@ import { isList, isSame, type Value } from "../../history/operations/value.ts";
 import type { JudgedTransaction } from "../../verdict/judge-isolation.ts";
 import { printable } from "../text/printable.ts";
 import { truncate } from "../text/wrap.ts";
-import { valueText } from "./call-text.ts";
+import { placeText, valueText } from "./call-text.ts";
 
 /** A sentence, with the reasons that support it. */
 export interface Reason {
@@ -113,7 +113,7 @@ export function doubtText(
   { kind, key, value, transactions }: Doubt,
   known: readonly JudgedTransaction[],
 ): string {
-  const lines = transactions.slice(0, 2).map((index) => `line ${known[index]!.line}`);
+  const lines = transactions.slice(0, 2).map((index) => placeText(known[index]!));
   const name = keyText(key);
   return kind === "repeated-append"
     ? `${valueText(value)} was appended to ${name} more than once (${[...new Set(lines)].join(", ")}), so a read does not show who appended it.`

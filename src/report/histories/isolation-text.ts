@@ -5,8 +5,8 @@ import type { IsolationJudgement } from "../../verdict/judge-isolation.ts";
 import { count, duration, plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import { shellWord } from "../text/shell-word.ts";
-import { valueText } from "./call-text.ts";
-import { describeLimit, type HistoryTextOptions, nothingToDecide, roomIn, wrapped } from "./history-text.ts";
+import { placeText, valueText } from "./call-text.ts";
+import { describeLimit, evidenceLines, type HistoryTextOptions, roomIn, wrapped } from "./history-text.ts";
 import type { IsolationAnswer } from "./isolation-document.ts";
 import {
   doubtText,
@@ -38,7 +38,7 @@ export function isolationText(answer: IsolationAnswer, { width, paint }: History
   const untold = anomalies.length + conflicts.length - told.length;
   const lines = [
     `${paint[STATUS_COLOURS[verdict]](status)} ${paint.strong(printable(file))}${about}: ${figures(answer)}`,
-    ...(transactions.some(({ outcome }) => outcome === "committed") ? [] : [nothingToDecide("transaction")]),
+    ...evidenceLines(judgement, "transaction", transactions.length === 0),
     ...(limit === null ? [] : [`  ${describeLimit(limit)}: it may be ${level} or not`]),
     ...doubts
       .slice(0, SHOWN_PROBLEMS)
@@ -95,9 +95,9 @@ function problemLines(
   const untold = transactions.length - SHOWN_TRANSACTIONS;
   const rows = transactions.slice(0, SHOWN_TRANSACTIONS).flatMap((index, at) => {
     const transaction = judgement.transactions[index]!;
-    const { client, line, outcome } = transaction;
+    const { client, outcome } = transaction;
     const state = outcome === "committed" ? "" : ` (${outcome})`;
-    const text = `T${at + 1}, line ${line}, by ${printable(client)}${state}: ${stepsText(transaction)}`;
+    const text = `T${at + 1}, ${placeText(transaction)}, by ${printable(client)}${state}: ${stepsText(transaction)}`;
     return wrapHanging(text, room, "    ");
   });
   if (untold > 0) rows.push(`    (${plural(untold, "transaction")} more; --json has them)`);

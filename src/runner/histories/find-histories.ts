@@ -1,3 +1,5 @@
+import { dirname } from "node:path";
+import { entry } from "../../base/entry.ts";
 import { waitForAbort } from "../../explore/paths/interruptible.ts";
 import { recordingsAt } from "../files/folder-files.ts";
 import { LARGEST_TEXT_BYTES, textOf } from "../files/text-file.ts";
@@ -24,6 +26,26 @@ export function historyFiles(words: readonly string[]): string[] {
 function historiesAmong(names: string[]): string[] {
   const ofJepsen = names.filter((name) => name.toLowerCase() === OF_JEPSEN);
   return ofJepsen.length > 0 ? ofJepsen : names.filter((name) => ENDINGS.test(name));
+}
+
+interface FileOfClients {
+  readonly file: string;
+  readonly clients: readonly string[];
+}
+
+/**
+ * Files that look like the parts of one run, because no two have a client in common: all of them, or else those of one folder.
+ * Separate runs tend to number their clients alike.
+ */
+export function filesOfOneRun(all: readonly FileOfClients[]): string[] | undefined {
+  const used = all.filter(({ clients }) => clients.length > 0);
+  const folders = new Map<string, FileOfClients[]>();
+  for (const one of used) entry(folders, dirname(one.file), () => []).push(one);
+  const run = [used, ...folders.values()].find((files) => {
+    const clients = files.flatMap((one) => one.clients);
+    return files.length > 1 && new Set(clients).size === clients.length;
+  });
+  return run?.map(({ file }) => file);
 }
 
 /** Reads standard input; `undefined` after an interrupt.  @throws UsageError if it is not text */

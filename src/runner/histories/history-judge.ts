@@ -1,6 +1,7 @@
 /** Gives the checks of linearizability and of transaction isolation one interface. */
 
-import { parseHistory } from "../../history/formats/history-file.ts";
+import type { RecordedHistory } from "../../history/formats/history-file.ts";
+import type { EventReadingOptions } from "../../history/formats/recorded-events.ts";
 import { valueOfWord } from "../../history/formats/value-text.ts";
 import { demandsOf, type IsolationLevel } from "../../history/isolation/isolation-level.ts";
 import { transactionRecording } from "../../history/isolation/transaction.ts";
@@ -28,8 +29,11 @@ export type Comparison =
     }
   | { readonly kind: "isolation"; readonly level: IsolationLevel };
 
-/** Parses and checks the text of a history file.  @throws HistoryFileError */
-export type HistoryJudge = (written: string, file: string, limits: JudgingLimits) => JudgedHistory;
+/** Parses and checks a history.  @throws HistoryFileError */
+export type HistoryJudge = (
+  parse: (options: EventReadingOptions) => RecordedHistory,
+  limits: JudgingLimits,
+) => JudgedHistory;
 
 interface JudgingLimits {
   readonly maxConfigurations: number;
@@ -65,8 +69,8 @@ async function objectJudge(
 ): Promise<HistoryJudge> {
   const loaded = await loadSpecification(source);
   const specification = initial === undefined ? loaded : withUsageErrors(() => startingWith(loaded, initial));
-  return (written, file, { keepGoing, ...limits }) => {
-    const recorded = parseHistory(written, { file, recording: specification.recording });
+  return (parse, { keepGoing, ...limits }) => {
+    const recorded = parse({ recording: specification.recording });
     const judgement = judgeHistory(recorded, specification, {
       ...limits,
       keepGoing: () => keepGoing(CONFIGURATIONS_BETWEEN_QUESTIONS),
@@ -84,10 +88,10 @@ async function objectJudge(
 }
 
 function isolationJudge(level: IsolationLevel, initial: Value): HistoryJudge {
-  return (written, file, { maxConfigurations: maxSteps, keepGoing }) => {
+  return (parse, { maxConfigurations: maxSteps, keepGoing }) => {
     const { keepsTime, keepsSessions } = demandsOf[level];
     const needs = { endsAreEnough: !keepsTime, needsProcesses: keepsSessions };
-    const recorded = parseHistory(written, { file, recording: transactionRecording, ...needs });
+    const recorded = parse({ recording: transactionRecording, ...needs });
     const judgement = judgeIsolation(recorded, { level, initial, maxSteps, keepGoing: () => keepGoing(1) });
     return {
       verdict: judgement.verdict,

@@ -1,5 +1,11 @@
 /** A worker thread that judges histories one after another, so that the main one can be interrupted. */
 
+import {
+  parseHistory,
+  parseJoinedHistory,
+  type RecordedHistory,
+} from "../../history/formats/history-file.ts";
+import type { EventReadingOptions } from "../../history/formats/recorded-events.ts";
 import { HistoryFileError } from "../../history/formats/text-cursor.ts";
 import { painter } from "../../report/text/paint.ts";
 import { INCONCLUSIVE, INTERRUPTED, VIOLATED } from "../../verdict/exit-codes.ts";
@@ -7,11 +13,14 @@ import { readText } from "../files/text-file.ts";
 import { serveTask } from "../process/task-thread.ts";
 import type { Tool } from "../process/tool.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
+import { STANDARD_INPUT } from "./find-histories.ts";
 import type { Comparison } from "./history-judge.ts";
 import { type HistoryJudge, type JudgedHistory, judgeOf } from "./history-judge.ts";
 
 export interface HistoryTask {
   readonly histories: readonly HistoryToJudge[];
+  /** What was read from standard input. */
+  readonly input: string | undefined;
   readonly comparison: Comparison;
   /** The initial value of the object or of each key, as typed. */
   readonly initial: string | undefined;
@@ -32,9 +41,10 @@ export interface HistoryTask {
 }
 
 export interface HistoryToJudge {
+  /** Its name in the answer. */
   readonly file: string;
-  /** What was read from standard input; otherwise the file is read. */
-  readonly text: string | undefined;
+  /** The files that `--join` makes it of. Otherwise it is `file`. */
+  readonly joined: readonly string[] | undefined;
   /** The command that judges it again. */
   readonly repeat: string;
 }
@@ -49,6 +59,7 @@ export type HistoryReply =
       readonly verdict: JudgedHistory["verdict"];
       readonly exitCode: number;
       readonly printed: string;
+      readonly clients: readonly string[];
     }
   | {
       readonly kind: "usage" | "program" | "failed";
@@ -80,9 +91,9 @@ async function* work(task: HistoryTask): AsyncGenerator<HistoryReply> {
 }
 
 function answerTo(
-  { file, text, repeat }: HistoryToJudge,
+  { file, joined, repeat }: HistoryToJudge,
   judge: HistoryJudge,
-  { shared, maxSeconds, print, tool, isUnknownAccepted, ...limits }: HistoryTask,
+  { shared, input, maxSeconds, print, tool, isUnknownAccepted, ...limits }: HistoryTask,
 ): HistoryReply {
   const start = performance.now();
   const isInterrupted = (): boolean => Atomics.load(shared, 0) !== 0;
@@ -90,8 +101,18 @@ function answerTo(
     Atomics.add(shared, 1, configurations);
     return performance.now() < start + maxSeconds * 1000 && !isInterrupted();
   };
+  const textOf = (name: string): string => (name === STANDARD_INPUT ? input! : readText(name));
+  const clients = new Set<string>();
+  const parse = (options: EventReadingOptions): RecordedHistory => {
+    const texts = joined?.map((name) => ({ file: name, text: textOf(name) }));
+    const recorded = texts
+      ? parseJoinedHistory(texts, options)
+      : parseHistory(textOf(file), { ...options, file });
+    for (const { client } of [...recorded.history, ...(recorded.failed ?? [])]) clients.add(client);
+    return recorded;
+  };
   try {
-    const judged = judge(text ?? readText(file), file, { ...limits, keepGoing });
+    const judged = judge(parse, { ...limits, keepGoing });
     const wasInterrupted = judged.wasCut && isInterrupted();
     const isAccepted = isUnknownAccepted && judged.verdict === "unknown";
     const exitCode = wasInterrupted ? INTERRUPTED : isAccepted ? 0 : EXIT_CODES[judged.verdict];
@@ -99,7 +120,7 @@ function answerTo(
     const about = { tool, exitCode, file, seconds, repeat, isInterrupted: wasInterrupted };
     const options = { width: print.width, paint: painter(print.hasColor) };
     const printed = judged.print(about, print.isJson ? undefined : options);
-    return { kind: "judged", verdict: judged.verdict, exitCode, printed };
+    return { kind: "judged", verdict: judged.verdict, exitCode, printed, clients: [...clients] };
   } catch (error) {
     return mistakeOf(error, true);
   }

@@ -3,14 +3,8 @@ import { folder, interruptAt, knowingThreads, muchado } from "../fixtures/comman
 import { box, events, good, hard, registerInTypeScript } from "../fixtures/histories.ts";
 
 describe("muchado linearize", () => {
-  test("says that there was nothing to decide where nothing happened", async () => {
-    const cwd = folder({ "h.jsonl": events("0 invoke write 1", "0 fail write 1") });
-    const { exitCode, stdout } = await muchado(["linearize", "h.jsonl", "--spec", "register"], { cwd });
-    expect(stdout).toMatch(/^linearizable h\.jsonl \(register\): .*\n {2}there was nothing to decide: /);
-    expect(exitCode).toBe(0);
-  });
-
   test.each([
+    ["--spec=register", events("0 invoke write 1", "0 fail write 1")],
     ["--spec=register", events("0 invoke write 1", "0 info write 1")],
     ["--spec=register", '{"process": "nemesis", "type": "info", "f": "start"}'],
     ["--consistency=serializable", "{:process 0, :type :invoke, :f :txn, :value [[:w :a 1]]}"],

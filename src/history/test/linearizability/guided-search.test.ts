@@ -1,0 +1,54 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { guidedSearch } from "../../linearizability/guided-search.ts";
+import { defaultLimits, linearize } from "../../linearizability/linearize.ts";
+import { refutationOf } from "../../linearizability/replay.ts";
+import { searchOrder } from "../../linearizability/search.ts";
+import type { Operation } from "../../operations/history.ts";
+import type { SequentialObject } from "../../operations/sequential-object.ts";
+import { isLinearizableByForce, objects, plain } from "../fixtures/agreement.ts";
+import { choicesOf, randomHistory } from "../fixtures/random-history.ts";
+
+test("the guided search finds only orders that brute force allows, also for the prefix at which it gives up", () => {
+  const { object, histories } = objects[0]!;
+  const seen = { found: 0, cut: 0, none: 0 };
+  const agrees = fc.property(histories, (history) => {
+    const operations = history.toSorted(searchOrder);
+    const outcome = guidedSearch(operations, object as SequentialObject<unknown>, defaultLimits);
+    seen[outcome.kind]++;
+    if (outcome.kind === "found") expect(refutationOf(outcome.order, operations, object)).toBeUndefined();
+    const end = outcome.kind === "found" ? Number.POSITIVE_INFINITY : outcome.furthest;
+    const prefix = operations.map(
+      (one): Operation =>
+        one.kind === "complete" && one.returned >= end ? { ...one, kind: "pending" } : one,
+    );
+    expect(isLinearizableByForce(prefix, plain(object as SequentialObject<unknown>))).toBe(true);
+  });
+  fc.assert(agrees, { numRuns: 200, seed: 1 });
+  expect(seen.none).toBe(0);
+  expect(Math.min(seen.found, seen.cut)).toBeGreaterThan(20);
+});
+
+/** Each key has the revision at which it was created. */
+const revisions: SequentialObject<Readonly<Record<string, number>>> = {
+  initial: {},
+  apply(at, method, [key]) {
+    const revision = Object.keys(at).length + 1;
+    return method === "list" ? [at, at] : [{ ...at, [String(key)]: revision }, revision];
+  },
+  key: (at) => JSON.stringify(at),
+};
+
+test("timeouts whose order only a much later list shows are placed in few configurations", () => {
+  let key = 0;
+  const history = randomHistory({
+    object: revisions,
+    clients: 8,
+    operations: 400,
+    lostPerMille: 50,
+    choose: choicesOf(1),
+    call: () => (++key % 100 === 0 ? { method: "list", args: [] } : { method: "create", args: [key] }),
+  });
+  expect(history.filter(({ kind }) => kind === "pending").length).toBeGreaterThan(30);
+  expect(linearize(history, revisions, { maxConfigurations: 10_000 }).kind).toBe("linearizable");
+});
