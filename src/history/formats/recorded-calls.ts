@@ -179,19 +179,21 @@ export function nameOf(value: Value): string {
 /** The events as they happened: by `index` if each has one of its own, else by `time`, else as they stand. Such a field may
  *  mean something else: it counts only if each client's calls and returns alternate then. */
 function inTheirOrder(events: readonly RecordedEvent[], file: RecordFile): readonly RecordedEvent[] {
+  if (file.isJoined && events.length > 0) return inJoinedOrder(events, file);
   for (const order of [byIndex, byTime]) {
     const ordered = order(events, file);
     if (ordered !== undefined && (ordered === events || isAlternating(ordered))) return ordered;
   }
-  if (file.isJoined && events.length > 0) {
-    const timed = byTime(events, file);
-    // The pairing of these events names the one that is out of turn.
-    if (timed !== undefined) return timed;
-    const hint = "write a time from one clock in each event, or an index that counts through all files";
-    const untimed = events.find(({ fields }) => (fields.time ?? null) === null) ?? events[0]!;
-    file.cursor.fail("nothing orders the events of the joined files", hint, untimed.record.at);
-  }
   return events;
+}
+
+/** Times come first here, since each file may count its own indices. */
+function inJoinedOrder(events: readonly RecordedEvent[], file: RecordFile): readonly RecordedEvent[] {
+  const ordered = byTime(events, file) ?? byIndex(events);
+  if (ordered !== undefined) return ordered;
+  const hint = "write a time from one clock in each event, or an index that counts through all files";
+  const untimed = events.find(({ fields }) => (fields.time ?? null) === null) ?? events[0]!;
+  return file.cursor.fail("nothing orders the events of the joined files", hint, untimed.record.at);
 }
 
 function byIndex(events: readonly RecordedEvent[]): readonly RecordedEvent[] | undefined {

@@ -1,7 +1,7 @@
 /** Guesses which steps of a partial linearization have led it into a dead end. */
 
 import { entry } from "../../base/entry.ts";
-import type { Value } from "../operations/value.ts";
+import { distinctText, type Value } from "../operations/value.ts";
 import { arrivesAt, changesBetween, leafAt } from "./answer-changes.ts";
 import type { DraftOrder } from "./draft-order.ts";
 
@@ -50,24 +50,29 @@ interface Blame extends Suspect {
 /** The blames of a search. One counts while its operation would stand in the same slot again, or before its overwriter. */
 export class Blames<State> {
   readonly #draft: DraftOrder<State>;
-  readonly #byOperation = new Map<number, Blame[]>();
+  /** Equal pending calls share a list, since one would do just what the other did. */
+  readonly #byOperation: readonly Blame[][];
   /** The operations of the blames that `dropNew` drops. */
   #newlyBlamed: number[] = [];
 
   constructor(draft: DraftOrder<State>) {
     this.#draft = draft;
+    const shared = new Map<string, Blame[]>();
+    this.#byOperation = draft.operations.map(({ kind, method, args }) =>
+      kind === "pending" ? entry(shared, distinctText([method, args]), () => []) : [],
+    );
   }
 
   countOf(operation: number): number {
     const draft = this.#draft;
     const counts = ({ slot, overwriter }: Blame): boolean =>
       overwriter === undefined ? slot === draft.slot : !draft.has(overwriter);
-    return this.#byOperation.get(operation)?.filter(counts).length ?? 0;
+    return this.#byOperation[operation]!.filter(counts).length;
   }
 
   add(suspect: Suspect): void {
     const { operation, slot } = this.#draft.steps[suspect.index]!;
-    entry(this.#byOperation, operation, () => []).push({ ...suspect, slot });
+    this.#byOperation[operation]!.push({ ...suspect, slot });
     this.#newlyBlamed.push(operation);
   }
 
@@ -77,7 +82,7 @@ export class Blames<State> {
 
   /** Drops the blames since the last `keepNew`.  @returns the index of the first step that they may have changed */
   dropNew(): number {
-    const dropped = this.#newlyBlamed.splice(0).map((operation) => this.#byOperation.get(operation)!.pop()!);
+    const dropped = this.#newlyBlamed.splice(0).map((operation) => this.#byOperation[operation]!.pop()!);
     return Math.min(this.#draft.steps.length, ...dropped.map(({ index }) => index));
   }
 }

@@ -291,7 +291,7 @@ describe("limits", () => {
       kind: "unknown",
       limit: "configurations",
       configurations: 5000,
-      progress: { parts: 1, decided: 0, furthest: 61 },
+      progress: { parts: 1, decided: 0, furthest: 61, explained: 30 },
     });
   });
 

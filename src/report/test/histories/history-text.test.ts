@@ -52,6 +52,7 @@ describe("the text of an answer", () => {
   test("says that a history is linearizable, and how many pending calls took effect", () => {
     expect(textOf(answerTo(lost))).toBe(
       "linearizable h.jsonl (register): 2 operations, 2 clients, 1 pending of which 1 took effect, one configuration, 0.25 s\n" +
+        "  tried, but never ended in ok: write\n" +
         "  repeat: muchado linearize h.jsonl --spec register\n",
     );
   });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { parseHistory } from "../../history/formats/history-file.ts";
-import { painter } from "../../report/text/paint.ts";
-import { type Comparison, judgeOf } from "../histories/history-judge.ts";
+import { parseHistory } from "../../../history/formats/history-file.ts";
+import { painter } from "../../../report/text/paint.ts";
+import { type Comparison, judgeOf } from "../../histories/history-judge.ts";
 
 /** The report on a history, in one line. */
 async function reportOn(
