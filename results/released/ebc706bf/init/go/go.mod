@@ -1,0 +1,3 @@
+module example.com/replog
+
+go 1.22.0

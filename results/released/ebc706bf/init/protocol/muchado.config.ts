@@ -1,0 +1,10 @@
+import { defineConfig } from "muchado";
+
+// `npx muchado ci` makes these checks, and fails unless all of them hold.
+export default defineConfig({
+  runs: [
+    { target: "model.ts" },
+    // A third election, with one request and no crash so that the check stays short.
+    { target: "model.ts", bounds: { terms: 3, requests: 1 }, faults: { crash: 0 } },
+  ],
+});
