@@ -1,7 +1,7 @@
 /** The result of `muchado mutants --generate` as data, with its exit code. */
 
 import type { Assignments } from "../model/assignments.ts";
-import type { ShownMutation } from "../mutate/mutation.ts";
+import type { ShownMutation, SourcePlace } from "../mutate/mutation.ts";
 import { gravest, INCONCLUSIVE, INTERRUPTED, VIOLATED } from "../verdict/exit-codes.ts";
 import { endAt, exitCodeOf, holdsFully, type Run } from "../verdict/run.ts";
 
@@ -10,6 +10,8 @@ export interface GeneratedMutants {
   /** The checks of the unchanged target. Unless all of them pass, there are no mutants. */
   readonly runs: readonly Run[];
   readonly mutants: readonly GeneratedMutant[];
+  /** The code of a model that has no mutants, apart from properties and what builds the model. Absent if there is none. */
+  readonly unchanged?: readonly UnchangedCode[];
   /** What ended the work before every mutant was tried. */
   readonly limit: "time" | "interrupted" | null;
   readonly seconds: number;
@@ -20,9 +22,9 @@ export interface GeneratedMutants {
 /**
  * - `caught`: the check fails at the target's own bounds.
  * - `caught beyond`: it passes there, and fails at larger bounds at which the target itself does not.
- * - `survives`: it passes there, and a brief search at larger bounds finds nothing.
- * - `not called`: no theorem's calls lead to the changed code.
- * - `undecided`: the mutant has far more states than the target, and no violation among those that were searched.
+ * - `survives`: it passes there, and complete searches at larger bounds find nothing.
+ * - `not called`: no call, action or fault of the check leads to the changed code.
+ * - `undecided`: nothing catches it, but a search was cut off, at the target's bounds or at larger ones.
  * - `not tried`: a limit came first.
  */
 export type MutantFate = "caught" | "caught beyond" | "survives" | "not called" | "undecided" | "not tried";
@@ -30,6 +32,19 @@ export type MutantFate = "caught" | "caught beyond" | "survives" | "not called" 
 export interface GeneratedMutant extends ShownMutation {
   readonly fate: MutantFate;
   readonly caught: Catch | null;
+  /** The searches that leave it undecided. Absent for any other fate. */
+  readonly cutOff?: readonly CutOffSearch[];
+}
+
+/** A search of a mutant that has no answer: it reached a limit, or ended with an error at larger bounds. */
+export interface CutOffSearch extends Pick<Catch, "target" | "raised"> {
+  /** How many states it had found. Absent unless it has reached its own limit of states or memory. */
+  readonly states?: number;
+}
+
+/** A function that no step was seen to run, or a file with syntax that only the bundler knows. */
+export interface UnchangedCode extends SourcePlace {
+  readonly why: "not run" | "not parsed";
 }
 
 /** The check that a mutant fails. */

@@ -3,10 +3,14 @@
  * system with that mistake. A check that passes a mutant cannot notice the mistake in the real system either.
  *
  * This module only finds mutations, as edits of text: `program-mutations.ts` in `.ado` programs, and `script-mutations.ts` in
- * TypeScript and JavaScript, where `system-code.ts` finds the code that steps depend on. Both take their edits from `edits.ts`.
- * Neither edits a property, a view or a specification. `runner/mutants` builds and checks the mutants.
+ * TypeScript and JavaScript, where `system-code.ts` finds the code that steps depend on, with the help of `probes.ts`. Both take their
+ * edits from `edits.ts`. Neither edits a property, a view or a specification. `runner/mutants` builds and checks the mutants.
  */
 
+import type { AnyNode } from "acorn";
+import { entry } from "../base/entry.ts";
+
+/** The kind of a planted mistake. */
 export type MutationKind = "statement dropped" | "guard dropped" | "comparison turned" | "number off by one";
 
 /** A stretch of a text, by offsets. `end` is exclusive. */
@@ -26,6 +30,11 @@ export interface SourceFile {
   readonly text: string;
 }
 
+export interface Script {
+  readonly source: SourceFile;
+  readonly tree: AnyNode;
+}
+
 export interface Mutation extends Edit {
   readonly source: SourceFile;
 }
@@ -33,12 +42,16 @@ export interface Mutation extends Edit {
 export const mutatedText = ({ source: { text }, start, end, replacement }: Mutation): string =>
   text.slice(0, start) + replacement + text.slice(end);
 
-/** A mutation as a reader sees it. */
-export interface ShownMutation {
-  readonly kind: MutationKind;
+/** A place in a file. Lines and columns count from 1. */
+export interface SourcePlace {
   readonly file: string;
   readonly line: number;
   readonly column: number;
+}
+
+/** A mutation as a reader sees it. */
+export interface ShownMutation extends SourcePlace {
+  readonly kind: MutationKind;
   /** The lines that it touches, joined into one. */
   readonly before: string;
   /** What becomes of them; empty if nothing is left. */
@@ -46,21 +59,34 @@ export interface ShownMutation {
 }
 
 export function showMutation({ kind, source, start, end, replacement }: Mutation): ShownMutation {
-  const lines = source.text.slice(0, start).split(LINE_BREAK);
-  const head = lines.at(-1)!;
-  const [tail] = source.text.slice(end).split(LINE_BREAK, 1);
+  const place = placeOf(source, start);
+  const head = source.text.slice(start - place.column + 1, start);
+  const [tail] = source.text.slice(end).match(/[^\r\n]*/)!;
   const lineWith = (middle: string): string => (head + middle + tail).trim().replaceAll(/\s*[\r\n]\s*/g, " ");
   return {
     kind,
-    file: source.file,
-    line: lines.length,
-    column: head.length + 1,
+    ...place,
     before: lineWith(source.text.slice(start, end)),
     after: lineWith(kind === "statement dropped" && !/(\)|else)\s*$/.test(head) ? "" : replacement),
   };
 }
 
-const LINE_BREAK = /\r\n?|\n/;
+/** The offsets at which the lines of each file begin. */
+const lineStarts = new WeakMap<SourceFile, number[]>();
+
+export function placeOf(source: SourceFile, offset: number): SourcePlace {
+  const starts = entry(lineStarts, source, () => [
+    0,
+    ...Array.from(source.text.matchAll(/\r\n?|\n/g), (found) => found.index + found[0].length),
+  ]);
+  let [low, high] = [0, starts.length];
+  while (high - low > 1) {
+    const middle = (low + high) >> 1;
+    if (starts[middle]! <= offset) low = middle;
+    else high = middle;
+  }
+  return { file: source.file, line: low + 1, column: offset - starts[low]! + 1 };
+}
 
 /** The edits in the order of the text, each once. */
 export function inTextOrder<E extends Edit>(edits: readonly E[]): E[] {

@@ -1,5 +1,6 @@
 /** Finds the mutations of an `.ado` program: in the applications that its theorems are about, and in their objects. */
 
+import { entry } from "../base/entry.ts";
 import type {
   Ado,
   Dapp,
@@ -82,18 +83,24 @@ function systemOf(
   const methods = ados.flatMap((ado) => ado.methods);
   const procedures = dapp?.procedures ?? [];
   const calls = given.flatMap((item) => (item.kind === "setting" ? [] : item.steps.flat()));
-  const called = (among: readonly Procedure[], name: string) => among.filter((one) => one.name.text === name);
+  const [methodsNamed, proceduresNamed] = [byName(methods), byName(procedures)];
   const reached = new Set(
-    calls.flatMap(({ procedure }) => called(dapp ? procedures : methods, procedure.text)),
+    calls.flatMap(({ procedure }) => (dapp ? proceduresNamed : methodsNamed).get(procedure.text) ?? []),
   );
   for (const { body } of reached)
     for (const expression of expressionsIn(body)) {
       if (expression.kind === "apply")
-        for (const one of called(procedures, expression.name.text)) reached.add(one);
+        for (const one of proceduresNamed.get(expression.name.text) ?? []) reached.add(one);
       if (expression.kind === "call")
-        for (const one of called(methods, expression.operation.text)) reached.add(one);
+        for (const one of methodsNamed.get(expression.operation.text) ?? []) reached.add(one);
     }
   return { all: [...methods, ...procedures], reached };
+}
+
+function byName(procedures: readonly Procedure[]): Map<string, Procedure[]> {
+  const named = new Map<string, Procedure[]>();
+  for (const one of procedures) entry(named, one.name.text, () => []).push(one);
+  return named;
 }
 
 function editsOf(text: string, { body }: Procedure): Edit[] {

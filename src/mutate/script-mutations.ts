@@ -1,7 +1,7 @@
 /** Finds the mutations of a model in TypeScript or JavaScript. */
 
 import type { AnyNode, IfStatement } from "acorn";
-import { nodesIn } from "../javascript/syntax-tree.ts";
+import { childrenOf, isFunction, nodesIn } from "../javascript/syntax-tree.ts";
 import {
   dropGuard,
   dropStatement,
@@ -12,26 +12,54 @@ import {
   shiftNumber,
   shiftThreshold,
 } from "./edits.ts";
-import { type Edit, inTextOrder, type Mutation, type SourceFile } from "./mutation.ts";
-import { keyOf, systemCode } from "./system-code.ts";
+import { type Edit, inTextOrder, type Mutation, placeOf, type Script, type SourcePlace } from "./mutation.ts";
+import { checkingCode, keyOf, type Steps, systemCode } from "./system-code.ts";
 
-export interface Script {
-  readonly source: SourceFile;
-  readonly tree: AnyNode;
-}
-
-/** The mutations of the files of a model. `steps` has the names of its actions and faults. */
-export function scriptMutations(scripts: readonly Script[], steps: readonly string[]): Mutation[] {
-  const system = systemCode(
-    scripts.map(({ tree }) => tree),
-    steps,
-  );
+/** The mutations of the files of a model.  @param without functions to leave out */
+export function scriptMutations(
+  scripts: readonly Script[],
+  steps: Steps,
+  without: Iterable<AnyNode> = [],
+): Mutation[] {
+  const system = systemCode(treesOf(scripts), steps);
+  for (const node of [...without].flatMap(nodesIn)) system.delete(node);
   return scripts.flatMap(({ source, tree }) => {
     const nodes = nodesIn(tree).filter((node) => system.has(node));
-    const assertions = new Set(nodes.filter(isAssertion).flatMap(nodesIn));
-    const edits = nodes.flatMap((node) => (assertions.has(node) ? [] : editsOf(source.text, node)));
-    return inTextOrder(edits).map((edit) => ({ ...edit, source }));
+    return inTextOrder(editsAmong(source.text, nodes)).map((edit) => ({ ...edit, source }));
   });
+}
+
+/** The outermost functions in a tree that are not among those that have `run`, in the order of the text. */
+export function idleFunctions(tree: AnyNode, run: ReadonlySet<AnyNode>): AnyNode[] {
+  if (isFunction(tree) && !run.has(tree)) return [tree];
+  return childrenOf(tree).flatMap((child) => idleFunctions(child, run));
+}
+
+/**
+ * The functions that could have a mistake and get none, although they are neither part of a property nor of building the model.
+ * @param built the functions that run while the model is built
+ */
+export function unchangedFunctions(
+  scripts: readonly Script[],
+  steps: Steps,
+  built: ReadonlySet<AnyNode>,
+): SourcePlace[] {
+  const system = systemCode(treesOf(scripts), steps);
+  const checking = checkingCode(treesOf(scripts));
+  const run = new Set([...built, ...steps.functions]);
+  return scripts.flatMap(({ source, tree }) =>
+    idleFunctions(tree, run)
+      .filter((node) => !system.has(node) && !checking.has(node))
+      .filter((node) => editsAmong(source.text, nodesIn(node)).length > 0)
+      .map(({ start }) => placeOf(source, start)),
+  );
+}
+
+const treesOf = (scripts: readonly Script[]): AnyNode[] => scripts.map(({ tree }) => tree);
+
+function editsAmong(text: string, nodes: readonly AnyNode[]): Edit[] {
+  const assertions = new Set(nodes.filter(isAssertion).flatMap(nodesIn));
+  return nodes.flatMap((node) => (assertions.has(node) ? [] : editsOf(text, node)));
 }
 
 /** The last statement of a branch. */

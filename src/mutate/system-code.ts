@@ -1,9 +1,11 @@
 /**
- * Finds the code that a model's steps depend on: the arguments of `action`, `fault`, `where` and `chosen`, and every declaration that
- * they name, directly or not. A method is known by its name alone. Types of the state and properties are left out.
+ * Finds the code that a model's steps depend on: the arguments of `action`, `fault`, `where` and `chosen`, the functions that steps were
+ * seen to run, and every declaration that those name, directly or not. A method is known by its name alone. Types of the state and
+ * properties are left out.
  */
 
 import type { AnyNode } from "acorn";
+import { entry } from "../base/entry.ts";
 import { resolveNames, type Variable } from "../javascript/scopes.ts";
 import { childrenOf, isClass, isFunction, namesIn, nodesIn } from "../javascript/syntax-tree.ts";
 
@@ -25,23 +27,54 @@ const PROPERTY_BUILDERS = [
 const TYPE_BUILDERS = ["range", "node", "array", "record", "messages", "list", "set", "option", "oneOf"];
 /** The keys under which a model has no steps. */
 const OTHER_PARTS = ["properties", "extraProperties", "invariant", "hints", "dead", "bounds", "budget"];
+/** The keys of functions that observe or describe a run. */
+const OBSERVING_PARTS = ["observe", "after", "objects", "cost", "account", "shortfalls"];
 
-/** The syntax nodes of the system in these modules. `steps` has the names of the model's actions and faults. */
-export function systemCode(modules: readonly AnyNode[], steps: readonly string[]): Set<AnyNode> {
-  const parents = new Map<AnyNode, AnyNode>();
+/** What is known of a model's actions and faults. */
+export interface Steps {
+  readonly names: readonly string[];
+  /** The functions that they were seen to run. */
+  readonly functions: ReadonlySet<AnyNode>;
+}
+
+/** The syntax nodes of the system in these modules. */
+export function systemCode(modules: readonly AnyNode[], { names, functions }: Steps): Set<AnyNode> {
   const candidates: AnyNode[] = [];
   const ownFunctions = new Set(modules.flatMap(functionsIn));
-  const collect = (node: AnyNode): void => {
-    if (isLeftOut(node, steps, ownFunctions)) return;
-    candidates.push(node);
-    for (const child of childrenOf(node)) {
-      parents.set(child, node);
-      collect(child);
-    }
+  const collect = (node: AnyNode, outer: "system" | "left out" | "run"): void => {
+    if (isType(node)) return;
+    let own = functions.has(node) ? "run" : outer;
+    if (own === "system" && (isAbsentStep(node, names) || isOtherPart(node, ownFunctions))) own = "left out";
+    if (own !== "left out") candidates.push(node);
+    for (const child of childrenOf(node)) collect(child, own);
   };
-  for (const module of modules) collect(module);
+  for (const module of modules) collect(module, "system");
+  const roots = candidates.filter((node) => functions.has(node) || isRoot(node));
+  return reachedFrom(roots, candidates, modules);
+}
 
-  const methods = candidates.filter((node) => isMember(node) && isFunction(node.value));
+/** The syntax nodes that properties, views and types depend on. */
+export function checkingCode(modules: readonly AnyNode[]): Set<AnyNode> {
+  const ownFunctions = new Set(modules.flatMap(functionsIn));
+  const nodes = modules.flatMap(nodesIn);
+  const roots = nodes.filter(
+    (node) => isOtherPart(node, ownFunctions) || OBSERVING_PARTS.includes(keyOf(node) ?? ""),
+  );
+  return reachedFrom(roots, nodes, modules);
+}
+
+/** The candidates that the roots contain or name, directly or not. */
+function reachedFrom(
+  roots: readonly AnyNode[],
+  candidates: readonly AnyNode[],
+  modules: readonly AnyNode[],
+): Set<AnyNode> {
+  const methods = new Map<string | undefined, AnyNode[]>();
+  for (const node of candidates)
+    if (isMember(node) && isFunction(node.value)) entry(methods, keyOf(node), () => []).push(node);
+  const destructured = new Set<AnyNode>(
+    candidates.flatMap((node) => (node.type === "ObjectPattern" ? node.properties : [])),
+  );
   const exported = (name: string): AnyNode[] => modules.flatMap((module) => declaredIn(module, name));
   const imported = (node: AnyNode): AnyNode[] => {
     if (node.type === "ImportSpecifier") return exported(nameOf(node.imported)!);
@@ -54,15 +87,14 @@ export function systemCode(modules: readonly AnyNode[], steps: readonly string[]
   const namedBy = (node: AnyNode): AnyNode[] => {
     if (node.type === "MemberExpression" && !node.computed) {
       const name = nameOf(node.property) ?? "";
-      return isNamespace(node.object) ? exported(name) : methods.filter((method) => keyOf(method) === name);
+      return isNamespace(node.object) ? exported(name) : (methods.get(name) ?? []);
     }
-    if (isMember(node) && parents.get(node)!.type === "ObjectPattern")
-      return methods.filter((method) => keyOf(method) === keyOf(node));
+    if (isMember(node) && destructured.has(node)) return methods.get(keyOf(node)) ?? [];
     return declarationsOf(node);
   };
 
   const allowed = new Set(candidates);
-  const reached = new Set(candidates.filter(isRoot));
+  const reached = new Set(roots);
   for (const node of reached) {
     const named = namedBy(node);
     // `rules.grants` needs one method, and not the others of its object.
@@ -97,14 +129,22 @@ const isStep = (node: AnyNode): boolean => STEP_BUILDERS.includes(calledName(nod
 /** The sizes of quorums are often declared apart from the actions that use them. */
 const isRoot = (node: AnyNode): boolean => isStep(node) || keyOf(node) === "atLeast";
 
-function isLeftOut(node: AnyNode, steps: readonly string[], ownFunctions: ReadonlySet<string>): boolean {
+/** Types exist only for the compiler. */
+const isType = (node: AnyNode): boolean => /^TS(Type|Interface|Literal)(?!Assertion)/.test(node.type);
+
+const declaresStep = (node: AnyNode): boolean =>
+  isMember(node) && ["action", "fault"].includes(calledName(node.value) ?? "");
+
+/** Whether it declares an action or a fault that only another variant of the model has. */
+function isAbsentStep(node: AnyNode, names: readonly string[]): boolean {
   const key = keyOf(node);
-  if (key !== undefined && isMember(node)) {
-    const isAction = ["action", "fault"].includes(calledName(node.value) ?? "");
-    return isAction ? key !== "init" && !steps.includes(key) : OTHER_PARTS.includes(key);
-  }
-  // Types exist only for the compiler.
-  if (/^TS(Type|Interface|Literal)(?!Assertion)/.test(node.type)) return true;
+  return key !== undefined && declaresStep(node) && key !== "init" && !names.includes(key);
+}
+
+/** Whether it declares properties, bounds or types of the state. */
+function isOtherPart(node: AnyNode, ownFunctions: ReadonlySet<string>): boolean {
+  const key = keyOf(node);
+  if (key !== undefined) return !declaresStep(node) && OTHER_PARTS.includes(key);
   const name = node.type === "CallExpression" ? nameOf(node.callee) : undefined;
   return (
     name !== undefined && !ownFunctions.has(name) && [...TYPE_BUILDERS, ...PROPERTY_BUILDERS].includes(name)

@@ -6,6 +6,7 @@ import { pathToFileURL } from "node:url";
 import type { BuildFailure, Plugin } from "esbuild";
 import { nearest } from "../stack.ts";
 import { bundledModelFile } from "./bundled-models.ts";
+import { build } from "./bundler.ts";
 import { ENGINE_NAMESPACE, engineFiles, engineNameOf } from "./engine-modules.ts";
 
 /** An ES module, and its source map. */
@@ -21,15 +22,14 @@ export interface BundleOptions {
   readonly files: Set<string>;
   /** By default, `console.log` and its like become `console.error`, since stdout belongs to the results. */
   readonly keepsConsole?: boolean;
-  /** A file, by its absolute path, and the text to bundle in place of its own. */
-  readonly replaced?: { readonly file: string; readonly text: string } | undefined;
+  /** By the absolute path of a file, the text to bundle in place of its own. */
+  readonly replaced?: ReadonlyMap<string, string>;
 }
 
 const CHATTER = ["log", "info", "debug", "dir", "table"];
 
 /** @throws an error that {@link bundleProblem} explains */
 export async function bundleModule(
-  { build }: typeof import("esbuild"),
   path: string,
   { outfile, files, keepsConsole, replaced }: BundleOptions,
 ): Promise<Bundle> {
@@ -124,7 +124,7 @@ const replacementPlugin = (replaced: BundleOptions["replaced"]): Plugin => ({
   setup(build) {
     if (replaced === undefined) return;
     build.onLoad({ filter: /^/, namespace: "file" }, ({ path }) =>
-      path === replaced.file ? { contents: replaced.text, loader: "default" } : undefined,
+      replaced.has(path) ? { contents: replaced.get(path)!, loader: "default" } : undefined,
     );
   },
 });

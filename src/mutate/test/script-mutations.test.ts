@@ -8,7 +8,7 @@ function shownOf(files: { readonly [file: string]: string }, steps = ["go"]) {
     source: { file, text },
     tree: parseFile(file, text)!,
   }));
-  return scriptMutations(scripts, steps).map(showMutation);
+  return scriptMutations(scripts, { names: steps, functions: new Set() }).map(showMutation);
 }
 
 test.each([

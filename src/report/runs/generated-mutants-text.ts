@@ -1,11 +1,14 @@
 /** Formats the result of `muchado mutants --generate`: the mutants that a check has passed, each as a line of source. */
 
+import { entry } from "../../base/entry.ts";
 import {
   beyondText,
+  type CutOffSearch,
   type GeneratedMutant,
   type GeneratedMutants,
   generatedCode,
   type MutantFate,
+  type UnchangedCode,
 } from "../../gate/generated-mutants.ts";
 import { runToJson } from "../../verdict/document.ts";
 import { endAt, holdsFully } from "../../verdict/run.ts";
@@ -18,12 +21,12 @@ import { runText } from "./run-text.ts";
 /** The mutants that are listed, from the least to the most telling, and what each group means. */
 const GROUPS: readonly (readonly [MutantFate, string])[] = [
   [
-    "undecided",
-    "Undecided: these have far more states than the original. --max-states searches more of them.",
+    "not called",
+    "Not called: no call, action or fault of the check leads to this code. Add a call, raise a bound, or allow the fault.",
   ],
   [
-    "not called",
-    "Not called: no call or fault of the check leads to this code. Add a call, or allow the fault.",
+    "undecided",
+    "Undecided: nothing has caught these, but a search was cut off. Read them like survivors, or search further with --max-states.",
   ],
   [
     "survives",
@@ -32,8 +35,13 @@ const GROUPS: readonly (readonly [MutantFate, string])[] = [
   ["caught beyond", "Caught only at larger bounds: the check would pass such a mistake. Raise its bounds."],
 ];
 
+const UNCHANGED: readonly (readonly [UnchangedCode["why"], string])[] = [
+  ["not parsed", "Not changed: these files have syntax that Muchado can run but not edit."],
+  ["not run", "Not changed: no step of the check was seen to run the functions at these lines."],
+];
+
 export function generatedText(generated: GeneratedMutants, options: TextOptions): string {
-  const { runs, mutants } = generated;
+  const { runs, mutants, unchanged = [] } = generated;
   const { paint, width = Infinity } = options;
   const checks = runs.map((run) => runText(run, { ...options, isQuiet: true }));
   const groups = GROUPS.flatMap(([fate, heading]) => {
@@ -43,18 +51,44 @@ export function generatedText(generated: GeneratedMutants, options: TextOptions)
       ? []
       : ["", ...title, ...own.flatMap((mutant) => mutantLines(mutant, runs.length > 1))];
   });
-  return checks.join("") + [...groups, "", ...wrap(printable(summary(generated)), width, 2), ""].join("\n");
+  const omitted = UNCHANGED.flatMap(([why, heading]) => {
+    const own = unchanged.filter((code) => code.why === why);
+    return own.length === 0 ? [] : ["", ...wrap(heading, width).map(paint.strong), ...placeLines(own, width)];
+  });
+  const end = wrap(printable(summary(generated)), width, 2);
+  return checks.join("") + [...omitted, ...groups, "", ...end, ""].join("\n");
+}
+
+/** The lines of each file: `zab.ts:12, 40`. */
+function placeLines(places: readonly UnchangedCode[], width: number): string[] {
+  const lines = new Map<string, Set<number>>();
+  for (const { file, line } of places) entry(lines, file, () => new Set()).add(line);
+  return [...lines].flatMap(([file, own]) =>
+    wrap(printable(`${file}:${[...own].join(", ")}`), width - 2, 2).map((line) => `  ${line}`),
+  );
 }
 
 function mutantLines(mutant: GeneratedMutant, namesTarget: boolean): string[] {
-  const { file, line, column, kind, before, after, caught } = mutant;
+  const { file, line, column, kind, before, after, caught, cutOff } = mutant;
   const where = namesTarget ? ` of ${caught?.target}` : "";
   return [
     `  ${file}:${line}:${column}: ${kind}`,
     `    - ${before}`,
     ...(after === "" ? [] : [`    + ${after}`]),
     ...(caught?.raised ? [`    ${beyondText(caught.raised)} by ${caught.by}${where}`] : []),
+    ...(cutOff ? [`    ${cutOffText(cutOff)}`] : []),
   ].map(printable);
+}
+
+/** `passes at the target's bounds; cut off at nodes=4, views=3 after 20,000 states` */
+function cutOffText(searches: readonly CutOffSearch[]): string {
+  const raised = new Set(searches.flatMap(({ raised }) => (raised ? `${raised.name}=${raised.to}` : [])));
+  const where =
+    raised.size === 0
+      ? "cut off at the target's bounds"
+      : `passes at the target's bounds; cut off at ${[...raised].join(", ")}`;
+  const states = Math.max(...searches.map(({ states = 0 }) => states));
+  return states === 0 ? where : `${where} after ${plural(states, "state")}`;
 }
 
 /** How the summary counts each fate, for one mutant and for several. */
@@ -70,11 +104,14 @@ const COUNTED: { readonly [Fate in MutantFate]: readonly [one: string, several?:
 function summary({ target, runs, mutants, limit, seconds }: GeneratedMutants): string {
   if (mutants.length === 0 && limit !== null) return `${target}: ${endAt(limit)} before any mutant was tried`;
   if (!runs.every(holdsFully)) return `${target}: no mutant was tried, since the target itself does not pass`;
+  if (mutants.length === 0) return `${target}: no mutant could be made`;
   const parts = Object.entries(COUNTED).flatMap(([fate, [one, several = one]]) => {
     const { length } = mutants.filter((mutant) => mutant.fate === fate);
     return length === 0 ? [] : `${count(length)} ${length === 1 ? one : several}`;
   });
-  const end = limit === null ? "" : `; ${endAt(limit)}, so larger bounds may catch a survivor`;
+  const untried = mutants.find(({ fate }) => fate === "not tried");
+  const end =
+    limit === null ? "" : `; ${endAt(limit)}${untried ? ` at ${untried.file}:${untried.line}` : ""}`;
   return `${plural(mutants.length, "mutant")} of ${target} in ${duration(seconds)}: ${parts.join(", ")}${end}`;
 }
 

@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
+import { build } from "../../model/bundling/bundler.ts";
 
 export interface PageAssets {
   readonly script: string;
@@ -23,7 +24,6 @@ export async function pageAssets(script: "trace-page" | "explorer-page"): Promis
 
 /** Bundles a script or a style sheet with its imports. */
 export async function joinPart(entry: URL): Promise<string> {
-  const { build } = await import("esbuild");
   const { outputFiles } = await build({
     entryPoints: [fileURLToPath(entry)],
     write: false,

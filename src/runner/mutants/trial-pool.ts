@@ -1,19 +1,27 @@
-/** Shares the trials of mutants among threads. Each search has one thread, since most end within a second. */
+/**
+ * Shares the trials of mutants among threads. Each search has one thread, since most end within a second.
+ *
+ * A thread gets a small batch of trials, which are built just before, and ends with it. So memory does not grow with the number of
+ * mutants, although a thread can never unload a module.
+ */
 
+import { rmSync } from "node:fs";
 import { runTask } from "../process/task-thread.ts";
-import type { TrialLimits, TrialResult, TrialSearch } from "./trial.ts";
+import type { Trial, TrialLimits, TrialResult } from "./trial.ts";
+
+/** Builds a trial. The bundle of a script is removed after the trial. */
+export type PlannedTrial = () => Promise<Trial>;
+
+/** Runs trials, and shows their progress as so many of `what`. */
+export type RunTrials = (trials: readonly PlannedTrial[], what: string) => ReturnType<typeof runTrials>;
 
 export interface TrialTask {
-  /** The searches of each mutant. */
-  readonly trials: readonly (readonly TrialSearch[])[];
-  /** How many trials the threads have taken. */
-  readonly taken: Int32Array;
+  readonly trials: readonly Trial[];
   readonly limits: TrialLimits;
 }
 
-/** A thread has taken a trial, or has its result. */
+/** A thread has started, or has the result of its next trial. */
 export interface TrialReply {
-  readonly trial: number;
   readonly result?: TrialResult;
 }
 
@@ -27,34 +35,55 @@ export interface PoolOptions extends TrialLimits {
 /** A trial stops an endless step by itself, and on a busy machine it waits longer for that. */
 const SPARE_SECONDS = 20;
 
+/** Starting a thread costs about as much as a few quick trials. */
+const MAX_BATCH = 24;
+
 /** The result of each trial; `undefined` for those that the signal has cut off. */
 export async function runTrials(
-  trials: TrialTask["trials"],
+  planned: readonly PlannedTrial[],
   { workers, signal, onProgress, maxBytes, stepSeconds }: PoolOptions,
 ): Promise<(TrialResult | undefined)[]> {
-  const threads = Math.min(workers, trials.length);
-  const taken = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-  const task: TrialTask = { trials, taken, limits: { maxBytes: maxBytes / threads, stepSeconds } };
+  const threads = Math.min(workers, planned.length);
+  const limits = { maxBytes: maxBytes / threads, stepSeconds };
   const results = new Map<number, TrialResult>();
-  const hear = ({ trial, result }: TrialReply): void => {
-    if (result !== undefined) results.set(trial, result);
-    onProgress(results.size);
-  };
+  let taken = 0;
   const work = async (): Promise<void> => {
-    while (!signal.aborted && Atomics.load(taken, 0) < trials.length) {
-      const script = new URL("./trial-worker.js", import.meta.url);
-      const { replies, fault } = await runTask(script, task, {
-        hear,
-        cancel: signal,
-        spareSeconds: SPARE_SECONDS,
-      });
-      if (fault === undefined) return;
-      const last = replies.at(-1);
-      if (last === undefined || last.result !== undefined) throw new Error(fault);
-      // The mutant has ended its thread, by using up the memory for instance.
-      hear({ ...last, result: { isComplete: false } });
+    while (!signal.aborted && taken < planned.length) {
+      let next = taken;
+      // Batches shrink towards the end, so that the threads finish together.
+      taken += Math.min(MAX_BATCH, Math.ceil((planned.length - taken) / (2 * threads - 1)));
+      const trials: Trial[] = [];
+      for (const build of planned.slice(next, taken)) if (!signal.aborted) trials.push(await build());
+      await runBatch({ trials, limits }, signal, (result) => onProgress(results.set(next++, result).size));
+      for (const { variant } of trials) if ("module" in variant) rmSync(new URL(variant.module));
     }
   };
   await Promise.all(Array.from({ length: threads }, work));
-  return trials.map((_, trial) => results.get(trial));
+  return planned.map((_, trial) => results.get(trial));
+}
+
+/** @param onResult gets the results in the order of the trials */
+async function runBatch(
+  { trials, limits }: TrialTask,
+  signal: AbortSignal,
+  onResult: (result: TrialResult) => void,
+): Promise<void> {
+  let done = 0;
+  while (!signal.aborted && done < trials.length) {
+    const ended = new AbortController();
+    const hear = ({ result }: TrialReply): void => {
+      if (result === undefined || ended.signal.aborted) return;
+      done++;
+      onResult(result);
+    };
+    const script = new URL("./trial-worker.js", import.meta.url);
+    const task: TrialTask = { trials: trials.slice(done), limits };
+    const cancel = AbortSignal.any([signal, ended.signal]);
+    const { replies, fault } = await runTask(script, task, { hear, cancel, spareSeconds: SPARE_SECONDS });
+    if (fault !== undefined && replies.length === 0) throw new Error(fault);
+    // The mutant has ended its thread, by using up the memory for instance.
+    if (fault !== undefined && done < trials.length)
+      hear({ result: { kind: "passed", cutOff: trials[done]!.searches.map((_, search) => ({ search })) } });
+    ended.abort();
+  }
 }

@@ -1,14 +1,14 @@
-/** A thread that tries mutants until none is left. */
+/** A thread that tries a batch of mutants. */
 
 import { releaseMemory } from "../process/release-memory.ts";
 import { serveTask } from "../process/task-thread.ts";
 import { tryMutant } from "./trial.ts";
 import type { TrialReply, TrialTask } from "./trial-pool.ts";
 
-void serveTask(async function* ({ trials, taken, limits }: TrialTask): AsyncIterable<TrialReply> {
-  for (let trial = Atomics.add(taken, 0, 1); trial < trials.length; trial = Atomics.add(taken, 0, 1)) {
-    yield { trial };
-    yield { trial, result: await tryMutant(trials[trial]!, limits) };
+void serveTask(async function* ({ trials, limits }: TrialTask): AsyncIterable<TrialReply> {
+  yield {};
+  for (const trial of trials) {
+    yield { result: await tryMutant(trial, limits) };
     await releaseMemory();
   }
 });

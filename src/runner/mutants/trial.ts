@@ -14,16 +14,23 @@ import { judgeInterruptibly } from "../../verdict/judge.ts";
 import { allowedReducers } from "../plan/reductions.ts";
 import { nextSlice } from "../run/in-slices.ts";
 import { isTheorem } from "../targets/model-digest.ts";
+import { type LoadVariant, loaderOf, type Variant } from "./mutant-models.ts";
 
-/** One search of a model. */
+export interface Trial {
+  readonly variant: Variant;
+  readonly searches: readonly TrialSearch[];
+}
+
+/** One search of a variant. */
 export interface TrialSearch {
+  /** The unchanged model. */
   readonly reference: ModelReference;
   readonly bounds: Assignments;
   readonly faults: Assignments;
   readonly properties: readonly string[];
   readonly maxStates: number;
-  /** Set beyond the target's bounds. There only a violation counts, and only if this model has none. */
-  readonly original?: ModelReference;
+  /** Whether it is beyond the target's bounds. There only a violation counts, and only if the unchanged model has none. */
+  readonly isBeyond: boolean;
 }
 
 export interface TrialLimits {
@@ -32,32 +39,42 @@ export interface TrialLimits {
   readonly stepSeconds: number;
 }
 
-/** The first of a mutant's searches that fails, by its index; or whether all were complete. */
-export type TrialResult = { readonly search: number; readonly by: string } | { readonly isComplete: boolean };
+/** `search` is an index: of the first search that fails, or of one that ended without an answer. An invalid mutant does not compile. */
+export type TrialResult =
+  | { readonly kind: "caught"; readonly search: number; readonly by: string }
+  | { readonly kind: "passed"; readonly cutOff: readonly CutOff[] }
+  | { readonly kind: "invalid" };
+
+interface CutOff {
+  readonly search: number;
+  readonly states?: number;
+}
 
 type Outcome =
-  | { readonly kind: "passed" | "stopped" }
+  | { readonly kind: "passed" }
+  | { readonly kind: "stopped"; readonly states: number }
   | { readonly kind: "violated" | "failed"; readonly by: string };
 
-export async function tryMutant(searches: readonly TrialSearch[], limits: TrialLimits): Promise<TrialResult> {
-  let isComplete = true;
+export async function tryMutant({ variant, searches }: Trial, limits: TrialLimits): Promise<TrialResult> {
+  const load = loaderOf(variant);
+  if (load === undefined) return { kind: "invalid" };
+  const cutOff: CutOff[] = [];
   for (const [i, search] of searches.entries()) {
-    const { original } = search;
-    const outcome = await outcomeOf(search, limits);
-    isComplete &&= outcome.kind === "passed";
+    const outcome = await outcomeOf(load, search, limits);
+    if (outcome.kind === "stopped") cutOff.push({ search: i, states: outcome.states });
     if (!("by" in outcome)) continue;
-    if (original === undefined) return { search: i, by: outcome.by };
-    if (
-      outcome.kind === "violated" &&
-      !("by" in (await outcomeOf({ ...search, reference: original }, limits)))
-    )
-      return { search: i, by: outcome.by };
+    const isCaught =
+      !search.isBeyond ||
+      (outcome.kind === "violated" && !("by" in (await outcomeOf(loadModel, search, limits))));
+    if (isCaught) return { kind: "caught", search: i, by: outcome.by };
+    if (outcome.kind === "failed" && outcome.by !== "vacuous") cutOff.push({ search: i });
   }
-  return { isComplete };
+  return { kind: "passed", cutOff };
 }
 
 /** @param seconds how long a step may take by the clock */
 async function outcomeOf(
+  load: LoadVariant,
   search: TrialSearch,
   limits: TrialLimits,
   seconds = limits.stepSeconds,
@@ -67,7 +84,7 @@ async function outcomeOf(
   // The evaluator of programs limits its own steps.
   const milliseconds = isTheorem(search.reference.argument) ? Infinity : 1000 * seconds;
   try {
-    const work = searchInterruptibly(await loadModel(search.reference), search, maxBytes);
+    const work = searchInterruptibly(await load(search.reference), search, maxBytes);
     for (;;) {
       const { done, value } = guarded(() => withinTime(milliseconds, () => nextSlice(work)));
       if (done) return value;
@@ -76,7 +93,7 @@ async function outcomeOf(
     if (!(error instanceof TimedOut)) return { kind: "failed", by: "error" };
     // On a busy machine the time may pass while this process hardly runs. That must not count as a catch.
     const hasRun = process.cpuUsage(usage).user / 1e6 >= stepSeconds / 2 || seconds >= STEP_SECONDS;
-    return hasRun ? { kind: "failed", by: "endless" } : outcomeOf(search, limits, 2 * seconds);
+    return hasRun ? { kind: "failed", by: "endless" } : outcomeOf(load, search, limits, 2 * seconds);
   }
 }
 
@@ -89,7 +106,8 @@ function* searchInterruptibly(model: Model, search: TrialSearch, maxBytes: numbe
   const [violation] = exploration.violations;
   if (violation !== undefined) return { kind: "violated", by: violation.property };
   if (exploration.ending === "fault") return { kind: "failed", by: "error" };
-  if (exploration.ending !== "complete") return { kind: "stopped" };
+  const stopped = { kind: "stopped", states: exploration.states } as const;
+  if (exploration.ending !== "complete") return stopped;
   const run = yield* judgeInterruptibly(instance, exploration, {
     target: "",
     repeat: "",
@@ -101,5 +119,5 @@ function* searchInterruptibly(model: Model, search: TrialSearch, maxBytes: numbe
   if (violated !== undefined) return { kind: "violated", by: violated.name };
   if (run.failure !== null) return { kind: "failed", by: "error" };
   if (run.vacuous.length > 0) return { kind: "failed", by: "vacuous" };
-  return { kind: run.verdict === "holds" ? "passed" : "stopped" };
+  return run.verdict === "holds" ? { kind: "passed" } : stopped;
 }

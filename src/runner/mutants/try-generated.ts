@@ -1,10 +1,11 @@
 /**
- * Carries out `muchado mutants --generate` for one target. It checks the target, then each mutant at the same bounds, and then
- * each survivor briefly at larger ones. Searches are limited by their states, so the result does not depend on the machine.
+ * Carries out `muchado mutants --generate` for one target. It checks the target, finds the code that its steps run, and then checks each
+ * mutant at the same bounds, and each that passes briefly at larger ones. Searches are limited by their states, so the result does not
+ * depend on the machine.
  */
 
-import type { Catch, GeneratedMutant, GeneratedMutants, MutantFate } from "../../gate/generated-mutants.ts";
-import type { ModelReference } from "../../model/load.ts";
+import type { GeneratedMutant, GeneratedMutants } from "../../gate/generated-mutants.ts";
+import { hasBlackBoxes } from "../../model/black-box.ts";
 import { holdsFully, type Run } from "../../verdict/run.ts";
 import { MUTANT_STEP_SECONDS } from "../plan/defaults.ts";
 import type { PlannedRun } from "../plan/plan.ts";
@@ -15,11 +16,14 @@ import { startClock } from "../run/clock.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
 import { wholeMachine } from "../run/run-context.ts";
 import { isTheorem } from "../targets/model-digest.ts";
-import { type BuiltMutant, buildMutants, scriptReferences } from "./build-mutants.ts";
-import { type LargerBounds, largerBounds } from "./larger-bounds.ts";
+import { type Attempt, type Judgement, judgeAtOwnBounds, judgeBeyond } from "./fates.ts";
+import { largerBounds } from "./larger-bounds.ts";
+import { type ListedMutant, listProgramMutants, listScriptMutants, type MutantList } from "./list-mutants.ts";
+import { type Coverage, measureCoverage, NO_COVERAGE } from "./measure-coverage.ts";
+import { type ModelScripts, readScripts } from "./model-scripts.ts";
 import type { Generation } from "./plan-generation.ts";
-import type { TrialResult, TrialSearch } from "./trial.ts";
-import { runTrials } from "./trial-pool.ts";
+import type { TrialSearch } from "./trial.ts";
+import { type PlannedTrial, type RunTrials, runTrials } from "./trial-pool.ts";
 
 export interface GenerationSettings extends Pick<CheckSettings, "workers" | "limits" | "stepSeconds"> {
   readonly mutantStepSeconds?: number | undefined;
@@ -48,35 +52,44 @@ export async function tryGenerated(
   const line = settings.display.begin(target);
   const seconds = (): number => (performance.now() - start) / 1000;
   try {
-    // Bundling starts a process, which may fail once searches have reserved their memory.
-    const built: BuiltMutant[] = [];
-    for await (const mutant of buildMutants(plans)) {
-      if (signal.aborted) break;
-      line.showCount(built.push(mutant), "mutant", seconds());
-    }
-    if (built.length === 0 && !signal.aborted)
-      throw new UsageError(
-        `${target}: there is nothing to change; mutants are made of actions and faults, or of procedures and methods`,
+    const theorems = plans.map(({ reference }) => reference.argument).filter(isTheorem);
+    const files = theorems.length > 0 ? undefined : readScripts(plans[0]!.file!);
+    const list = (coverage: Coverage): MutantList =>
+      requireMutants(
+        target,
+        files ? listScriptMutants(plans, files, coverage) : listProgramMutants(theorems),
       );
-    const copies = isTheorem(plans[0]!.reference.argument) ? undefined : await scriptReferences(plans);
+    // The steps of a library run none of the model's code, and its check may take long. So it is refused before that.
+    const needsCoverage = files !== undefined && !plans.every(({ instance }) => hasBlackBoxes(instance));
+    let listed = needsCoverage ? undefined : list(NO_COVERAGE);
     const runs: Run[] = [];
     for (const plan of plans) runs.push(await carryOut(plan, settings, wholeMachine(signal, line)));
+    const result = (found: Pick<GeneratedMutants, "mutants" | "unchanged">): GeneratedMutants => {
+      const limit = signal.aborted ? (signal.reason === "time" ? "time" : "interrupted") : null;
+      return { target, runs, ...found, limit, seconds: seconds(), repeat };
+    };
+    if (!runs.every(holdsFully)) return result({ mutants: [] });
     const trials = new Trials(plans, runs, { ...settings, signal }, (text) =>
       line.showStage(text, seconds()),
     );
-    const mutants = runs.every(holdsFully) ? await trials.judge(built, copies) : [];
-    const limit = signal.aborted ? (signal.reason === "time" ? "time" : "interrupted") : null;
-    return { target, runs, mutants, limit, seconds: seconds(), repeat };
+    if (files !== undefined) await trials.requireCopyToPass(files);
+    const coverage = needsCoverage ? await trials.measureCoverage(files) : NO_COVERAGE;
+    if (signal.aborted) return result({ mutants: [] });
+    listed ??= list(coverage);
+    const { mutants, unchanged } = listed;
+    return result({ mutants: await trials.judge(mutants), ...(unchanged.length > 0 && { unchanged }) });
   } finally {
     clock.stop();
     line.end();
   }
 }
 
-/** A search, and what its failure would be reported as. */
-interface Attempt {
-  readonly search: TrialSearch;
-  readonly caught: Omit<Catch, "by">;
+/** @throws UsageError */
+function requireMutants(target: string, list: MutantList): MutantList {
+  if (list.mutants.length > 0 || list.unchanged.some(({ why }) => why === "not parsed")) return list;
+  throw new UsageError(
+    `${target}: there is nothing to change; mutants are made of actions and faults, or of procedures and methods`,
+  );
 }
 
 /** The trials of the mutants of checks that have passed. */
@@ -99,83 +112,82 @@ class Trials {
     this.#show = show;
   }
 
-  /** @param copies the models of a script as they are built for a mutant, but without a change */
-  async judge(
-    built: readonly BuiltMutant[],
-    copies: readonly ModelReference[] | undefined,
-  ): Promise<GeneratedMutant[]> {
-    if (copies !== undefined) await this.#requirePass(copies);
-    const own = built.map(({ references }) => this.#atOwnBounds(references));
-    const results = await this.#run(own, "mutants tried");
-    const mutants = built.map(({ shown }, i): GeneratedMutant => {
-      const caught = catchOf(own[i]!, results[i]);
-      return { ...shown, fate: caught ? "caught" : fateOf(own[i]!, results[i]), caught };
+  /** If a copy of a script without a change failed, every mutant would count as caught.  @throws UsageError */
+  async requireCopyToPass(files: ModelScripts): Promise<void> {
+    const attempts = this.#atOwnBounds(statesBeyond(0));
+    const copy: PlannedTrial = async () => ({
+      variant: { kind: "script", module: await files.bundle(new Map()) },
+      searches: searchesOf(attempts),
     });
-    const survivors = [...mutants.keys()].filter((i) => mutants[i]!.fate === "survives");
-    const larger = this.#checks.map(({ plan, run }) => (survivors.length > 0 ? largerBounds(plan, run) : []));
-    const beyond = survivors.map((i) => this.#beyond(built[i]!.references, larger));
-    for (const [k, result] of (await this.#run(beyond, "survivors tried at larger bounds")).entries()) {
-      const caught = catchOf(beyond[k]!, result);
-      const i = survivors[k]!;
-      if (caught) mutants[i] = { ...mutants[i]!, fate: "caught beyond", caught };
-      else if (built[i]!.isDormant) mutants[i] = { ...mutants[i]!, fate: "not called" };
-    }
-    return mutants;
-  }
-
-  /** If a copy without a change failed, every mutant would count as caught.  @throws UsageError */
-  async #requirePass(copies: readonly ModelReference[]): Promise<void> {
-    const attempts = this.#atOwnBounds(copies, statesBeyond(0));
-    const caught = catchOf(attempts, (await this.#run([attempts], "copy tried"))[0]);
-    if (caught !== null)
+    const [result] = await this.#run([copy], "copy tried");
+    if (result?.kind === "caught")
       throw new UsageError(
-        `${caught.target}: a second copy of its steps fails its properties (${caught.by}); do they share a variable, a symbol or a class?`,
+        `${attempts[result.search]!.caught.target}: a second copy of its steps fails its properties (${result.by}); do they share a variable, a symbol or a class?`,
       );
   }
 
-  #atOwnBounds(
-    references: BuiltMutant["references"],
-    maxStates = this.#settings.limits.maxStates,
-  ): Attempt[] {
-    return this.#checks.flatMap(({ index, plan: { target, instance, properties }, run }) => {
-      const reference = references[index];
-      if (reference === undefined) return [];
+  measureCoverage(files: ModelScripts): Promise<Coverage> {
+    const searches = { own: searchesOf(this.#atOwnBounds()), beyond: searchesOf(this.#beyond()) };
+    return measureCoverage(files, searches, this.#run);
+  }
+
+  /** The fates of those mutants that compile. */
+  async judge(listed: readonly ListedMutant[]): Promise<GeneratedMutant[]> {
+    const own = this.#atOwnBounds();
+    const results = await this.#try(listed, own, "mutants tried");
+    const judged = new Map<ListedMutant, Judgement>();
+    for (const [i, mutant] of listed.entries())
+      if (results[i]?.kind !== "invalid")
+        judged.set(mutant, judgeAtOwnBounds(reaching(mutant, own), results[i]));
+    const passing = listed.filter((mutant) => judged.get(mutant)?.fate === "survives");
+    const beyond = passing.length > 0 ? this.#beyond() : [];
+    const further = await this.#try(passing, beyond, "mutants tried at larger bounds");
+    for (const [i, mutant] of passing.entries())
+      judged.set(mutant, judgeBeyond(reaching(mutant, beyond), further[i], mutant));
+    return [...judged].map(([{ shown }, judgement]) => ({ ...shown, ...judgement }));
+  }
+
+  #try(mutants: readonly ListedMutant[], attempts: readonly Attempt[], what: string): ReturnType<RunTrials> {
+    const trials = mutants.map(
+      (mutant): PlannedTrial =>
+        async () => ({ variant: await mutant.build(), searches: searchesOf(reaching(mutant, attempts)) }),
+    );
+    return this.#run(trials, what);
+  }
+
+  #atOwnBounds(maxStates = this.#settings.limits.maxStates): Attempt[] {
+    return this.#checks.map(({ index, plan: { target, instance, properties, reference }, run }) => {
       const { bounds, budgets: faults } = instance;
-      const search = { reference, bounds, faults, properties, maxStates: maxStates ?? ownStates(run.states) };
-      return { search, caught: { target, bounds, faults, raised: null } };
+      const search = { reference, bounds, faults, properties, isBeyond: false };
+      return {
+        search: { ...search, maxStates: maxStates ?? ownStates(run.states) },
+        plan: index,
+        caught: { target, bounds, faults, raised: null },
+      };
     });
   }
 
-  #beyond(references: BuiltMutant["references"], larger: readonly (readonly LargerBounds[])[]): Attempt[] {
-    return this.#checks.flatMap(({ index, plan: { target, properties, reference: original }, run }, i) => {
-      const reference = references[index];
-      if (reference === undefined) return [];
+  #beyond(): Attempt[] {
+    return this.#checks.flatMap(({ index, plan, run }) => {
+      const { target, properties, reference } = plan;
       const maxStates = this.#settings.limits.maxStates ?? statesBeyond(run.states);
-      return larger[i]!.map(({ bounds, faults, raised }) => ({
-        search: { reference, original, bounds, faults, properties, maxStates },
+      return largerBounds(plan, run).map(({ bounds, faults, raised }) => ({
+        search: { reference, bounds, faults, properties, maxStates, isBeyond: true },
+        plan: index,
         caught: { target, bounds, faults, raised },
       }));
     });
   }
 
-  #run(trials: readonly (readonly Attempt[])[], what: string): Promise<(TrialResult | undefined)[]> {
+  readonly #run: RunTrials = (trials, what) => {
     const { workers, signal, mutantStepSeconds: stepSeconds = MUTANT_STEP_SECONDS, limits } = this.#settings;
     const maxBytes = Math.min(limits.maxBytes, workers * MAX_BYTES_PER_WORKER);
     const onProgress = (done: number): void => this.#show(`${done} of ${trials.length} ${what}`);
-    const searches = trials.map((attempts) => attempts.map(({ search }) => search));
-    return runTrials(searches, { workers, signal, stepSeconds, maxBytes, onProgress });
-  }
+    return runTrials(trials, { workers, signal, stepSeconds, maxBytes, onProgress });
+  };
 }
 
-function catchOf(attempts: readonly Attempt[], result: TrialResult | undefined): Catch | null {
-  return result !== undefined && "by" in result
-    ? { ...attempts[result.search]!.caught, by: result.by }
-    : null;
-}
+const searchesOf = (attempts: readonly Attempt[]): TrialSearch[] => attempts.map(({ search }) => search);
 
-/** The fate of a mutant that is not caught at the target's own bounds. */
-function fateOf(attempts: readonly Attempt[], result: TrialResult | undefined): MutantFate {
-  if (attempts.length === 0) return "not called";
-  if (result === undefined) return "not tried";
-  return "isComplete" in result && result.isComplete ? "survives" : "undecided";
-}
+const reaching = (mutant: ListedMutant, attempts: readonly Attempt[]): Attempt[] =>
+  attempts.filter(({ plan }) => mutant.isReachedBy(plan));

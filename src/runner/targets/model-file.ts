@@ -152,7 +152,7 @@ async function bundle(path: string, hasSensors: boolean): Promise<string> {
   const outfile = temporaryFile(path, ".mjs");
   const files = new Set<string>();
   try {
-    const building = bundleModule(await import("esbuild"), path, { outfile, files });
+    const building = bundleModule(path, { outfile, files });
     // The parser loads while the other process builds.
     const [built, sensors] = await Promise.all([
       building,

@@ -1,5 +1,6 @@
 /** Finds out whether a model can read files or the environment, which its digest does not cover. */
 
+import { transform } from "../../model/bundling/bundler.ts";
 import type { ModelReference } from "../../model/load.ts";
 import { codeOf } from "./module-code.ts";
 
@@ -21,7 +22,6 @@ const READS_SURROUNDINGS =
 
 export async function reachOf({ module }: ModelReference): Promise<Reach> {
   const { text, externals } = await codeOf(module);
-  const { transform } = await import("esbuild");
   const mayUseGlobals = /\b(process|global|globalThis)\b/.test(text);
   const marked = mayUseGlobals
     ? (await transform(text, { define: MARKS, minifyWhitespace: true })).code

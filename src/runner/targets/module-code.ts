@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import type { Plugin } from "esbuild";
 import { entry } from "../../base/entry.ts";
 import { revisedSpecifier } from "../../model/bundling/bundled-models.ts";
+import { build } from "../../model/bundling/bundler.ts";
 import { engineFiles, engineNameOf } from "../../model/bundling/engine-modules.ts";
 import { manifestIn } from "../../model/bundling/manifest.ts";
 import { isEngineFile } from "../../model/stack.ts";
@@ -38,7 +39,6 @@ export async function codeOf(module: string, hasWorkspace = true): Promise<Modul
 type ExternalNames = Map<string, [specifier: string, name: string][]>;
 
 async function bundle(path: string, hasWorkspace: boolean): Promise<ModuleCode> {
-  const { build } = await import("esbuild");
   const names: ExternalNames = new Map();
   // Digests of version 0.1.0 are hashes of this output, so these options must stay.
   const { outputFiles, metafile } = await build({

@@ -38,7 +38,7 @@ async function build(): Promise<Building> {
 
 async function writeBundle(files: Set<string>): Promise<void> {
   const outfile = `${setup.harness}.mjs`;
-  const { code, map } = await bundleModule(await import("esbuild"), setup.harness, {
+  const { code, map } = await bundleModule(setup.harness, {
     outfile,
     files,
     keepsConsole: true,
