@@ -6,12 +6,12 @@
 
 import type { LoadCatalog } from "../model/catalog.ts";
 import { limitCalls } from "../runner/process/call-limit.ts";
-import { joinSupervisor } from "../runner/process/command-thread.ts";
+import { joinSupervisor, wasSignalled } from "../runner/process/command-thread.ts";
 import { end, reportUnexpectedExit } from "../runner/process/exit.ts";
-import { runPreparation } from "../runner/process/interrupts.ts";
+import { reportInterrupt, runPreparation } from "../runner/process/interrupts.ts";
 import { explain, remark } from "../runner/process/notices.ts";
 import { readTool } from "../runner/process/tool.ts";
-import { FAULT } from "../verdict/exit-codes.ts";
+import { FAULT, INTERRUPTED } from "../verdict/exit-codes.ts";
 import type { Typed } from "./options/command-line.ts";
 import type { Command } from "./options/flags.ts";
 import { helpAsked, helpText } from "./options/help.ts";
@@ -36,7 +36,11 @@ export async function main(words: readonly string[], loadCatalog: LoadCatalog): 
 /** Runs the command in `words`, and reports its errors.  @returns the exit code */
 export async function answer(words: readonly string[], loadCatalog: LoadCatalog): Promise<number> {
   showNotices(words);
-  return dispatch(words, loadCatalog).catch(explain);
+  // Ctrl-C also ends child processes, so a failure after it is no news.
+  return dispatch(words, loadCatalog).then(
+    async (exitCode) => ((await wasSignalled()) ? INTERRUPTED : exitCode),
+    async (error) => ((await wasSignalled()) ? reportInterrupt() : explain(error)),
+  );
 }
 
 /** Runs a command with its options, and returns the exit code. */

@@ -12,6 +12,8 @@ export interface GeneratedMutants {
   readonly mutants: readonly GeneratedMutant[];
   /** The code of a model that has no mutants, apart from properties and what builds the model. Absent if there is none. */
   readonly unchanged?: readonly UnchangedCode[];
+  /** Present if the steps call compiled code or a library behind a harness, which has no mutants. */
+  readonly hasForeignCode?: true;
   /** What ended the work before every mutant was tried. */
   readonly limit: "time" | "interrupted" | null;
   readonly seconds: number;

@@ -40,6 +40,8 @@ const UNCHANGED: readonly (readonly [UnchangedCode["why"], string])[] = [
   ["not run", "Not changed: no step of the check was seen to run the functions at these lines."],
 ];
 
+const FOREIGN = "Not changed: the compiled code or the library that the steps call. Plant mistakes there by hand.";
+
 export function generatedText(generated: GeneratedMutants, options: TextOptions): string {
   const { runs, mutants, unchanged = [] } = generated;
   const { paint, width = Infinity } = options;
@@ -55,6 +57,7 @@ export function generatedText(generated: GeneratedMutants, options: TextOptions)
     const own = unchanged.filter((code) => code.why === why);
     return own.length === 0 ? [] : ["", ...wrap(heading, width).map(paint.strong), ...placeLines(own, width)];
   });
+  if (generated.hasForeignCode) omitted.push("", ...wrap(FOREIGN, width).map(paint.strong));
   const end = wrap(printable(summary(generated)), width, 2);
   return checks.join("") + [...omitted, ...groups, "", ...end, ""].join("\n");
 }

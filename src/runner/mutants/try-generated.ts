@@ -6,6 +6,7 @@
 
 import type { GeneratedMutant, GeneratedMutants } from "../../gate/generated-mutants.ts";
 import { hasBlackBoxes } from "../../model/black-box.ts";
+import { foreignCodeIn } from "../../model/foreign-code.ts";
 import { holdsFully, type Run } from "../../verdict/run.ts";
 import { MUTANT_STEP_SECONDS } from "../plan/defaults.ts";
 import type { PlannedRun } from "../plan/plan.ts";
@@ -64,7 +65,7 @@ export async function tryGenerated(
     let listed = needsCoverage ? undefined : list(NO_COVERAGE);
     const runs: Run[] = [];
     for (const plan of plans) runs.push(await carryOut(plan, settings, wholeMachine(signal, line)));
-    const result = (found: Pick<GeneratedMutants, "mutants" | "unchanged">): GeneratedMutants => {
+    const result = (found: Pick<GeneratedMutants, "mutants" | "unchanged" | "hasForeignCode">): GeneratedMutants => {
       const limit = signal.aborted ? (signal.reason === "time" ? "time" : "interrupted") : null;
       return { target, runs, ...found, limit, seconds: seconds(), repeat };
     };
@@ -77,7 +78,8 @@ export async function tryGenerated(
     if (signal.aborted) return result({ mutants: [] });
     listed ??= list(coverage);
     const { mutants, unchanged } = listed;
-    return result({ mutants: await trials.judge(mutants), ...(unchanged.length > 0 && { unchanged }) });
+    const hasForeignCode = plans.some(({ instance }) => foreignCodeIn(instance.root).length > 0);
+    return result({ mutants: await trials.judge(mutants), ...(unchanged.length > 0 && { unchanged }), ...(hasForeignCode && { hasForeignCode }) });
   } finally {
     clock.stop();
     line.end();

@@ -7,10 +7,10 @@ import { locate } from "../../model/stack.ts";
 import { FAULT, INTERRUPTED } from "../../verdict/exit-codes.ts";
 import { callSeconds } from "./call-limit.ts";
 import { allowAnyExit } from "./exit.ts";
-import { suspendHandlers } from "./interrupts.ts";
+import { deliverSignals, hasHeardSignal, noteSignal, suspendHandlers } from "./interrupts.ts";
 import { noAnswer } from "./notices.ts";
 import { openStandardStreams } from "./standard-streams.ts";
-import { type Blockage, COMMAND, type Heartbeat, type Notification, SIGNALS } from "./supervisor.ts";
+import { type Blockage, COMMAND, FLUSH, type Heartbeat, type Notification, SIGNALS } from "./supervisor.ts";
 
 /** Work that runs the code of a user's file, such as loading it. */
 export interface Task {
@@ -27,6 +27,8 @@ const unheardSignals: Int32Array | undefined = workerData?.[COMMAND];
 let latestTask: Task | undefined;
 let isInTask = false;
 let hasHandlers = false;
+/** Those who wait for the supervisor to pass on its signals, in the order of their requests. */
+const flushing: (() => void)[] = [];
 
 /** Gives this thread the streams and signals of the process, if it runs under a supervisor. Call it first. */
 export function joinSupervisor(): void {
@@ -76,6 +78,21 @@ export function hasUnheardSignal(): boolean {
   return unheardSignals !== undefined && Atomics.load(unheardSignals, 0) > 0;
 }
 
+/**
+ * Whether the process has got a signal by now. Ctrl-C in a terminal also ends child processes, such as a compiler or a solver, and this
+ * thread may learn of their failure before it gets the signal itself.
+ */
+export async function wasSignalled(): Promise<boolean> {
+  if (unheardSignals === undefined) await deliverSignals();
+  else {
+    parentPort!.ref();
+    parentPort!.postMessage(FLUSH);
+    await new Promise<void>((resolve) => flushing.push(resolve));
+    if (flushing.length === 0) parentPort!.unref();
+  }
+  return hasHeardSignal();
+}
+
 function beat(): void {
   if (unheardSignals === undefined) return;
   const complaint = isInTask ? `${latestTask!.path}: ${complaintOf(latestTask!)}` : undefined;
@@ -93,12 +110,17 @@ function trackHandlers(): void {
 }
 
 function obey(notification: Notification): void {
+  if (notification.kind === "flushed") {
+    flushing.shift()!();
+    return;
+  }
   if (notification.kind === "resize") {
     process.stderr.columns = notification.columns;
     return;
   }
   const { signal } = notification;
   Atomics.sub(unheardSignals!, 0, 1);
+  noteSignal();
   // If the handlers have gone meanwhile, the supervisor knows that by now.
   if (!process.emit(signal, signal)) process.kill(process.pid, signal);
 }

@@ -24,9 +24,21 @@ export async function deliverSignals(): Promise<void> {
   await setImmediate();
 }
 
+/** Says that an interrupt has left no answer.  @returns the exit code */
+export const reportInterrupt = (): number => noAnswer(INTERRUPTED, "interrupted before there was an answer");
+
 function endInterrupted(): never {
-  end(noAnswer(INTERRUPTED, "interrupted before there was an answer"));
+  end(reportInterrupt());
 }
+
+let isSignalled = false;
+
+export function noteSignal(): void {
+  isSignalled = true;
+}
+
+/** Whether this thread has got a signal. One may still be on its way. */
+export const hasHeardSignal = (): boolean => isSignalled;
 
 const PATIENCE_MILLISECONDS = 2000;
 
@@ -37,6 +49,7 @@ export function watchForInterrupts(): AbortController {
   const controller = new AbortController();
   const onSignal = (): void => {
     if (controller.signal.aborted) endInterrupted();
+    noteSignal();
     controller.abort("interrupted");
     setTimeout(
       () => remark("waiting for the current step; a second interrupt ends at once"),

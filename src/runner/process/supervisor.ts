@@ -32,9 +32,13 @@ export interface Heartbeat {
   readonly complaint: string | undefined;
 }
 
+/** Asks for all signals that the process has got so far. The notification `flushed` follows them. */
+export const FLUSH = "flush";
+
 /** What the command's thread is told. */
 export type Notification =
   | { readonly kind: "signal"; readonly signal: NodeJS.Signals }
+  | { readonly kind: "flushed" }
   | { readonly kind: "resize"; readonly columns: number };
 
 /** Why the command is stopped. */
@@ -65,7 +69,11 @@ export async function supervise(script: string): Promise<void> {
   });
   const notify = (notification: Notification): void => thread.postMessage(notification);
   const watch = new CommandWatch(() => Atomics.load(unheardSignals, 0) > 0);
-  thread.on("message", (heartbeat: Heartbeat) => watch.hear(heartbeat));
+  thread.on("message", (message: Heartbeat | typeof FLUSH) => {
+    if (message !== FLUSH) watch.hear(message);
+    // This iteration of the event loop may have begun before a signal came.
+    else setImmediate(() => setImmediate(() => notify({ kind: "flushed" })));
+  });
   thread.on("exit", (code) => process.exit(process.exitCode ?? code));
   thread.on("error", (error) => {
     console.error(error);

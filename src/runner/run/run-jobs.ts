@@ -7,6 +7,7 @@ import type { Run } from "../../verdict/run.ts";
 import { exitCodeOf, verdictOf } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { CheckSettings } from "../plan/settings.ts";
+import { wasSignalled } from "../process/command-thread.ts";
 import { runPreparation, watchForInterrupts } from "../process/interrupts.ts";
 import { readTool } from "../process/tool.ts";
 import { typeErrorsIn } from "../targets/type-errors.ts";
@@ -77,6 +78,7 @@ export async function runJobs(
     ...documentOf([...runs, ...unbegun], settings, signal.aborted && isCut),
     ...(composed.length > 0 && { composed }),
     ...(unwritten !== undefined && { exitCode: FAULT }),
+    ...((await wasSignalled()) && { exitCode: INTERRUPTED }),
   };
   return { document, traceFiles, seconds, unwritten };
 }

@@ -99,7 +99,7 @@ export async function runSuite(
   const orphans = signal.aborted ? [] : (settings.certificates?.leftOver(known) ?? []);
   failures.push(...orphans.map((message): GateFailure => ({ gate: "certificate", run: null, message })));
   const parts = { runs: gated.map(({ run }) => run), mutants, failures };
-  const isInterrupted = runsOf(parts).some(({ limit }) => limit === "interrupted");
+  const isInterrupted = signal.aborted || runsOf(parts).some(({ limit }) => limit === "interrupted");
   const ofGenerated = generatedCode(generated);
   const exitCode =
     isInterrupted || ofGenerated === INTERRUPTED ? INTERRUPTED : gravest([outcomeCode(parts), ofGenerated]);
