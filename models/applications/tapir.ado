@@ -71,3 +71,12 @@ theorem TAPIR_atomic: always Tapir forall c: c.idle ==> a.applied[c] == b.applie
 
 theorem TAPIR_can_commit: sometimes Tapir forall c: c.told
   given clients = 2, each next(), times = 4, fails = 0;
+
+// A client that gives up leaves no transaction prepared, which would block all others.
+theorem TAPIR_releases: always Tapir forall c, shard in [a, b]: c.idle ==> shard.prepared != Some(c)
+  given clients = 2, each next(), times = 4, fails = 0;
+
+// A client that fails to reach a shard gives up as well.
+theorem TAPIR_atomic_despite_failure: always Tapir
+    forall c: c.idle ==> a.applied[c] == c.told && b.applied[c] == c.told
+  given clients = 2, each next(), times = 4, fails = 1;

@@ -40,7 +40,8 @@ const UNCHANGED: readonly (readonly [UnchangedCode["why"], string])[] = [
   ["not run", "Not changed: no step of the check was seen to run the functions at these lines."],
 ];
 
-const FOREIGN = "Not changed: the compiled code or the library that the steps call. Plant mistakes there by hand.";
+const FOREIGN =
+  "Not changed: the compiled code or the library that the steps call. Plant mistakes there by hand.";
 
 export function generatedText(generated: GeneratedMutants, options: TextOptions): string {
   const { runs, mutants, unchanged = [] } = generated;

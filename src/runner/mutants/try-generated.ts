@@ -65,7 +65,9 @@ export async function tryGenerated(
     let listed = needsCoverage ? undefined : list(NO_COVERAGE);
     const runs: Run[] = [];
     for (const plan of plans) runs.push(await carryOut(plan, settings, wholeMachine(signal, line)));
-    const result = (found: Pick<GeneratedMutants, "mutants" | "unchanged" | "hasForeignCode">): GeneratedMutants => {
+    const result = (
+      found: Pick<GeneratedMutants, "mutants" | "unchanged" | "hasForeignCode">,
+    ): GeneratedMutants => {
       const limit = signal.aborted ? (signal.reason === "time" ? "time" : "interrupted") : null;
       return { target, runs, ...found, limit, seconds: seconds(), repeat };
     };
@@ -79,7 +81,11 @@ export async function tryGenerated(
     listed ??= list(coverage);
     const { mutants, unchanged } = listed;
     const hasForeignCode = plans.some(({ instance }) => foreignCodeIn(instance.root).length > 0);
-    return result({ mutants: await trials.judge(mutants), ...(unchanged.length > 0 && { unchanged }), ...(hasForeignCode && { hasForeignCode }) });
+    return result({
+      mutants: await trials.judge(mutants),
+      ...(unchanged.length > 0 && { unchanged }),
+      ...(hasForeignCode && { hasForeignCode }),
+    });
   } finally {
     clock.stop();
     line.end();

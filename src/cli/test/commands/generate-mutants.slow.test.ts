@@ -55,7 +55,69 @@ export default model({
 });
 `;
 
+/** The bodies reach `action` through a function. The fault is switched off, and the observer is no part of the system. */
+const passed = `
+import { model, node, range, system, withObserver } from "muchado";
+
+const rules = {
+  add(s) { if (s.count < 2) s.count++; },
+  jump(s) { s.count = 3; },
+  unused(s) { s.count--; },
+};
+const observe = (s) => ({ term: s.count > 5 ? 1 : 0 });
+
+export default model({
+  name: "passed",
+  about: "bodies that are passed through a function",
+  bounds: {},
+  system: () => withObserver(system({ count: range(0, 3) }, ({ action, always, fault }) => {
+    const on = (body) => action({}, (s) => body(s));
+    const failing = (body) => fault({}, (s) => body(s), { budget: 0 });
+    return {
+      actions: { add: on(rules["add"]) },
+      faults: { jump: failing(rules["jump"]) },
+      properties: { small: always((s) => s.count <= 2) },
+    };
+  }), { nodes: node(1), observe }),
+});
+`;
+
+/** Without the right side of `&&`, a step breaks the property, but only at size=2 and after 100 states. */
+const deep = `
+import { flag, model, range, system } from "muchado";
+
+export default model({
+  name: "deep",
+  about: "a mistake that shows late",
+  bounds: { size: { default: 1, min: 1, max: 2, about: "size" } },
+  system({ size }) {
+    return system({ count: range(0, 100), isBroken: flag() }, ({ action, always }) => ({
+      actions: {
+        add: action({}, (s) => {
+          if (s.count === [0, 5, 100][size]) return false;
+          s.isBroken = s.count > 98 && s.isBroken;
+          s.count++;
+        }),
+      },
+      properties: { whole: always((s) => !s.isBroken) },
+    }));
+  },
+});
+`;
+
+/** Joins a hundred texts. */
+const hundred = (text: (i: number) => string, separator = "\n"): string =>
+  Array.from({ length: 100 }, (_, i) => text(i)).join(separator);
+const large = `ADO Cell {
+  shared n : int := 0;
+  ${hundred((i) => `method add${i}(k) { if (this.n + k < 0) { return false; } this.n := this.n + k; return true; }`)}
+}
+theorem positive: always Cell n >= 0 given clients = 1, each ${hundred((i) => `add${i}(1)`, " | ")};`;
+
 const cwd = folder({
+  "passed.js": passed,
+  "deep.js": deep,
+  "large.ado": large,
   "store.ado": store,
   "votes.ts": votes,
   "wrong.ado": store.replace("cell.write(x)!;", "").replace(" times = 3,", ""),
@@ -96,6 +158,29 @@ describe("mutants --generate", () => {
     expect(mutants.find(({ line }) => line === 14)!.caught?.by).toBe("error");
     expect(mutants.filter(({ before }) => before.includes("agreed"))).toEqual([]);
     expect(exitCode).toBe(0);
+  });
+
+  test("changes the functions that steps run, however they get there, and names those that none runs", async () => {
+    const { mutants, unchanged } = await generated("passed.js");
+    const fatesAt = (line: number) => mutants.filter((one) => one.line === line).map(({ fate }) => fate);
+    expect(new Set(mutants.map(({ line }) => line))).toEqual(new Set([5, 6]));
+    expect(fatesAt(5)).toContain("caught");
+    expect(new Set(fatesAt(6))).toEqual(new Set(["not called"]));
+    expect(unchanged).toEqual([{ file: "passed.js", line: 7, column: 9, why: "not run" }]);
+  });
+
+  test("calls a mutant undecided if a search at larger bounds is cut off", async () => {
+    const { stdout } = await run("mutants deep.js --generate --max-states 20");
+    expect(stdout).toMatch(
+      /\+ s.isBroken = s.count > 98 && true;\n {4}passes at the target's bounds; cut off at size=2 after \d+ states\n/,
+    );
+    const { mutants } = await generated("deep.js");
+    expect(mutants.find(({ after }) => after.endsWith("&& true;"))!.fate).toBe("caught beyond");
+  });
+
+  test("ends a program with hundreds of mutants at its time limit", async () => {
+    const { exitCode, limit } = await generated("large.ado --max-seconds 2 --workers 1");
+    expect([exitCode, limit]).toEqual([2, "time"]);
   });
 
   test("tries nothing if the target itself fails", async () => {
