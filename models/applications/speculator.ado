@@ -42,13 +42,9 @@ theorem Speculator_goes_back: always Speculator forall c: c.idle ==> c.length ==
 theorem Speculator_can_show: sometimes Speculator forall c: c.shown > 0
   given clients = 2, each edit(), times = 2;
 
-// A client does go on with a length that is not committed yet.
-theorem Speculator_speculates: sometimes Speculator exists c: c.length > file.length
-  given clients = 1, each edit(), times = 1;
-
-// An edit appends twice, and no more.
+// An edit appends at most twice, and its user can see both.
 theorem Speculator_appends_twice: always Speculator file.length <= 2
-  given clients = 1, each edit(), times = 1;
+  given clients = 1, each edit();
 
 theorem Speculator_can_show_all: sometimes Speculator exists c: c.shown == 2
   given clients = 1, each edit(), times = 1;

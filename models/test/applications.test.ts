@@ -9,6 +9,8 @@ const holding = {
   both_can_enter: { states: 560, steps: 1_584, depth: 14 },
   lock_can_be_taken: { states: 156, steps: 342, depth: 8 },
   Speculator_can_show: { states: 190, steps: 344, depth: 10 },
+  Speculator_appends_twice: { states: 15, steps: 14, depth: 5 },
+  Speculator_can_show_all: { states: 9, steps: 8, depth: 5 },
   TM_agrees: { states: 91, steps: 126, depth: 13 },
   TM_can_commit: { states: 91, steps: 126, depth: 13 },
   TM_repaired_can_commit: { states: 80, steps: 120, depth: 13 },

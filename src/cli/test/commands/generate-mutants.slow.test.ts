@@ -161,7 +161,7 @@ describe("mutants --generate", () => {
   });
 
   test("changes the functions that steps run, however they get there, and names those that none runs", async () => {
-    const { mutants, unchanged } = await generated("passed.js");
+    const { mutants, unchanged } = await generated("passed.js --property small");
     const fatesAt = (line: number) => mutants.filter((one) => one.line === line).map(({ fate }) => fate);
     expect(new Set(mutants.map(({ line }) => line))).toEqual(new Set([5, 6]));
     expect(fatesAt(5)).toContain("caught");
