@@ -80,3 +80,7 @@ theorem TAPIR_releases: always Tapir forall c, shard in [a, b]: c.idle ==> shard
 theorem TAPIR_atomic_despite_failure: always Tapir
     forall c: c.idle ==> a.applied[c] == c.told && b.applied[c] == c.told
   given clients = 2, each next(), times = 4, fails = 1;
+
+// A copy of a commit or an abort that arrives late finds its transaction no longer prepared, and does nothing.
+theorem TAPIR_late: Tapir implements Counter
+  given clients = 2, each next(), times = 4, fails = 0, late = 1;

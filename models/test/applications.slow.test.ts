@@ -93,6 +93,7 @@ const large = {
   KV_free_correct: { states: 110_054, steps: 526_048, depth: 36 },
   KV_free_no_dangling_index: { states: 18_509, steps: 82_006, depth: 26 },
   TAPIR_atomic_despite_failure: { states: 59_100, steps: 149_292, depth: 27 },
+  TAPIR_late: { states: 51_717, steps: 140_638, depth: 26 },
   KV_retry: { states: 465_112, steps: 2_222_712, depth: 50 },
   KV_retry_returns: { states: 46_079, steps: 107_830, depth: 25 },
   KV_correct_for_three: { states: 47_779, steps: 196_062, depth: 34 },

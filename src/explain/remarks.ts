@@ -64,6 +64,7 @@ const OTHERS = {
   "late-over-protocol": {
     sentence: "no request arrives late over a protocol, where each client is its own leader",
     note: "not tried: late=1, which needs the theorem without `over`",
+    brief: "not tried: late=1",
   },
   unchanged: {
     sentence: "no step changes {name}, which the claim reads",

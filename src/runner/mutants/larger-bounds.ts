@@ -4,6 +4,7 @@ import type { Raised } from "../../gate/generated-mutants.ts";
 import { isBound } from "../../language/types/check-theorem.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { instantiate } from "../../model/instance.ts";
+import { unnamedFaultsOf } from "../../model/unnamed-faults.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { isTheorem } from "../targets/model-digest.ts";
@@ -20,10 +21,12 @@ export function largerBounds(plan: PlannedRun, { usedUp = [] }: Run): LargerBoun
   const plusOne = (values: Assignments, isFault: boolean): Raised[] =>
     Object.entries(values).map(([name, from]) => ({ name, isFault, from, to: from + 1 }));
   const ofBounds = plusOne({ ...constantsOf(plan), ...bounds }, false);
+  const unnamed = Object.fromEntries(unnamedFaultsOf(plan.instance).map((name) => [name, 0]));
+  const ofFaults = plusOne({ ...faults, ...unnamed }, true);
   const spent = ofBounds.filter(({ name }) => usedUp.includes(name));
   const doubled = spent.flatMap((one) => (one.from > 1 ? { ...one, to: 2 * one.from } : []));
   const kept = hasChosenTimes(plan) ? withoutTimes(bounds) : bounds;
-  return [...new Set([...spent, ...plusOne(faults, true), ...ofBounds, ...doubled])].flatMap((raised) => {
+  return [...new Set([...spent, ...ofFaults, ...ofBounds, ...doubled])].flatMap((raised) => {
     const change = { [raised.name]: raised.to };
     try {
       const larger = raised.isFault
