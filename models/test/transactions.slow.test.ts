@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { explore, instantiate } from "../../src/index.ts";
 import { formatError, theoremsOf } from "../../src/language/load.ts";
-import { calledProcedures, canOverlap } from "../../src/language/steps/workload-gaps.ts";
+import { calledProcedures, overlapIn } from "../../src/language/steps/workload-gaps.ts";
 import { theoremOf } from "../../src/language/theorem/theorem-of.ts";
 
 const source = readFileSync(
@@ -49,7 +49,8 @@ test("every two procedures overlap in TM_any_two, and each with itself", () => {
   expect(
     theorem.claim.kind === "implements" && [...theorem.claim.specification.methods.keys()].sort(),
   ).toEqual(procedures.toSorted());
-  expect(procedures.every((one) => procedures.every((other) => canOverlap(theorem, one, other)))).toBe(true);
+  const canOverlap = overlapIn(theorem);
+  expect(procedures.every((one) => procedures.every((other) => canOverlap(one, other)))).toBe(true);
 });
 
 test.each<[string, Edits]>([

@@ -1,5 +1,6 @@
 /** Finds what a theorem's workload leaves out: the procedures that nobody calls, and the pairs of calls that never overlap. */
 
+import { entry } from "../../base/entry.ts";
 import { remarkOn } from "../../explain/remarks.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { expressionsIn } from "../syntax/visit.ts";
@@ -28,29 +29,40 @@ export function uncalledProcedures(theorem: CompiledTheorem): string[] {
   );
 }
 
-/** Whether two different clients call these procedures, which may be the same one. */
-export function canOverlap({ workloads }: CompiledTheorem, one: string, other: string): boolean {
-  const callersOf = (name: string): number[] =>
-    workloads.flatMap((calls, client) =>
-      calls.flat().some(({ procedure }) => procedure === name) ? client : [],
-    );
-  return callersOf(one).some((client) => callersOf(other).some((rival) => rival !== client));
+/** Returns a test of whether two different clients call two procedures, which may be the same one. */
+export function overlapIn({ workloads }: CompiledTheorem): (one: string, other: string) => boolean {
+  const callers = new Map<string, Set<number>>();
+  for (const [client, calls] of workloads.entries())
+    for (const { procedure } of calls.flat()) entry(callers, procedure, () => new Set()).add(client);
+  return (one, other) => {
+    const [ofOne, ofOther] = [callers.get(one), callers.get(other)];
+    return ofOne !== undefined && ofOther !== undefined && new Set([...ofOne, ...ofOther]).size > 1;
+  };
 }
 
 /** The remarks of a pass on what its workload leaves out. */
 export function workloadRemarks(theorem: CompiledTheorem): string[] {
   const uncalled = uncalledProcedures(theorem);
-  const called = calledProcedures(theorem);
-  const apart = called.flatMap((one, i) =>
-    called
-      .slice(i)
-      .filter((other) => !canOverlap(theorem, one, other))
-      .map((other) => `${one} with ${other === one ? "itself" : other}`),
-  );
+  const apart = theorem.bounds.clients > 1 ? pairsApart(theorem) : [];
+  const rest = apart.length > MAX_PAIRS ? ` and ${apart.length - MAX_PAIRS} more` : "";
   return [
     ...(uncalled.length > 0 ? [remarkOn("uncalled", { names: uncalled.join(", ") })] : []),
-    ...(apart.length > 0 && theorem.bounds.clients > 1
-      ? [remarkOn("never-overlap", { pairs: apart.join(", ") })]
+    ...(apart.length > 0
+      ? [remarkOn("never-overlap", { pairs: apart.slice(0, MAX_PAIRS).join(", ") + rest })]
       : []),
   ];
+}
+
+/** The pairs grow with the square of the procedures. */
+const MAX_PAIRS = 100;
+
+function pairsApart(theorem: CompiledTheorem): string[] {
+  const called = calledProcedures(theorem);
+  const canOverlap = overlapIn(theorem);
+  return called.flatMap((one, i) =>
+    called
+      .slice(i)
+      .filter((other) => !canOverlap(one, other))
+      .map((other) => `${one} with ${other === one ? "itself" : other}`),
+  );
 }
