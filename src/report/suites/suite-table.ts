@@ -60,7 +60,7 @@ function rowLines(runs: readonly Run[], { width, paint }: TextOptions, gated: re
   const usualRoom = (width ?? USUAL_WIDTH) - MARGIN.length;
   return alignColumns(rows, room).flatMap((row, i) => {
     const run = runs[i]!;
-    const notes = printable([...(gated.includes(run) ? ["fails a gate"] : []), ...notesOn(run)].join(", "));
+    const notes = printable([...(gated.includes(run) ? ["fails a gate"] : []), ...notesOn(run)].join("; "));
     const whole = notes === "" ? row : `${row}, ${notes}`;
     const parts = whole.length <= usualRoom || notes === "" ? [whole] : [row, GAP + notes];
     const [first, ...more] = parts.flatMap((part) => wrap(part, room, GAP.length));
