@@ -6,9 +6,9 @@ import { endRowWatch } from "../../model/audit/row-watch.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../../model/instance.ts";
 import { packedStepsOf } from "../../model/packed-steps.ts";
 import { initialStates, steps } from "../../model/plain.ts";
-import { type AccessPatterns, areProvidedFor, Unforeseen } from "../../schema/drafts/replaced.ts";
+import { type AccessPatterns, areProvidedFor } from "../../schema/drafts/replaced.ts";
 import { evictIfFull } from "../../schema/plain/hash-consing.ts";
-import { DictionaryFull, type InternedType } from "../../schema/types/interned.ts";
+import type { InternedType } from "../../schema/types/interned.ts";
 import { DeadProof } from "../dead/proof.ts";
 import { BlockQueue } from "../kernel/block-queue.ts";
 import { compileKernel, edgesFor, type Kernel, type Listener } from "../kernel/kernel.ts";
@@ -36,6 +36,7 @@ import { Barrier } from "./barrier.ts";
 import { HeapWatch } from "./heap.ts";
 import type { Limits } from "./limits.ts";
 import { abandonmentOf, overdueOf } from "./out-of-time.ts";
+import { reasonToStop } from "./reason-to-stop.ts";
 import { shouldRecompile } from "./recompile.ts";
 import type { SearchReport } from "./report.ts";
 import { ResumePoint } from "./resume-point.ts";
@@ -378,13 +379,9 @@ export class Search implements Listener {
       watching(code);
     } catch (error) {
       if (error instanceof Abandoned) return;
-      if (error instanceof Unforeseen) {
-        this.#instance.accessPatterns[error.pattern] = true;
-        this.#stop(Stop.restart);
-        return;
-      }
-      if (error instanceof DictionaryFull) {
-        this.#stop(Stop.memory);
+      const reason = reasonToStop(error, this.#instance);
+      if (reason !== undefined) {
+        this.#stop(reason);
         return;
       }
       const call = this.#checks.openCall;
