@@ -5,8 +5,9 @@ from __future__ import annotations
 import struct
 import sys
 from collections.abc import Iterator
-from functools import lru_cache
+from functools import lru_cache, partial
 from types import MemberDescriptorType
+from typing import Any
 
 CACHED_CLASSES = 4096
 """Caches of classes have a limit, because each node may make classes of its own."""
@@ -39,13 +40,22 @@ def slots_of(cls: type) -> dict[str, MemberDescriptorType]:
 def fields_of(value: object) -> dict[str, object]:
     """The entries of an object's `__dict__`, and its slots that are set."""
     cls: type = type(value)
-    fields = dict(object.__getattribute__(value, "__dict__")) if _has_dict(cls) else {}
+    fields = dict(_dict_of(value)) if _has_dict(cls) else {}
     for name, slot in slots_of(cls).items():
         try:
             fields[name] = slot.__get__(value)
         except AttributeError:
             continue
     return fields
+
+
+def _dict_of(value: Any) -> Any:
+    """A partial or an exception gets its `__dict__` when that is first asked for, and `pickle` then writes other bytes."""
+    if issubclass(type(value), partial):
+        return partial.__reduce__(value)[2][3] or {}
+    if issubclass(type(value), BaseException):
+        return next(iter(BaseException.__reduce__(value)[2:]), {})
+    return object.__getattribute__(value, "__dict__")
 
 
 @lru_cache(CACHED_CLASSES)

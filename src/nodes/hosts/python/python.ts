@@ -133,7 +133,7 @@ function prepareHarness(options: PythonOptions): Built {
 
 /** The current kit goes on from the checkpoints of the released one: its dumps only leave out more of Python's own caches. */
 const KIT_DIGESTS = {
-  current: "978d9ef27a026b49e987a0a6208ab6381cb99cdd2335a24ac3bac547291700e6",
+  current: "5021d3f8961c0b06024d273a7b7c9609c33c9834d7c373adf09b49e789a7e34b",
   released: "5689d2139db10fcea06277b648cf6f19265d9f82a15ad5671112d18949205cbd",
 };
 
