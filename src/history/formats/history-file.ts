@@ -3,15 +3,16 @@
 import type { History } from "../operations/history.ts";
 import type { FailedCall } from "../operations/history-recorder.ts";
 import { readEdnRecords, readEdnValue } from "./edn-reader.ts";
-import { joinFiles } from "./joined-files.ts";
+import { type JoinedFiles, joinFiles, namesClients } from "./joined-files.ts";
 import { readJsonRecords, readJsonValue } from "./json-reader.ts";
 import { isLog, readLogRecords } from "./log-reader.ts";
 import { readWithNested } from "./nested-records.ts";
 import { fieldsOf, type RecordFile } from "./record-file.ts";
+import { TWO_IN_FLIGHT } from "./recorded-calls.ts";
 import { type EventReadingOptions, historyOfEvents } from "./recorded-events.ts";
 import { historyOfOperations } from "./recorded-operations.ts";
 import { readTableRecords } from "./table-reader.ts";
-import { linesAt, TextCursor } from "./text-cursor.ts";
+import { HistoryFileError, linesAt, TextCursor } from "./text-cursor.ts";
 
 /** How a file is read. */
 export interface HistoryFileOptions extends EventReadingOptions {
@@ -30,6 +31,8 @@ export interface RecordedHistory {
   readonly failed?: readonly FailedCall[];
   /** Set if the file has records and none is of a client, as when only the nemesis ran. */
   readonly hasNoClients?: boolean;
+  /** Set if it has calls and names none of their clients, which are then made up. */
+  readonly isAnonymous?: boolean;
 }
 
 /**
@@ -50,13 +53,23 @@ export interface HistoryText {
   readonly text: string;
 }
 
-/** The one history that several files tell together, each in any format.  @throws HistoryFileError */
+/**
+ * The one history that several files tell together, each in any format. A name stands for one client in all files, unless that
+ * client would have two calls in flight.
+ * @throws HistoryFileError
+ */
 export function parseJoinedHistory(
   texts: readonly HistoryText[],
   options: EventReadingOptions,
 ): RecordedHistory {
-  const joined = joinFiles(texts.map(({ file, text }) => readRecords(text, file)));
-  return historyIn(joined, options, joined.placesOf);
+  const files = texts.map(({ file, text }) => readRecords(text, file));
+  const historyOf = (joined: JoinedFiles) => historyIn(joined, options, joined.placesOf);
+  try {
+    return historyOf(joinFiles(files));
+  } catch (error) {
+    if (!(error instanceof HistoryFileError && error.message.includes(TWO_IN_FLIGHT))) throw error;
+    return historyOf(joinFiles(files, true));
+  }
 }
 
 function historyIn(
@@ -76,6 +89,7 @@ function historyIn(
     ...placesOf(offsets),
     ...(failed.length > 0 && { failed }),
     ...(records.length > 0 && offsets.length === 0 && { hasNoClients: true }),
+    ...(records.length > 0 && !namesClients(records) && { isAnonymous: true }),
   };
 }
 

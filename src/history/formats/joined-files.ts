@@ -2,6 +2,7 @@
 
 import { nameOfKey } from "../operations/recording.ts";
 import { fieldsOf, type RecordedMap, type RecordFile } from "./record-file.ts";
+import { nameOf } from "./recorded-calls.ts";
 import { linesAt, TextCursor } from "./text-cursor.ts";
 
 /** The records of several files. Their offsets count as if the texts stood one after another. */
@@ -10,8 +11,11 @@ export interface JoinedFiles extends RecordFile {
   readonly placesOf: (offsets: readonly number[]) => { files: string[]; lines: number[] };
 }
 
-/** The records of a file that names no client get one from the name of the file. */
-export function joinFiles(files: readonly RecordFile[]): JoinedFiles {
+/**
+ * The records of a file that names no client get one from the name of the file.
+ * @param areApart whether each file numbers its own clients. Client 0 of `n1.edn` is then `1/0`.
+ */
+export function joinFiles(files: readonly RecordFile[], areApart = false): JoinedFiles {
   const starts = [0];
   for (const { cursor } of files) starts.push(starts.at(-1)! + cursor.text.length + 1);
   const indexAt = (at: number): number => {
@@ -28,14 +32,18 @@ export function joinFiles(files: readonly RecordFile[]): JoinedFiles {
       return files[indexAt(at)]!.cursor.fail(problem, hint, at - starts[indexAt(at)]!);
     }
   }
-  const clients = clientsOfFiles(files);
+  const taken = areApart
+    ? []
+    : files.flatMap(({ records }) => records.map((one) => nameOfKey(clientOf(one))));
+  const clients = clientsOfFiles(files, new Set(taken));
   return {
     cursor: new JoinedCursor("", files[0]!.cursor.file),
     records: files.flatMap(({ records }, i) => {
-      const hasClients = records.some((record) => clientOf(record) !== null);
+      const hasClients = namesClients(records);
+      const rename = hasClients ? withPrefix : withClient;
       return records.map((record) => ({
         at: starts[i]! + record.at,
-        fields: hasClients ? record.fields : withClient(record, clients[i]!),
+        fields: hasClients && !areApart ? record.fields : rename(record, clients[i]!),
       }));
     }),
     isEmpty: files.every(({ isEmpty }) => isEmpty),
@@ -57,6 +65,9 @@ export function joinFiles(files: readonly RecordFile[]): JoinedFiles {
   };
 }
 
+export const namesClients = (records: readonly RecordedMap[]): boolean =>
+  records.some((record) => clientOf(record) !== null);
+
 function clientOf(record: RecordedMap) {
   const fields = fieldsOf(record);
   return (fields?.invoked === undefined ? fields?.process : fields.client) ?? null;
@@ -68,13 +79,21 @@ function withClient(record: RecordedMap, client: string | number): RecordedMap["
   return { ...(record.fields as object), [fields.invoked === undefined ? "process" : "client"]: client };
 }
 
+function withPrefix(record: RecordedMap, prefix: string | number): RecordedMap["fields"] {
+  const client = clientOf(record);
+  if (client === null || nameOf(client) === "nemesis") return record.fields;
+  return withClient(record, `${prefix}/${nameOf(client)}`);
+}
+
 /**
  * A client for each file: the last number in its path that tells all files apart, as in `client-3/calls.json`, or else its name, or
- * else its path. None of them is a client that some record names.
+ * else its path. None of them is `taken`.
  */
-function clientsOfFiles(files: readonly RecordFile[]): readonly (string | number)[] {
+function clientsOfFiles(
+  files: readonly RecordFile[],
+  taken: ReadonlySet<string>,
+): readonly (string | number)[] {
   const paths = files.map(({ cursor }) => cursor.file);
-  const taken = new Set(files.flatMap(({ records }) => records.map((record) => nameOfKey(clientOf(record)))));
   const numbers = paths.map((path) => (path.match(/\d{1,15}/g) ?? []).map(Number).reverse());
   const choices: (string | number | undefined)[][] = [
     ...numbers[0]!.map((_, place) => numbers.map((own) => own[place])),

@@ -81,9 +81,19 @@ export function unpairedCallsOf(file: RecordFile, { isEndOf, needsProcesses }: P
   return { calls, events: [...calls.map(({ call }) => call), ...ended.map(({ end }) => end!)] };
 }
 
-/** The calls that events tell, each of its beginning and its end.  @throws HistoryFileError */
-export function recordedCallsOf(file: RecordFile): RecordedCalls {
-  const events = inTheirOrder(eventsOf(file), file);
+export const TWO_IN_FLIGHT = "has two operations in flight";
+
+/**
+ * The calls that events tell, each of its beginning and its end.
+ * @param needsOrder whether it matters how the calls of different clients lie to each other
+ * @throws HistoryFileError
+ */
+export function recordedCallsOf(file: RecordFile, needsOrder = true): RecordedCalls {
+  const written = eventsOf(file);
+  const events =
+    file.isJoined && written.length > 0
+      ? inJoinedOrder(written, file, needsOrder)
+      : inTheirOrder(written, file);
   const calls: RecordedCall[] = [];
   const inFlight = new Map<string, RecordedCall>();
   const fail = (problem: string, hint: string, at: number): never => file.cursor.fail(problem, hint, at);
@@ -93,7 +103,7 @@ export function recordedCallsOf(file: RecordFile): RecordedCalls {
     const open = inFlight.get(client);
     if (type === "invoke") {
       if (open !== undefined && open.end === undefined) {
-        const problem = `process ${client} has two operations in flight`;
+        const problem = `process ${client} ${TWO_IN_FLIGHT}`;
         fail(problem, "write the ok, fail or info of its last one before it", record.at);
       }
       const call = { client, call: event, invoked: position, end: undefined, ended: undefined };
@@ -179,7 +189,6 @@ export function nameOf(value: Value): string {
 /** The events as they happened: by `index` if each has one of its own, else by `time`, else as they stand. Such a field may
  *  mean something else: it counts only if each client's calls and returns alternate then. */
 function inTheirOrder(events: readonly RecordedEvent[], file: RecordFile): readonly RecordedEvent[] {
-  if (file.isJoined && events.length > 0) return inJoinedOrder(events, file);
   for (const order of [byIndex, byTime]) {
     const ordered = order(events, file);
     if (ordered !== undefined && (ordered === events || isAlternating(ordered))) return ordered;
@@ -188,8 +197,12 @@ function inTheirOrder(events: readonly RecordedEvent[], file: RecordFile): reado
 }
 
 /** Times come first here, since each file may count its own indices. */
-function inJoinedOrder(events: readonly RecordedEvent[], file: RecordFile): readonly RecordedEvent[] {
-  const ordered = byTime(events, file) ?? byIndex(events);
+function inJoinedOrder(
+  events: readonly RecordedEvent[],
+  file: RecordFile,
+  needsOrder: boolean,
+): readonly RecordedEvent[] {
+  const ordered = byTime(events, file) ?? (needsOrder ? byIndex(events) : inTheirOrder(events, file));
   if (ordered !== undefined) return ordered;
   const hint = "write a time from one clock in each event, or an index that counts through all files";
   const untimed = events.find(({ fields }) => (fields.time ?? null) === null) ?? events[0]!;

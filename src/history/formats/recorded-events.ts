@@ -37,7 +37,7 @@ export function historyOfEvents(
   const { calls, events } =
     endsAreEnough && isUnpaired(file)
       ? unpairedCallsOf(file, { needsProcesses, isEndOf: (call, end) => isRepeatedBy(call, end, recording) })
-      : recordedCallsOf(endsAreEnough ? { ...file, isJoined: false } : file);
+      : recordedCallsOf(file, !endsAreEnough);
   const reading = new CallReading(file, recording, calls, hasKeyPairs ?? hasPairs(calls, recording));
   const history: Operation[] = [];
   const failed: FailedCall[] = [];

@@ -6,7 +6,7 @@ import { nameOfKey, type RecordedMethod, type Recording } from "../operations/re
 import { canonicalText, isList, type Value } from "../operations/value.ts";
 import { compareTimes, inOrderOfTime, type Moment, TIME_HINT, type Time, timesOf } from "./moments.ts";
 import { fieldsOf, type RecordedMap, type RecordFields, type RecordFile } from "./record-file.ts";
-import { nameOf } from "./recorded-calls.ts";
+import { nameOf, TWO_IN_FLIGHT } from "./recorded-calls.ts";
 
 /** The history that whole operations tell, one record each in any order: client, method, args, key,
  *  result, and the times invoked and returned, in one unit. Without returned, an operation is pending.
@@ -75,7 +75,7 @@ function momentsOf(operations: RecordedOperation[], { cursor }: RecordFile): Rec
     const { client } = call;
     const previous = latest.get(client)?.returned;
     if (previous !== undefined && previous > invoked)
-      cursor.fail(`client ${client} has two operations in flight`, "write another client for one", record.at);
+      cursor.fail(`client ${client} ${TWO_IN_FLIGHT}`, "write another client for one", record.at);
     latest.set(client, operation);
     moments.push({ client, isCall: true, time: invoked, operation });
     if (returned !== undefined) moments.push({ client, isCall: false, time: returned, operation });

@@ -38,7 +38,7 @@ export function historiesText(answers: readonly BatchAnswer[]): string {
 export function oneRunWarning([first, second, ...others]: readonly string[]): string {
   const names =
     others.length === 0 ? `${first} and ${second}` : `${first}, ${second} and ${count(others.length)} more`;
-  return `warning: ${printable(names)} have no client in common, and each was checked alone; if they are one run, check them together with --join`;
+  return `warning: ${printable(names)} look like parts of one run, and each was checked alone; if they are, check them together with --join`;
 }
 
 interface HistoriesAnswer {

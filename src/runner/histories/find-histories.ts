@@ -34,8 +34,8 @@ interface FileOfClients {
 }
 
 /**
- * Files that look like the parts of one run, because no two have a client in common: all of them, or else those of one folder.
- * Separate runs tend to number their clients alike.
+ * Files that look like the parts of one run, because each has one client, or no two have a client in common: all of them, or else
+ * those of one folder. Separate runs tend to have several clients, and to number them alike.
  */
 export function filesOfOneRun(all: readonly FileOfClients[]): string[] | undefined {
   const used = all.filter(({ clients }) => clients.length > 0);
@@ -43,7 +43,7 @@ export function filesOfOneRun(all: readonly FileOfClients[]): string[] | undefin
   for (const one of used) entry(folders, dirname(one.file), () => []).push(one);
   const run = [used, ...folders.values()].find((files) => {
     const clients = files.flatMap((one) => one.clients);
-    return files.length > 1 && new Set(clients).size === clients.length;
+    return files.length > 1 && (clients.length === files.length || new Set(clients).size === clients.length);
   });
   return run?.map(({ file }) => file);
 }

@@ -108,7 +108,8 @@ function answerTo(
     const recorded = texts
       ? parseJoinedHistory(texts, options)
       : parseHistory(textOf(file), { ...options, file });
-    for (const { client } of [...recorded.history, ...(recorded.failed ?? [])]) clients.add(client);
+    for (const { client } of [...recorded.history, ...(recorded.failed ?? [])])
+      clients.add(recorded.isAnonymous ? file : client);
     return recorded;
   };
   try {

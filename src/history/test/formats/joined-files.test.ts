@@ -3,10 +3,10 @@ import { parseJoinedHistory } from "../../formats/history-file.ts";
 import { builtInSpecifications } from "../../objects/specifications.ts";
 
 const { recording } = builtInSpecifications.find(({ name }) => name === "register")!;
-const join = (files: Record<string, string>) =>
+const join = (files: Record<string, string>, endsAreEnough = false) =>
   parseJoinedHistory(
     Object.entries(files).map(([file, text]) => ({ file, text })),
-    { recording },
+    { recording, endsAreEnough },
   );
 const write = '{"method": "write", "args": [1], "invoked": 1, "returned": 2}';
 
@@ -36,6 +36,25 @@ test.each([
 ])("the files %j without clients get the clients %j", (files, clients) => {
   const { history } = join(Object.fromEntries(files.map((file) => [file, write])));
   expect(history.map(({ client }) => client)).toEqual(clients);
+});
+
+test.each([false, true])(
+  "files whose clients overlap with their namesakes number their own",
+  (endsAreEnough) => {
+    const read = (from: number, to: number) =>
+      `{:process 0 :type :invoke :f :read :time ${from}}\n{:process 0 :type :ok :value nil :time ${to}}
+     {:process :nemesis :type :info :time ${to}}`;
+    const clientsOf = (later: string) =>
+      join({ "n1.edn": read(1, 3), "n2.edn": later }, endsAreEnough).history.map(({ client }) => client);
+    expect(clientsOf(read(2, 4))).toEqual(["1/0", "2/0"]);
+    expect(clientsOf(read(4, 5))).toEqual(["0", "0"]);
+  },
+);
+
+test("so do files of whole operations", () => {
+  const named = write.replace("{", '{"client": 0, ');
+  const { history } = join({ "east.json": named, "west.json": named });
+  expect(history.map(({ client }) => client)).toEqual(["east/0", "west/0"]);
 });
 
 test("events without times cannot be joined", () => {
