@@ -1,7 +1,7 @@
 /**
  * Finds the code that a model's steps depend on: the arguments of `action`, `fault`, `where` and `chosen`, the functions that steps were
- * seen to run, and every declaration that those name, directly or not. A method is known by its name alone. Types of the state and
- * properties are left out.
+ * seen to run, and every declaration that those name, directly or not. A method or a field of a class is known by its name alone.
+ * Types of the state and properties are left out.
  */
 
 import type { AnyNode } from "acorn";
@@ -72,6 +72,8 @@ function reachedFrom(
   const methods = new Map<string | undefined, AnyNode[]>();
   for (const node of candidates)
     if (isMember(node) && isFunction(node.value)) entry(methods, keyOf(node), () => []).push(node);
+  const fields = new Map<string | undefined, AnyNode[]>();
+  for (const [name, node] of candidates.flatMap(fieldsSetBy)) entry(fields, name, () => []).push(node);
   const destructured = new Set<AnyNode>(
     candidates.flatMap((node) => (node.type === "ObjectPattern" ? node.properties : [])),
   );
@@ -100,19 +102,35 @@ function reachedFrom(
     // `rules.grants` needs one method, and not the others of its object.
     const isOneMethod =
       node.type === "MemberExpression" && node.object.type === "Identifier" && named.length > 0;
-    for (const next of isOneMethod ? named : [...childrenOf(node), ...named])
+    const name = destructured.has(node) ? keyOf(node) : memberNameOf(node);
+    const read = name === undefined ? [] : (fields.get(name) ?? []);
+    for (const next of [...(isOneMethod ? [] : childrenOf(node)), ...named, ...read])
       if (allowed.has(next)) reached.add(next);
   }
   return reached;
 }
+
+/** The fields that a member of a class gives their first values, each with the code that does so. */
+function fieldsSetBy(node: AnyNode): [name: string | undefined, code: AnyNode][] {
+  if (node.type === "PropertyDefinition") return node.value ? [[nameOf(node.key), node.value]] : [];
+  if (node.type !== "MethodDefinition" || node.kind !== "constructor") return [];
+  return nodesIn(node).flatMap((one) =>
+    one.type === "AssignmentExpression" ? [[memberNameOf(one.left), one.right]] : [],
+  );
+}
+
+const memberNameOf = (node: AnyNode): string | undefined =>
+  node.type === "MemberExpression" && !node.computed ? nameOf(node.property) : undefined;
 
 type Member = AnyNode & { type: "Property" | "MethodDefinition" };
 
 const isMember = (node: AnyNode): node is Member =>
   node.type === "Property" || node.type === "MethodDefinition";
 
-const nameOf = (node: AnyNode): string | undefined =>
-  node.type === "Identifier" ? node.name : node.type === "Literal" ? String(node.value) : undefined;
+function nameOf(node: AnyNode): string | undefined {
+  if (node.type === "PrivateIdentifier") return `#${node.name}`;
+  return node.type === "Identifier" ? node.name : node.type === "Literal" ? String(node.value) : undefined;
+}
 
 /** The key of a member of an object or class, unless it is computed. */
 export const keyOf = (node: AnyNode): string | undefined =>

@@ -59,6 +59,25 @@ test("only code that steps depend on is changed", () => {
   expect([...changed]).toEqual(marked.map((line) => line.trim()));
 });
 
+test("the fields of a class are changed if steps read them", () => {
+  const model = `
+    class Replica {
+      static window = 2; // changed
+      #step = 1; // changed
+      width = 80;
+      constructor(nodes: number) {
+        this.quorum = Math.floor(nodes / 2) + 1; // changed
+        this.height = nodes + 1;
+      }
+      next(votes) { return votes + this.#step; }
+    }
+    const replica = new Replica(nodes);
+    const actions = { go: action({}, (s) => [replica.next(s.votes), replica.quorum, Replica.window]) };`;
+  const changed = new Set(shownOf({ "m.ts": model }).map(({ before }) => before));
+  const marked = model.split("\n").filter((line) => line.endsWith("// changed"));
+  expect([...changed]).toEqual(marked.map((line) => line.trim()));
+});
+
 test.each([
   ['import * as rules from "./rules.ts"', "rules.grant(s)", "export function grant(s) { s.x++; }"],
   ['import grant from "./rules.ts"', "grant(s)", "export default function (s) { s.x++; }"],
