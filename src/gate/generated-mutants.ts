@@ -10,6 +10,8 @@ export interface GeneratedMutants {
   /** The checks of the unchanged target. Unless all of them pass, there are no mutants. */
   readonly runs: readonly Run[];
   readonly mutants: readonly GeneratedMutant[];
+  /** The larger bounds at which no mutant was tried, because the target itself fails there. Absent if none is known. */
+  readonly failingBeyond?: readonly Catch[];
   /** The code of a model that has no mutants, apart from properties and what builds the model. Absent if there is none. */
   readonly unchanged?: readonly UnchangedCode[];
   /** Present if the steps call compiled code or a library behind a harness, which has no mutants. */
@@ -49,7 +51,7 @@ export interface UnchangedCode extends SourcePlace {
   readonly why: "not run" | "not parsed";
 }
 
-/** The check that a mutant fails. */
+/** The check that a mutant fails, or the target itself at larger bounds. */
 export interface Catch {
   /** The model or theorem, as `muchado check` takes it. */
   readonly target: string;

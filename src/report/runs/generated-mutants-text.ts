@@ -3,6 +3,7 @@
 import { entry } from "../../base/entry.ts";
 import {
   beyondText,
+  type Catch,
   type CutOffSearch,
   type GeneratedMutant,
   type GeneratedMutants,
@@ -43,8 +44,10 @@ const UNCHANGED: readonly (readonly [UnchangedCode["why"], string])[] = [
 const FOREIGN =
   "Not changed: the compiled code or the library that the steps call. Plant mistakes there by hand.";
 
+const FAILING_BEYOND = "The target itself fails at these larger bounds, so no mutant was tried there.";
+
 export function generatedText(generated: GeneratedMutants, options: TextOptions): string {
-  const { runs, mutants, unchanged = [] } = generated;
+  const { runs, mutants, unchanged = [], failingBeyond = [] } = generated;
   const { paint, width = Infinity } = options;
   const checks = runs.map((run) => runText(run, { ...options, isQuiet: true }));
   const groups = GROUPS.flatMap(([fate, heading]) => {
@@ -59,9 +62,15 @@ export function generatedText(generated: GeneratedMutants, options: TextOptions)
     return own.length === 0 ? [] : ["", ...wrap(heading, width).map(paint.strong), ...placeLines(own, width)];
   });
   if (generated.hasForeignCode) omitted.push("", ...wrap(FOREIGN, width).map(paint.strong));
+  if (failingBeyond.length > 0)
+    omitted.push("", ...wrap(FAILING_BEYOND, width).map(paint.strong), ...failingBeyond.map(failureLine));
   const end = wrap(printable(summary(generated)), width, 2);
   return checks.join("") + [...omitted, ...groups, "", ...end, ""].join("\n");
 }
+
+/** `votes.ts at nodes=4: agreed` */
+const failureLine = ({ target, raised, by }: Catch): string =>
+  printable(`  ${target} at ${raised!.name}=${raised!.to}: ${by}`);
 
 /** The lines of each file: `zab.ts:12, 40`. */
 function placeLines(places: readonly UnchangedCode[], width: number): string[] {

@@ -29,7 +29,10 @@ export function judgeBeyond(
   return isDormant ? { fate: "not called", caught: null } : judgeUncaught(attempts, result);
 }
 
-function catchOf(attempts: readonly Attempt[], { search, by }: TrialResult & { kind: "caught" }): Catch {
+export function catchOf(
+  attempts: readonly Attempt[],
+  { search, by }: TrialResult & { kind: "caught" },
+): Catch {
   return { ...attempts[search]!.caught, by };
 }
 

@@ -12,8 +12,9 @@ import { type Mutation, mutatedText } from "../../mutate/mutation.ts";
 import { PROBE } from "../../mutate/probes.ts";
 import { filesOf, withSpecificationsOf } from "../../mutate/program-mutations.ts";
 
-/** A changed copy of a target, as data that a thread can get. `module` is the URL of a script's bundle. */
+/** A target or a changed copy of it, as data that a thread can get. `module` is the URL of a script's bundle. */
 export type Variant =
+  | { readonly kind: "unchanged" }
   | { readonly kind: "program"; readonly program: Program; readonly mutation: Mutation }
   | { readonly kind: "script"; readonly module: string }
   | { readonly kind: "probed"; readonly module: string; readonly marks: Marks };
@@ -31,6 +32,8 @@ export type LoadVariant = (original: ModelReference) => Promise<Model>;
 /** @returns `undefined` for a program that does not compile */
 export function loaderOf(variant: Variant): LoadVariant | undefined {
   switch (variant.kind) {
+    case "unchanged":
+      return loadModel;
     case "program": {
       const program = mutatedProgram(variant.program, variant.mutation);
       return program && (({ argument }) => loadTheorem({ ...(argument as TheoremSource), program }));

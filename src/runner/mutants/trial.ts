@@ -7,7 +7,7 @@ import { STEP_SECONDS } from "../../explore/threads/watchdog.ts";
 import type { Assignments } from "../../model/assignments.ts";
 import { guarded } from "../../model/audit/audit.ts";
 import { instantiate } from "../../model/instance.ts";
-import { loadModel, type ModelReference } from "../../model/load.ts";
+import type { ModelReference } from "../../model/load.ts";
 import type { Model } from "../../model/model.ts";
 import { isProgram } from "../../model/packed-steps.ts";
 import { judgeInterruptibly } from "../../verdict/judge.ts";
@@ -29,7 +29,7 @@ export interface TrialSearch {
   readonly faults: Assignments;
   readonly properties: readonly string[];
   readonly maxStates: number;
-  /** Whether it is beyond the target's bounds. There only a violation counts, and only if the unchanged model has none. */
+  /** Whether it is beyond the target's bounds. There only a violation counts. */
   readonly isBeyond: boolean;
 }
 
@@ -63,11 +63,9 @@ export async function tryMutant({ variant, searches }: Trial, limits: TrialLimit
     const outcome = await outcomeOf(load, search, limits);
     if (outcome.kind === "stopped") cutOff.push({ search: i, states: outcome.states });
     if (!("by" in outcome)) continue;
-    const isCaught =
-      !search.isBeyond ||
-      (outcome.kind === "violated" && !("by" in (await outcomeOf(loadModel, search, limits))));
+    const isCaught = !search.isBeyond || outcome.kind === "violated";
     if (isCaught) return { kind: "caught", search: i, by: outcome.by };
-    if (outcome.kind === "failed" && outcome.by !== "vacuous") cutOff.push({ search: i });
+    if (outcome.by !== "vacuous") cutOff.push({ search: i });
   }
   return { kind: "passed", cutOff };
 }

@@ -4,7 +4,7 @@
  * depend on the machine.
  */
 
-import type { GeneratedMutant, GeneratedMutants } from "../../gate/generated-mutants.ts";
+import type { Catch, GeneratedMutants } from "../../gate/generated-mutants.ts";
 import { hasBlackBoxes } from "../../model/black-box.ts";
 import { foreignCodeIn } from "../../model/foreign-code.ts";
 import { holdsFully, type Run } from "../../verdict/run.ts";
@@ -17,7 +17,7 @@ import { startClock } from "../run/clock.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
 import { wholeMachine } from "../run/run-context.ts";
 import { isTheorem } from "../targets/model-digest.ts";
-import { type Attempt, type Judgement, judgeAtOwnBounds, judgeBeyond } from "./fates.ts";
+import { type Attempt, catchOf, type Judgement, judgeAtOwnBounds, judgeBeyond } from "./fates.ts";
 import { largerBounds } from "./larger-bounds.ts";
 import { type ListedMutant, listProgramMutants, listScriptMutants, type MutantList } from "./list-mutants.ts";
 import { type Coverage, measureCoverage, NO_COVERAGE } from "./measure-coverage.ts";
@@ -66,7 +66,7 @@ export async function tryGenerated(
     const runs: Run[] = [];
     for (const plan of plans) runs.push(await carryOut(plan, settings, wholeMachine(signal, line)));
     const result = (
-      found: Pick<GeneratedMutants, "mutants" | "unchanged" | "hasForeignCode">,
+      found: Pick<GeneratedMutants, "mutants" | "failingBeyond" | "unchanged" | "hasForeignCode">,
     ): GeneratedMutants => {
       const limit = signal.aborted ? (signal.reason === "time" ? "time" : "interrupted") : null;
       return { target, runs, ...found, limit, seconds: seconds(), repeat };
@@ -82,7 +82,7 @@ export async function tryGenerated(
     const { mutants, unchanged } = listed;
     const hasForeignCode = plans.some(({ instance }) => foreignCodeIn(instance.root).length > 0);
     return result({
-      mutants: await trials.judge(mutants),
+      ...(await trials.judge(mutants)),
       ...(unchanged.length > 0 && { unchanged }),
       ...(hasForeignCode && { hasForeignCode }),
     });
@@ -140,7 +140,7 @@ class Trials {
   }
 
   /** The fates of those mutants that compile. */
-  async judge(listed: readonly ListedMutant[]): Promise<GeneratedMutant[]> {
+  async judge(listed: readonly ListedMutant[]): Promise<Pick<GeneratedMutants, "mutants" | "failingBeyond">> {
     const own = this.#atOwnBounds();
     const results = await this.#try(listed, own, "mutants tried");
     const judged = new Map<ListedMutant, Judgement>();
@@ -148,11 +148,27 @@ class Trials {
       if (results[i]?.kind !== "invalid")
         judged.set(mutant, judgeAtOwnBounds(reaching(mutant, own), results[i]));
     const passing = listed.filter((mutant) => judged.get(mutant)?.fate === "survives");
-    const beyond = passing.length > 0 ? this.#beyond() : [];
+    const { beyond, failingBeyond } = await this.#tryTarget(passing.length > 0 ? this.#beyond() : []);
     const further = await this.#try(passing, beyond, "mutants tried at larger bounds");
     for (const [i, mutant] of passing.entries())
       judged.set(mutant, judgeBeyond(reaching(mutant, beyond), further[i], mutant));
-    return [...judged].map(([{ shown }, judgement]) => ({ ...shown, ...judgement }));
+    const mutants = [...judged].map(([{ shown }, judgement]) => ({ ...shown, ...judgement }));
+    return { mutants, ...(failingBeyond.length > 0 && { failingBeyond }) };
+  }
+
+  /** Sorts out the larger bounds at which the target itself fails, since they tell nothing about a mutant. */
+  async #tryTarget(attempts: readonly Attempt[]): Promise<{ beyond: Attempt[]; failingBeyond: Catch[] }> {
+    const trials = attempts.map(
+      ({ search }): PlannedTrial =>
+        async () => ({ variant: { kind: "unchanged" }, searches: [{ ...search, isBeyond: false }] }),
+    );
+    const results = await this.#run(trials, "larger bounds tried on the target");
+    return {
+      beyond: attempts.filter((_, i) => results[i]?.kind !== "caught"),
+      failingBeyond: results.flatMap((result, i) =>
+        result?.kind === "caught" ? catchOf([attempts[i]!], result) : [],
+      ),
+    };
   }
 
   #try(mutants: readonly ListedMutant[], attempts: readonly Attempt[], what: string): ReturnType<RunTrials> {

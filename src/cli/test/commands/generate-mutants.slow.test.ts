@@ -117,6 +117,7 @@ theorem positive: always Cell n >= 0 given clients = 1, each ${hundred((i) => `a
 const cwd = folder({
   "passed.js": passed,
   "deep.js": deep,
+  "broken.js": deep.replace("!s.isBroken)", "s.count < 50)"),
   "large.ado": large,
   "store.ado": store,
   "votes.ts": votes,
@@ -176,6 +177,12 @@ describe("mutants --generate", () => {
     );
     const { mutants } = await generated("deep.js");
     expect(mutants.find(({ after }) => after.endsWith("&& true;"))!.fate).toBe("caught beyond");
+  });
+
+  test("names the larger bounds at which the target itself fails", async () => {
+    const { stdout, exitCode } = await run("mutants broken.js --generate --workers 1");
+    expect(stdout).toContain("so no mutant was tried there.\n  broken.js at size=2: whole\n");
+    expect(exitCode).toBe(0);
   });
 
   test("ends a program with hundreds of mutants at its time limit", async () => {
