@@ -188,7 +188,7 @@ export class CompiledNodeActions {
         this.#restartNames.push(restart);
         const point = Object.assign(
           chosen(
-            (s) => this.#restarts.after(this.#crashPoints(s as Draft), restart, (s as Draft).disk),
+            (s) => this.#restarts.after(this.#crashPoints(s as Draft), restart, this.#disksOf(s as Draft)),
             showPoint,
           ),
           { nodesIn: ({ node }: CrashPoint) => [node] },
@@ -242,7 +242,7 @@ export class CompiledNodeActions {
   #runHandler(s: Draft, call: HandlerCall, isRestart: boolean): boolean {
     const { handler, message } = call;
     try {
-      const effects = this.#steps.take(draftsOf(s, call.at), call, isRestart);
+      const effects = this.#steps.take(this.#draftsOf(s, call.at), call, isRestart);
       const isTaken = message !== undefined && this.#isTaken;
       if (isTaken) s.network[message.type]!.take(message);
       for (const effect of effects) if (effect.kind === "send") this.#send(s, handler, effect);
@@ -273,7 +273,7 @@ export class CompiledNodeActions {
         const call = callOf(choice);
         if (call === undefined) continue;
         for (const effects of this.#prefixesOf(
-          this.#steps.previewEffects(draftsOf(s, call.at), call),
+          this.#steps.previewEffects(this.#draftsOf(s, call.at), call),
           call,
         )) {
           const during = { call, message: this.#print(call), effects };
@@ -321,15 +321,22 @@ export class CompiledNodeActions {
     if (message && this.#isTaken) s.network[message.type]!.take(message);
     for (const effect of effects) if (effect.kind === "send") this.#send(s, handler, effect);
     try {
-      this.#runner.store(s.disk?.[at], effects);
+      this.#runner.store(this.#disksOf(s)?.[at], effects);
     } catch (error) {
       if (handlesOutOfRange(error)) throw new Trap(`${handler} leaves ${error.message}`);
       throw error;
     }
   }
-}
 
-const draftsOf = ({ nodes, disk }: Draft, at: number): NodeDrafts => ({ node: nodes[at]!, disk: disk?.[at] });
+  #draftsOf(s: Draft, at: number): NodeDrafts {
+    return { node: s.nodes[at]!, disk: this.#disksOf(s)?.[at] };
+  }
+
+  /** If all fields are volatile, the state has no disks, and its draft refuses that name. */
+  #disksOf(s: Draft): Draft["disk"] {
+    return this.#durable.fields.length > 0 ? s.disk : undefined;
+  }
+}
 
 /** Whether a draft is plain data. Few steps run on plain data, so those can skip the shortcuts. */
 const isPlain = ({ nodes }: Draft): boolean => packedBitsOf(nodes[0]!) === undefined;

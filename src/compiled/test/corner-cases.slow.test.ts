@@ -93,6 +93,15 @@ test("what init writes to the disk stays, also where it is the first value", () 
   expect(outcomeOf(parts, pair)).toBe("bad after crash(point: n1)");
 });
 
+test("a node whose fields are all volatile runs and crashes without a disk", () => {
+  const forgetful = { state: { a: volatile(flag()), b: volatile(flag()), bad: volatile(flag()) } };
+  const parts: PartsOf = ({ called, crash }) => ({
+    actions: { follow: called() },
+    faults: { crash: crash("rest") },
+  });
+  expect(explore(instanceOf(parts, forgetful))).toMatchObject({ ending: "complete", fault: undefined });
+});
+
 test("a message is gone from a bag when a node crashes in the call for it", () => {
   const parts: PartsOf = ({ called, crash, receives }) => ({
     actions: { ping_once: called(), count_ping: receives("ping") },
