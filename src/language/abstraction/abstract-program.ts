@@ -23,6 +23,8 @@ export interface AbstractProgram {
   readonly places: readonly Place[];
   /** Whether every call has a calling form, so that a method runs in one step. */
   readonly isAtomic: boolean;
+  /** Whether any number of requests may arrive late. It is false if the program makes no request. */
+  readonly hasLateRequests: boolean;
   /** The predicate of `always`, or the negated one of `never`. */
   readonly claim: Conjunct | undefined;
   /** The invariants that the user has written, except those about another specification. */
@@ -66,6 +68,9 @@ export interface Place {
   readonly ado: string;
 }
 
+/** Whether a place belongs to a call that stands for a request. A `!` and the bare operations are the leader's own, and are never late. */
+export const mayBeLate = ({ form }: Pick<Place, "form">): boolean => form !== "" && form !== "!";
+
 /** Who is at a place: a client that waits there, or a pending invocation, which keeps the frame that its client had there. */
 export type Holder = "client" | "sent";
 
@@ -81,7 +86,7 @@ export interface Conjunct {
 }
 
 /** The theorem must claim `implements`, `always` or `never`. */
-export function abstractProgram(sources: TheoremSources): AbstractProgram {
+export function abstractProgram(sources: TheoremSources, { hasLateRequests = false } = {}): AbstractProgram {
   const { typed, theorem, constants } = sources;
   const { claim } = theorem;
   const dapp = typed.dapps.get(claim.subject.text);
@@ -109,6 +114,7 @@ export function abstractProgram(sources: TheoremSources): AbstractProgram {
     procedures,
     places,
     isAtomic,
+    hasLateRequests: hasLateRequests && places.some(mayBeLate),
     claim: claimOf(sources),
     invariants: [...global, ...places.flatMap(invariantsAt)].filter(({ term }) => suits(term, specification)),
     warnings: withoutReach(procedures, places).map(({ span }) =>

@@ -128,6 +128,7 @@ function partOf(state: State, invocation: number, name: string): Value {
   const position = slots.indexOf(name, owned) - owned;
   if (position >= 0 && position < request.arguments.length) return request.arguments[position]!;
   if (name === "object") return request.object;
+  if (name === "request") return request.request ?? unset;
   if (name === "pushable") return state.get(tables.IS_PUSHABLE, invocation);
   return name === "by" ? state.get(tables.SENDER, invocation) : unset;
 }

@@ -1,13 +1,21 @@
 /** Words for the states and steps of an abstract program, in the program's own terms. */
 
 import { printState } from "../compile/print-state.ts";
-import { isAborted, isFail, isKind, type MapValue, printValue, type Value } from "../compile/values.ts";
+import {
+  isAborted,
+  isFail,
+  isKind,
+  type MapValue,
+  printValue,
+  unset,
+  type Value,
+} from "../compile/values.ts";
 import { callText } from "../steps/client.ts";
 import { answerText } from "../steps/observer.ts";
 import type { AbstractProgram, Place } from "./abstract-program.ts";
 import type { ConcreteMove, Outcome } from "./machine.ts";
 import type { State } from "./state.ts";
-import type { Step } from "./steps.ts";
+import { leavesCopies, type Step } from "./steps.ts";
 import * as tables from "./tables.ts";
 
 /** `lk.release()! in line 35` */
@@ -28,13 +36,17 @@ const ENDINGS: { readonly [K in Exclude<Step["kind"], "begin" | "crash" | "commi
   fail: "fails",
   abandon: "fails, and stays pending",
   succeed: "succeeds",
+  delay: "fails, and its request stays on its way",
 };
 
 /** A step without its choices, as in `lk.release()! in line 35 answers`. */
 export function stepText(program: AbstractProgram, step: Step): string {
   if (step.kind === "crash") return "a client crashes";
   if (step.kind === "begin") return `${step.procedure.code.name} is called`;
-  if (step.kind === "commit") return `${placeText(program, step.sent)} is committed later`;
+  if (step.kind === "commit") {
+    const isLate = program.isAtomic && program.hasLateRequests;
+    return `${placeText(program, step.sent)} ${isLate ? "arrives late" : "is committed later"}`;
+  }
   const what = step.kind === "push" ? ` commits ${placeText(program, step.sent)}, and` : "";
   return `${placeText(program, step.place)}${what} ${ENDINGS[step.kind]}`;
 }
@@ -43,15 +55,27 @@ export function stepText(program: AbstractProgram, step: Step): string {
 export function moveText(
   before: State,
   { step, me, invocation, arguments: given }: ConcreteMove,
-  { answer, ended }: Pick<Outcome, "answer" | "ended">,
+  { answer, ended, state: after = before }: Partial<Outcome>,
 ): string {
   if (step.kind === "crash") return `c${me} crashes`;
-  if (step.kind === "commit") return `${invocationText(before, invocation)} is committed`;
+  if (step.kind === "commit") {
+    const copy = leavesCopies(before.program, step.sent) ? "a copy of " : "";
+    return `${copy}${invocationText(before, invocation)} ${before.isLate(invocation) ? "arrives late" : "is committed"}`;
+  }
   const end = ended === undefined ? "" : `, and the call ${endText(ended)}`;
   if (step.kind === "begin") return `c${me} calls ${callText(step.procedure.code.name, given)}${end}`;
   const what = step.kind === "push" ? ` commits ${invocationText(before, invocation)},` : "";
   const heard = answer !== undefined && step.kind !== "unheard" ? ` ${answerText(answer)}` : "";
-  return `c${me}: ${placeText(before.program, step.place)}${what} ${ENDINGS[step.kind]}${heard}${end}`;
+  const effect = step.kind === "unheard" ? effectText({ before, after }, me) : "";
+  return `c${me}: ${placeText(before.program, step.place)}${what} ${ENDINGS[step.kind]}${heard}${end}${effect}`;
+}
+
+/** Says so if a client's call takes effect between two states, in both of which the client waits. */
+function effectText({ before, after }: { before: State; after: State }, me: number): string {
+  const earlier = before.waiting("client", me)?.answer ?? unset;
+  const later = after.waiting("client", me)?.answer ?? unset;
+  if (!isKind(earlier, "unset") || isKind(later, "unset")) return "";
+  return `, and the call takes effect with the answer ${answerText(later)}`;
 }
 
 function endText(ended: Value): string {
@@ -92,6 +116,7 @@ export function stateLines(state: State): string[] {
     ...(specification ? [`${specification.name}: ${printState(specification.fields, specified)}`] : []),
     ...state.clients.map((me) => `c${me}: ${clientText(state, me)}`),
     ...state.pending.map((one) => {
+      if (state.isLate(one)) return `may arrive late: ${invocationText(state, one)}`;
       const isPushable = state.get(tables.IS_PUSHABLE, one) === true;
       return `pending ${one}: ${invocationText(state, one)}${isPushable ? ", pushable" : ""}`;
     }),

@@ -26,8 +26,11 @@ interface Node {
 }
 
 /** `undefined` if the program has no invariant. Run-time errors and the claim are left to the search on the ADO. */
-export function exploreInvariants(theorem: CompiledTheorem): Exploration | undefined {
-  const program = abstractProgram(theorem.sources());
+export function exploreInvariants(
+  theorem: CompiledTheorem,
+  { hasLateRequests = false } = {},
+): Exploration | undefined {
+  const program = abstractProgram(theorem.sources(), { hasLateRequests });
   if (program.invariants.length === 0) return undefined;
   const steps = stepsOf(program).filter(({ kind }) => kind !== "crash" || theorem.bounds.crashes > 0);
   const starts = product(program.application.objects.map(({ type }) => type.initialStates));

@@ -3,7 +3,8 @@
  * formulas, and compares the two.
  *
  * Under `implements`, the specification runs beside the program. A call takes effect there at its first `effect;`, or else when it
- * returns. Both count from the moment when the method before them is committed, whether or not the client hears its answer.
+ * returns. Both count from the moment when the method before them is committed, whether or not the client hears its answer. But
+ * a method that nobody hears and that assigns to no field leaves no trace, so no call takes effect with it.
  */
 
 import type { Code } from "../compile/code.ts";
@@ -14,8 +15,9 @@ import type { MapValue, Value } from "../compile/values.ts";
 import { entryOf, fail, isAborted, isFail, isKind, sameValue, unset, withEntry } from "../compile/values.ts";
 import type { Callable } from "./abstract-program.ts";
 import { requestOf, type State, type Waiting } from "./state.ts";
-import type { Move, Step } from "./steps.ts";
+import { leavesCopies, type Move, restOfAttempt, type Step } from "./steps.ts";
 import * as tables from "./tables.ts";
+import { writeProbe } from "./write-probe.ts";
 
 export type ConcreteMove = Move<number, Value>;
 
@@ -125,8 +127,9 @@ class Stepping {
         break;
       case "answer": {
         const answer = this.#commit(call);
-        this.#dropPending((one) => state.requestOf(one).object === object);
+        this.#dropPending((one) => !state.isLate(one) && state.requestOf(one).object === object);
         this.#goOn(call, answer);
+        if (leavesCopies(state.program, place)) this.#leavePending(call, { isLate: true });
         break;
       }
       case "unheard":
@@ -136,7 +139,16 @@ class Stepping {
         break;
       case "retry":
         this.#countRequests(call, 1);
+        if (state.program.hasLateRequests) this.#leavePending(call, { isLate: true });
         break;
+      case "delay": {
+        const { invoke, push } = restOfAttempt(state.program, place);
+        const frame = frameOf(orThrow(this.#resume(call, tables.TENTATIVE)));
+        orThrow(requestOf({ ...call, place: invoke, frame }));
+        this.#goOn({ ...call, place: push, frame }, fail);
+        this.#leavePending({ ...call, place: invoke, frame }, { isLate: true });
+        break;
+      }
       case "withdraw":
         this.#countRequests(call, -1);
         this.#goOn(state.waiting("client", me)!, fail);
@@ -180,12 +192,20 @@ class Stepping {
 
   /** Leaves a pending invocation. If the client gives up its call in this step, that invocation may still make the call take effect. */
   #send(call: Waiting<number, Value>, answer: Value): void {
-    const state = this.#state;
-    const { place, me, frame, calls } = call;
-    const number = (state.get(tables.SENT, 0) as number) + 1;
+    const { isAtomic, hasLateRequests } = this.#state.program;
     const specified = this.#goOn(call, answer);
     const { ended = null } = this.outcome;
-    const isOpen = state.program.isAtomic && isFail(ended) && !isAborted(ended) && isKind(specified, "unset");
+    const isOpen = isAtomic && isFail(ended) && !isAborted(ended) && isKind(specified, "unset");
+    this.#leavePending(call, { isLate: isAtomic && hasLateRequests, isOpen });
+  }
+
+  /** Only an invocation that `isOpen` can make its call take effect. */
+  #leavePending(
+    { place, me, frame, calls }: Waiting<number, Value>,
+    { isLate, isOpen = false }: { isLate: boolean; isOpen?: boolean },
+  ): void {
+    const state = this.#state;
+    const number = (state.get(tables.SENT, 0) as number) + 1;
     state.set(tables.SENT, 0, number);
     state.setAll(tables.frameTables("sent", place), number, frame);
     state.setAll(
@@ -197,9 +217,10 @@ class Stepping {
         tables.callsTable("sent"),
       ],
       number,
-      [true, !state.program.isAtomic, me, tables.placeValue(place), calls],
+      [true, !state.program.isAtomic && !isLate, me, tables.placeValue(place), calls],
     );
     state.set(tables.answerTable("sent", place), number, isOpen ? unset : fail);
+    if (state.program.hasLateRequests) state.set(tables.IS_LATE, number, isLate);
   }
 
   #commitPending(invocation: number): Value {
@@ -208,10 +229,12 @@ class Stepping {
     const { object } = state.requestOf(invocation);
     if (state.program.isAtomic) {
       this.#commitUnheard(call);
-      this.#dropPending((one) => one === invocation);
+      if (!leavesCopies(state.program, call.place)) this.#dropPending((one) => one === invocation);
     } else {
       this.#commit(call);
-      this.#dropPending((one) => one <= invocation && state.requestOf(one).object === object);
+      const isOvertaken = (one: number): boolean =>
+        one <= invocation && !state.isLate(one) && state.requestOf(one).object === object;
+      this.#dropPending(state.isLate(invocation) ? (one) => one === invocation : isOvertaken);
     }
     return this.outcome.answer!;
   }
@@ -236,10 +259,20 @@ class Stepping {
 
   /** Commits an invocation, and lets the call take effect if it would on hearing the answer.  @returns the specification's answer */
   #commitUnheard(call: Waiting<number, Value>): Value {
-    const rest = this.#resume(call, this.#commit(call));
     const { procedure } = call.place;
-    const changes = procedure.method !== undefined && writesFields(procedure.method);
+    const changes =
+      procedure.method !== undefined && writesFields(procedure.method) && this.#wouldWrite(call);
+    const rest = this.#resume(call, this.#commit(call));
     return changes && rest.kind !== "fault" ? this.#takeEffectIfDue(procedure, call, rest) : call.answer;
+  }
+
+  /** Whether the method of an invocation would assign to a field, if it were committed now. */
+  #wouldWrite(call: Waiting<number, Value>): boolean {
+    const request = orThrow(requestOf(call)) as Request & { kind: "invoke" };
+    const group = this.#state.groupOf(request.object);
+    const methods = new Map([[request.method, writeProbe(group.type.methods.get(request.method)!)]]);
+    const fields = this.#state.getAll(tables.fieldTables(group), request.object);
+    return orThrow(runRequest({ methods }, fields, call.me, request)).answer === true;
   }
 
   #goOn(call: Waiting<number, Value>, answer: Value): Value {

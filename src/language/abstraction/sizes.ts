@@ -1,13 +1,13 @@
 /** Decides which sizes of a program a proof leaves open: the number of clients, and the constants that only theorems give. */
 
 import { termsOf, termsWithin } from "../compile/code.ts";
-import type { CompiledTheorem, TheoremSources } from "../compile/compile-theorem.ts";
+import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { Setting, Theorem } from "../syntax/ast.ts";
 import { printTheoremLine } from "../syntax/print.ts";
 import { expressionsIn } from "../syntax/visit.ts";
 import { isBound } from "../types/check-theorem.ts";
 import type { TypedProgram } from "../types/typed.ts";
-import type { AbstractProgram } from "./abstract-program.ts";
+import { type AbstractProgram, abstractProgram } from "./abstract-program.ts";
 
 export interface Sizes {
   /** The open sizes, each with its least value. */
@@ -50,11 +50,14 @@ export function sizesOf(program: AbstractProgram, open: readonly string[], clien
   return { least, clients };
 }
 
-/** The same theorem with other values for its open constants. */
-export const sourcesAt = (sources: TheoremSources, values: ReadonlyMap<string, number>): TheoremSources => ({
-  ...sources,
-  constants: new Map([...sources.constants, ...[...values].filter(([name]) => name !== "clients")]),
-});
+/** The same program with other values for its open constants. */
+export function programAt(
+  { sources, hasLateRequests }: AbstractProgram,
+  values: ReadonlyMap<string, number>,
+): AbstractProgram {
+  const constants = new Map([...sources.constants, ...[...values].filter(([name]) => name !== "clients")]);
+  return abstractProgram({ ...sources, constants }, { hasLateRequests });
+}
 
 /** The theorem as a proof has it: without its workload, its bounds and its open constants, but with the sizes that begin above 1. */
 export function provedText(program: AbstractProgram, open: readonly string[]): string {

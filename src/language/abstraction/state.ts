@@ -106,6 +106,10 @@ export class State {
     return this.indicesOf(tables.IS_PENDING);
   }
 
+  isLate(invocation: number): boolean {
+    return this.get(tables.IS_LATE, invocation) === true;
+  }
+
   groupOf(object: number): Group {
     return this.program.groups.findLast(({ first, size }) => first <= object && size > 0)!;
   }

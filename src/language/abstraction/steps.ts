@@ -9,10 +9,18 @@
  * **Atomic calls.** A calling form pulls, invokes once, and pushes. If that push answers, the client owns the latest time, so no cache
  * descends from its own, and nothing stays pending. Hence each invocation of `!`, `!!` or `+` is committed while its client still waits
  * in the call, or never. Only a `?` can leave one behind. Those are committed in any order, which covers the real one.
+ *
+ * **Late requests** are pending invocations that no push answers with, and that no other commit removes. In a program with bare
+ * operations, the step `delay` makes one. An atomic program needs no further step:
+ *
+ * - What a `?` leaves behind may as well be late, and so may each attempt that a `+` gives up for a new request.
+ * - The attempts of any other `+`, and those of a `!!`, are copies of one request. While the client waits, a late copy is like an attempt
+ *   that is committed unheard. When the call answers, it leaves one invocation that stands for all copies that are still on their way.
+ *   That invocation may be committed any number of times.
  */
 
 import type { Span } from "../syntax/ast.ts";
-import type { AbstractProgram, Callable, Place } from "./abstract-program.ts";
+import { type AbstractProgram, type Callable, mayBeLate, type Place } from "./abstract-program.ts";
 
 export type Step =
   | { readonly kind: "begin"; readonly procedure: Callable }
@@ -38,11 +46,14 @@ type WaitingStep =
   /** The invocation or the `?` answers FAIL, and leaves a pending invocation. */
   | "abandon"
   /** A bare pull or invocation succeeds. */
-  | "succeed";
+  | "succeed"
+  /** At the pull of a calling form: the whole attempt fails, and leaves a late request. */
+  | "delay";
 
-export function stepsOf({ procedures, places, isAtomic }: AbstractProgram): Step[] {
-  const sending = places.filter(({ operation, form }) =>
-    isAtomic ? form === "?" : operation.kind === "invoke",
+export function stepsOf({ procedures, places, isAtomic, hasLateRequests }: AbstractProgram): Step[] {
+  const isDelayed = (place: Place): boolean => hasLateRequests && mayBeLate(place);
+  const sending = places.filter((place) =>
+    isAtomic ? place.form === "?" || isDelayed(place) : place.operation.kind === "invoke",
   );
   const pushes = (place: Place): Step[] =>
     sending.filter(({ ado }) => ado === place.ado).map((sent) => ({ kind: "push", place, sent }));
@@ -51,6 +62,7 @@ export function stepsOf({ procedures, places, isAtomic }: AbstractProgram): Step
     ...places.flatMap((place): Step[] => [
       ...(place.operation.kind === "push" ? pushes(place) : []),
       ...(isAtomic ? stepsOfCall(place) : stepsOfOperation(place)).map((kind) => ({ kind, place })),
+      ...(place.operation.kind === "pull" && isDelayed(place) ? [{ kind: "delay", place } as const] : []),
     ]),
     ...sending.map((sent): Step => ({ kind: "commit", sent })),
     { kind: "crash" },
@@ -70,6 +82,21 @@ function stepsOfOperation({ operation: { kind, result } }: Place): WaitingStep[]
   if (kind === "invoke") return result < 0 ? ["succeed"] : ["succeed", "abandon"];
   return kind === "pull" ? ["succeed", "fail"] : ["fail"];
 }
+
+/** Whether the call at a place leaves late copies of its request when it answers. */
+export const leavesCopies = (
+  { isAtomic, hasLateRequests }: AbstractProgram,
+  { form, operation }: Place,
+): boolean => isAtomic && hasLateRequests && (form === "!!" || (form === "+" && !("request" in operation)));
+
+/** The places that follow the pull of a calling form, in a program with bare operations. */
+export const restOfAttempt = (
+  { places }: AbstractProgram,
+  { id }: Place,
+): { invoke: Place; push: Place } => ({
+  invoke: places[id + 1]!,
+  push: places[id + 2]!,
+});
 
 /** The code that a step is about. */
 export function spanOf(step: Step): Span | undefined {

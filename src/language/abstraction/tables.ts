@@ -29,6 +29,8 @@ export const IS_PENDING: Table = "sent pending";
 export const SENDER: Table = "sent by";
 /** Whether its client has not pulled its object since. */
 export const IS_PUSHABLE: Table = "sent pushable";
+/** Whether it is a late request, which outlasts whatever else its object commits. Only programs with late requests have this table. */
+export const IS_LATE: Table = "sent late";
 /** A map from each fresh argument to the client that has passed it. */
 export const ISSUED: Table = "issued";
 

@@ -106,6 +106,19 @@ describe("the invariants under a workload", () => {
     expect(broken!.steps).toHaveLength(3);
   });
 
+  test("are also tested after a late request, if the theorem has such requests", () => {
+    const theorem = compiled(
+      programWith({
+        invariant: "invariant nothing_left: forall p in pending: false;",
+        body: "return counter.add(n)!!;",
+        given: "client 1 add(0), client 2 add(0)",
+      }),
+    );
+    expect(exploreInvariants(theorem)!.broken).toBeUndefined();
+    const { broken } = exploreInvariants(theorem, { hasLateRequests: true })!;
+    expect(broken!.mistake.message).toBe("nothing_left is false");
+  });
+
   test("a fresh argument that two calls pass gets a warning", () => {
     expect(compiled(HINTED).warnings).toEqual([]);
     expect(compiled(programWith({ parameter: "fresh n" })).warnings).toEqual([

@@ -1,9 +1,9 @@
 /** Turns the solver's model for an obligation that fails into a state and a step, in the program's own terms. */
 
 import { entry } from "../../base/entry.ts";
-import { abstractProgram, type Holder } from "../../language/abstraction/abstract-program.ts";
+import type { Holder } from "../../language/abstraction/abstract-program.ts";
 import { mismatchText, moveText, stateLines } from "../../language/abstraction/describe.ts";
-import { sourcesAt } from "../../language/abstraction/sizes.ts";
+import { programAt } from "../../language/abstraction/sizes.ts";
 import { State } from "../../language/abstraction/state.ts";
 import { keyOf, stepsOf } from "../../language/abstraction/steps.ts";
 import * as tables from "../../language/abstraction/tables.ts";
@@ -144,7 +144,7 @@ class Model {
     const { setting, first, before } = this.#translation;
     const [values, symbolic] = [this.#values, isFirst ? first : before];
     const sizes = new Map([...setting.open].map(([name, size]) => [name, values.number(size)]));
-    const state = new State(abstractProgram(sourcesAt(setting.program.sources, sizes)));
+    const state = new State(programAt(setting.program, sizes));
     const { program } = state;
     const copy = (some: readonly (tables.Table | undefined)[], index: number): void =>
       state.setAll(
@@ -170,7 +170,7 @@ class Model {
       copyCall("client", client);
     }
     for (const invocation of named("sent").filter((one) => values.holds(symbolic.isPending(literal(one))))) {
-      copy([tables.IS_PENDING, tables.IS_PUSHABLE, tables.SENDER], invocation);
+      copy([tables.IS_PENDING, tables.IS_PUSHABLE, tables.IS_LATE, tables.SENDER], invocation);
       copyCall("sent", invocation);
     }
     return state;

@@ -93,9 +93,12 @@ function workloadOf({ program, clients }: State, steps: readonly Taken[]): strin
   });
   const { theorem, typed, constants } = program.sources;
   const count = (...kinds: string[]): number => moves.filter(({ step }) => kinds.includes(step.kind)).length;
-  const faults = Object.entries({ crashes: count("crash"), lost: count("unheard", "commit") }).filter(
-    ([, budget]) => budget > 0,
-  );
+  const arrivals = steps.filter(isLateArrival).length;
+  const faults = Object.entries({
+    crashes: count("crash"),
+    lost: count("unheard", "commit") - arrivals,
+    late: Math.max(count("delay"), arrivals),
+  }).filter(([, budget]) => budget > 0);
   return [
     `given clients = ${clients.length}`,
     ...calls,
@@ -107,9 +110,14 @@ function workloadOf({ program, clients }: State, steps: readonly Taken[]): strin
   ].join(", ");
 }
 
-/** Each step of a call on an object may take a pull. */
+const isLateArrival = ({ before, move }: Taken): boolean =>
+  move.step.kind === "commit" && before.isLate(move.invocation);
+
+/** Each step of a call on an object may take a pull, and each late request takes one. */
 function timesFor(steps: readonly Taken[]): number {
-  const objects = steps.flatMap(({ before, move }) => {
+  const objects = steps.flatMap((taken) => {
+    const { before, move } = taken;
+    if (isLateArrival(taken)) return before.requestOf(move.invocation).object;
     const request = "place" in move.step ? requestOf(before.waiting("client", move.me)!) : undefined;
     return request === undefined || request.kind === "fault" ? [] : request.object;
   });

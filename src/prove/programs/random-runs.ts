@@ -19,6 +19,7 @@ const WEIGHTS: { readonly [K in Step["kind"]]: number } = {
   unheard: 1.5,
   fail: 1.5,
   abandon: 1.5,
+  delay: 1.5,
   retry: 0.5,
   withdraw: 0.5,
   crash: 0.1,
@@ -77,7 +78,11 @@ export class RandomRuns {
           this.#value(shape, procedure.parameters[i]!.isFresh ? fresh : values),
         ),
       ];
-      const move = random.order(movesIn(before, this.#steps, argumentsFor), weightOf).find((one) => {
+      // Late requests pile up, so they share the weight of one step.
+      const late = before.pending.filter((one) => before.isLate(one));
+      const shareOf = (one: ConcreteMove): number =>
+        weightOf(one) / (late.includes(one.invocation) ? late.length : 1);
+      const move = random.order(movesIn(before, this.#steps, argumentsFor), shareOf).find((one) => {
         const outcome = take(before, one);
         if (outcome === undefined) refused.push({ before, move: one });
         else steps.push({ before, move: one, outcome });

@@ -1,8 +1,7 @@
 /** The stage of a program's proof that runs it at random: at the size of its search, and at others. */
 import { entry } from "../../base/entry.ts";
 import { Random } from "../../base/random.ts";
-import { abstractProgram } from "../../language/abstraction/abstract-program.ts";
-import { type Sizes, sourcesAt } from "../../language/abstraction/sizes.ts";
+import { programAt, type Sizes } from "../../language/abstraction/sizes.ts";
 import { keyOf } from "../../language/abstraction/steps.ts";
 import { tick } from "../logic/work.ts";
 import type { Pace } from "../stages/pace.ts";
@@ -61,11 +60,7 @@ export class Sampling {
     const runs = entry(
       this.#runs,
       [...constants].join(),
-      () =>
-        new RandomRuns(
-          constants.size === 0 ? program : abstractProgram(sourcesAt(program.sources, constants)),
-          this.#random,
-        ),
+      () => new RandomRuns(constants.size === 0 ? program : programAt(program, constants), this.#random),
     );
     const run = runs.run(clients, LENGTH.client * clients + LENGTH.place * program.places.length);
     const failing = upToMistake(run.first, run.steps);

@@ -9,7 +9,7 @@ import { bareFailure, type Run } from "../../verdict/run.ts";
 
 /** A false invariant is an error of the program, as a false assertion is. */
 export function withInvariantsTested(run: Run, theorem: CompiledTheorem): Run {
-  const found = exploreInvariants(theorem);
+  const found = exploreInvariants(theorem, { hasLateRequests: (run.faults.late ?? 0) > 0 });
   if (found === undefined || found.isComplete) return run;
   if (found.broken === undefined) {
     const remark = `the invariants were tested in only ${count(found.states)} states: muchado prove proves them`;

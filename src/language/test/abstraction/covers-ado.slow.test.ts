@@ -3,7 +3,7 @@
  * record all that they commit and hear, and follow each on the machine.
  */
 
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { entry } from "../../../base/entry.ts";
 import { product } from "../../../base/product.ts";
 import { sampleOf } from "../../../test/fixtures/tiers.ts";
@@ -20,11 +20,17 @@ import type { MapValue } from "../../compile/values.ts";
 import { worldsByForce } from "../fixtures/reference.ts";
 import { typedProgram } from "../fixtures/typed-program.ts";
 
-function theoremOf(first: string, second: string, times: number): CompiledTheorem {
+function theoremOf(
+  first: string,
+  second: string,
+  times: number,
+  faults = "crashes = 1, lost = 1",
+): CompiledTheorem {
   const typed = typedProgram(`
     ADO Log {
       shared items := [];
-      method add(x) { this.items[len(this.items)] := (me, x, request); return len(this.items); }
+      method add(x) { this.items[len(this.items)] := (me, x, Some(request)); return len(this.items); }
+      method put(x) { this.items[len(this.items)] := (me, x, None); return len(this.items); }
     }
     DApp Recorder(log: Log) {
       var heard : [int] := [];
@@ -33,7 +39,7 @@ function theoremOf(first: string, second: string, times: number): CompiledTheore
       proc first() { ${first} }
       proc second() { ${second} }
     }
-    theorem t: always Recorder true given clients = 2, client 1 first(), client 2 second(), times = ${times}, crashes = 1, lost = 1;`);
+    theorem t: always Recorder true given clients = 2, client 1 first(), client 2 second(), times = ${times}, ${faults};`);
   return compileTheorem(typed, typed.program.declarations.find((one) => one.kind === "theorem")!);
 }
 
@@ -55,15 +61,19 @@ const canLeadTo = (earlier: PredicateView, later: PredicateView): boolean =>
   earlier.clients.every(({ isCrashed }, i) => !isCrashed || later.clients[i]!.isCrashed);
 
 /** Whether the machine, with those of its steps that `isTaken`, can go through the states of each run of the ADO in their order. */
-function isCovered(theorem: CompiledTheorem, isTaken = (_: Step) => true): boolean {
-  const program = abstractProgram(theorem.sources());
+function isCovered(
+  theorem: CompiledTheorem,
+  { isTaken = (_: Step): boolean => true, hasLateRequests = theorem.bounds.late > 0 } = {},
+): boolean {
+  const program = abstractProgram(theorem.sources(), { hasLateRequests });
   const steps = stepsOf(program).filter(isTaken);
-  // A machine that retries has no end, so it is cut off where the ADO has long run out of times.
+  // A machine that retries has no end, so it is cut off where the ADO has long run out of times and of late requests.
+  const limit = theorem.bounds.times! + 1 + Math.max(1, theorem.bounds.late);
   const isSmall = (state: State): boolean =>
     [
       state.get(tables.SENT, 0),
       ...viewOf(state).clients.map(({ variables }) => variables[program.requestSlot]),
-    ].every((count) => (count as number) <= theorem.bounds.times! + 2);
+    ].every((count) => (count as number) <= limit);
   const [interned, successors] = [new Map<string, State>(), new Map<State, State[]>()];
   const successorsOf = (state: State): State[] =>
     entry(successors, state, () =>
@@ -144,5 +154,40 @@ test.for([
   ["withdraw", call("?", 1) + call("?", 2), ""],
   ["commit", BARE[0]!, ""],
 ])("without the step %s, the machine would miss runs of %s", ([kind, first, second]) => {
-  expect(isCovered(theoremOf(first!, second!, 2), (step) => step.kind !== kind)).toBe(false);
+  expect(isCovered(theoremOf(first!, second!, 2), { isTaken: (step) => step.kind !== kind })).toBe(false);
+});
+
+describe("with late requests", () => {
+  /** `put` does not read `request`, so the attempts of its `+` are copies of one request. */
+  const REQUESTS = ["add(1)?", "add(1)+", "add(1)!!", "put(1)+"].map((one) => `a := log.${one}; note(a);`);
+  const OWN = call("!", 2);
+  const BARE_CALL = `${PULL} log.add(2); ${PUSH}`;
+
+  test.for(REQUESTS)("atomic calls cover two late attempts of %s and a further call", (request) => {
+    expect(isCovered(theoremOf(request + OWN, "", 2, "late = 2"))).toBe(true);
+  });
+
+  test.for(sampleOf(product([REQUESTS, FORMS]), 4))(
+    "atomic calls cover a late %s and a crash, beside %s",
+    ([request, other]) => {
+      expect(isCovered(theoremOf(request!, call(other!, 3), 2, "late = 1, crashes = 1"))).toBe(true);
+    },
+  );
+
+  test.for(REQUESTS)("pending invocations cover a late %s before bare operations", (request) => {
+    expect(isCovered(theoremOf(request + BARE_CALL, "", 2, "late = 1, crashes = 1"))).toBe(true);
+  });
+
+  test.for(sampleOf(REQUESTS, 2))("pending invocations cover a late %s amid bare operations", (request) => {
+    const first = `${PULL} log.add(2); ${request} ${PUSH}`;
+    expect(isCovered(theoremOf(first, "", 2, "late = 1, lost = 1"))).toBe(true);
+  });
+
+  test.for(product([REQUESTS, [OWN, BARE_CALL]]))(
+    "a machine that has none would miss runs of %s and then %s",
+    ([request, next]) => {
+      const theorem = theoremOf(request! + next, "", 2, "late = 1");
+      expect(isCovered(theorem, { hasLateRequests: false })).toBe(false);
+    },
+  );
 });

@@ -132,10 +132,11 @@ class View {
       const { ado, operation } = call.place;
       const { type } = state.setting.program.groups.find((group) => group.type.name === ado)!;
       const { slots, owned } = type.methods.get((operation as { method: string }).method)!;
-      const { object, given } = state.requestOf(call);
+      const { object, given, request } = state.requestOf(call);
       const builtIn = new Map([
         ["object", scalar(object)],
         ["by", scalar(call.me)],
+        ["request", request],
         ["pushable", state.get(tables.IS_PUSHABLE, invocation)],
       ]);
       return given[slots.indexOf(name, owned) - owned] ?? builtIn.get(name);

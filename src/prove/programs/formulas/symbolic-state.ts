@@ -150,6 +150,10 @@ export class SymbolicState {
     return isTrue(this.get(tables.IS_PENDING, invocation));
   }
 
+  isLate(invocation: Term): Term {
+    return isTrue(this.get(tables.IS_LATE, invocation));
+  }
+
   isAlive(client: Term): Term {
     return and(this.setting.isClient(client), hasForm(this.get(tables.CRASHED, client), "false"));
   }

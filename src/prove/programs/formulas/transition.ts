@@ -1,7 +1,8 @@
 /** The steps of an abstract program as formulas. This mirrors `language/abstraction/machine.ts`, which explains them. */
 import type { Callable, Place } from "../../../language/abstraction/abstract-program.ts";
-import type { Step } from "../../../language/abstraction/steps.ts";
+import { leavesCopies, restOfAttempt, type Step } from "../../../language/abstraction/steps.ts";
 import * as tables from "../../../language/abstraction/tables.ts";
+import { writeProbe } from "../../../language/abstraction/write-probe.ts";
 import { writesFields } from "../../../language/compile/specification.ts";
 import { fail, unset } from "../../../language/compile/values.ts";
 import { and, atMost, equals, ite, not, or } from "../../logic/formulas.ts";
@@ -133,14 +134,18 @@ class Stepping {
 
   #takeWaiting(step: Step & { place: unknown }, call: Call): void {
     const [before, { place, me }] = [this.#before, call];
+    const { program } = before.setting;
     const request = before.requestOf(call, this.hazards);
     switch (step.kind) {
       case "push":
         this.#goOn(call, this.#commitPending(step.sent));
         break;
       case "answer":
-        this.#dropPending((one) => equals(before.objectOf(one), request.object));
+        this.#dropPending((one) =>
+          and(not(before.isLate(one)), equals(before.objectOf(one), request.object)),
+        );
         this.#goOn(call, this.#commit(call, request));
+        if (leavesCopies(program, place)) this.#leavePending(call, { isLate: true });
         break;
       case "unheard":
         this.after.set(tables.answerTable("client", place), me, this.#commitUnheard(call, request));
@@ -149,7 +154,18 @@ class Stepping {
         break;
       case "retry":
         this.#countRequests(call, 1);
+        if (program.hasLateRequests) this.#leavePending(call, { isLate: true });
         break;
+      case "delay": {
+        const { invoke, push } = restOfAttempt(program, place);
+        const { frame } = this.#resume(call, constant(tables.TENTATIVE), this.hazards).waiting.get(
+          invoke.at,
+        )!;
+        before.requestOf({ ...call, place: invoke, frame }, this.hazards);
+        this.#goOn({ ...call, place: push, frame }, FAIL);
+        this.#leavePending({ ...call, place: invoke, frame }, { isLate: true });
+        break;
+      }
       case "withdraw":
         this.#countRequests(call, -1);
         this.#goOn(this.after.waiting("client", me, place), FAIL);
@@ -192,13 +208,20 @@ class Stepping {
   }
 
   #send(call: Call, answer: Symbolic): void {
-    const { after } = this;
-    const { place, me, frame, calls } = call;
-    const { isAtomic } = after.setting.program;
-    const number = shifted(after.count, 1);
+    const { isAtomic, hasLateRequests } = this.after.setting.program;
     this.#goOn(call, answer);
     const { when = FALSE, value = NO_VALUE, specified = NO_VALUE } = this.ending ?? {};
     const isOpen = and(literal(isAtomic), when, hasForm(value, "FAIL"), hasForm(specified, "unset"));
+    this.#leavePending(call, { isLate: isAtomic && hasLateRequests, isOpen });
+  }
+
+  #leavePending(
+    { place, me, frame, calls }: Call,
+    { isLate, isOpen = FALSE }: { isLate: boolean; isOpen?: Term },
+  ): void {
+    const { after } = this;
+    const { isAtomic, hasLateRequests } = after.setting.program;
+    const number = shifted(after.count, 1);
     after.set(tables.SENT, ZERO, scalar(number));
     after.setAll(tables.frameTables("sent", place), number, frame);
     after.setAll(
@@ -210,9 +233,10 @@ class Stepping {
         tables.callsTable("sent"),
       ],
       number,
-      [YES, constant(!isAtomic), scalar(me), constant(tables.placeValue(place)), calls],
+      [YES, constant(!isAtomic && !isLate), scalar(me), constant(tables.placeValue(place)), calls],
     );
     after.set(tables.answerTable("sent", place), number, choose(isOpen, constant(unset), FAIL));
+    if (hasLateRequests) after.set(tables.IS_LATE, number, constant(isLate));
   }
 
   #commitPending(sent: Place): Symbolic {
@@ -222,10 +246,12 @@ class Stepping {
     const request = before.requestOf(call);
     if (program.isAtomic) {
       this.#commitUnheard(call, request);
-      this.#dropPending((one) => equals(one, invocation));
+      if (!leavesCopies(program, sent)) this.#dropPending((one) => equals(one, invocation));
     } else {
       this.#commit(call, request);
-      this.#dropPending((one) => and(atMost(one, invocation), equals(before.objectOf(one), request.object)));
+      const isOvertaken = (one: Term): Term =>
+        and(atMost(one, invocation), not(before.isLate(one)), equals(before.objectOf(one), request.object));
+      this.#dropPending((one) => ite(before.isLate(invocation), equals(one, invocation), isOvertaken(one)));
     }
     return this.answer!;
   }
@@ -259,7 +285,24 @@ class Stepping {
     const hazards: Hazard[] = [];
     const stops = this.#resume(call, answer, hazards);
     this.hazards.push(...hazards.filter(({ remedy }) => remedy !== undefined));
-    return this.#takeEffectIfDue(procedure, call, stops, noneOf(hazards));
+    return this.#takeEffectIfDue(
+      procedure,
+      call,
+      stops,
+      and(this.#wouldWrite(call, request), noneOf(hazards)),
+    );
+  }
+
+  /** It is about the state before the step. The method itself has each hazard that its probe has. */
+  #wouldWrite({ place: { ado, operation }, me }: Call, { object, given, request }: Request): Term {
+    const { setting } = this.#before;
+    const writes = setting.groupsOf(ado, object).map(({ group, when, index }) => {
+      const probe = writeProbe(group.type.methods.get((operation as { method: string }).method)!);
+      const frame = firstFrame(probe, this.#before.getAll(tables.fieldTables(group), index), given);
+      const { returned } = runCode(probe, 0, { when, frame }, { setting, me, request, hazards: [] });
+      return and(when, isTrue(returned?.value ?? NO));
+    });
+    return or(...writes);
   }
 
   #goOn(call: Call, answer: Symbolic): void {

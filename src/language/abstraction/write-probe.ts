@@ -1,0 +1,12 @@
+/** Tells whether one run of a method assigns to a field, in a way that the interpreter and the formulas can both follow. */
+import type { Code, Instruction } from "../compile/code.ts";
+
+/** The method, changed so that it returns true at its first assignment to a field, and false if it ends without one. */
+export function writeProbe(method: Code): Code {
+  const instructions = method.instructions.map((one): Instruction => {
+    const isWrite = one.kind === "set" && one.slot < method.owned;
+    if (!isWrite && one.kind !== "return") return one;
+    return { kind: "return", value: { kind: "literal", value: isWrite, span: one.span }, span: one.span };
+  });
+  return { ...method, instructions };
+}
