@@ -87,21 +87,18 @@ export function forEvery(kind: "int" | "string", body: (key: Expression) => Expr
   };
 }
 
-/** `forall p in pending(method): p.by != me` */
-export function hasNonePending(method: string): Expression {
-  const sender: Expression = {
-    kind: "ghost",
-    name: "invocation",
-    label: "by",
-    operands: [slotOf(KEY_SLOT, "p")],
-    span,
-  };
+/** `forall p in pending(method): body(part)`, where `part("by")` is `p.by`. */
+export function forEveryPending(
+  method: string,
+  body: (part: (label: string) => Expression) => Expression,
+): Expression {
+  const operands = [slotOf(KEY_SLOT, "p")];
   return {
     kind: "quantifier",
     quantifier: "forall",
     slot: KEY_SLOT,
     domain: { kind: "pending", method },
-    body: binary(sender, "!=", ME),
+    body: body((label) => ({ kind: "ghost", name: "invocation", label, operands, span })),
     span,
   };
 }

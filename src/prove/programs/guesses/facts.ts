@@ -13,7 +13,6 @@ import {
   fieldOf,
   forEvery,
   ghost,
-  hasNonePending,
   identityOf,
   literalOf,
   ME,
@@ -244,9 +243,9 @@ export class Facts {
     return this.#material.conclusions.map((one) => this.#fact(one));
   }
 
-  /** That the client has no pending invocation of some method. */
-  nonePending(methods: readonly string[]): Fact[] {
-    return methods.map((method) => this.#fact(hasNonePending(method)));
+  /** Where each of some predicates holds. */
+  measured(predicates: readonly Expression[]): Fact[] {
+    return predicates.map((one) => this.#fact(one));
   }
 
   /** The fields that are maps from numbers or strings. */

@@ -9,11 +9,11 @@ import type { AbstractProgram, Conjunct } from "../../../language/abstraction/ab
 import { Viewpoint } from "../../../language/abstraction/conjuncts.ts";
 import { placeText } from "../../../language/abstraction/describe.ts";
 import type { State } from "../../../language/abstraction/state.ts";
-import { stepsOf } from "../../../language/abstraction/steps.ts";
-import type { Term as Expression } from "../../../language/compile/code.ts";
-import { binary, expressionText, identityOf, literalOf, negated } from "./expressions.ts";
+import { type Term as Expression, termsWithin } from "../../../language/compile/code.ts";
+import { binary, distinct, expressionText, identityOf, literalOf, negated } from "./expressions.ts";
 import { type Fact, Facts } from "./facts.ts";
 import { materialFor, type Scene } from "./material.ts";
+import { claimsAboutPending } from "./pending.ts";
 
 /** The most samples of a scene. */
 const MAX_SAMPLES = 250;
@@ -46,22 +46,22 @@ export class Guesser {
 
   guesses(): Conjunct[] {
     const { places, invariants } = this.#program;
-    const scenes: Scene[] = [
-      { holder: "client" },
-      ...places.flatMap((place): Scene[] => [
-        { holder: "client", place },
-        { holder: "sent", place },
-      ]),
-    ];
     const global = this.#guessesIn({}, new Set());
     const known = new Set(global.map(({ term }) => identityOf(term)));
+    const idle = this.#guessesIn({ holder: "client" }, known);
+    // What relates a client's variables to an object between calls may also hold in the calls that do not read them.
+    const lasting = idle.map(({ term }) => term).filter(relatesClientToObject);
+    const placed = places.flatMap((place) => [
+      ...this.#guessesIn({ holder: "client", place }, known, lasting),
+      ...this.#guessesIn({ holder: "sent", place }, known),
+    ]);
     // What holds for a client may go on holding for the invocation that it leaves behind.
     const inherited = invariants.flatMap((one) => (one.place ? { ...one, holder: "sent" as const } : []));
-    return [...global, ...scenes.flatMap((scene) => this.#guessesIn(scene, known)), ...inherited];
+    return [...global, ...idle, ...placed, ...inherited];
   }
 
-  /** @param known what is guessed of every state */
-  #guessesIn(scene: Scene, known: ReadonlySet<string>): Conjunct[] {
+  /** @param known what is guessed of every state  @param suggested is guessed too, if it holds in all samples */
+  #guessesIn(scene: Scene, known: ReadonlySet<string>, suggested: readonly Expression[] = []): Conjunct[] {
     const samples = this.#samples.get(keyOf(scene))?.some ?? [];
     const conjunct = (term: Expression): Conjunct => ({
       ...scene,
@@ -72,13 +72,14 @@ export class Guesser {
     if (samples.length === 0)
       return [literalOf(false), ...material.expressions.filter(isEquation)].map(conjunct);
     const facts = new Facts(samples, material);
+    const ofPending = facts.measured(scene.holder ? claimsAboutPending(this.#program, scene) : []);
     const quantified =
       scene.holder === "sent"
-        ? []
+        ? ofPending
         : [
             ...facts.couplings(),
             ...(scene.holder
-              ? [...facts.conclusions(), ...facts.futureRequests(), ...facts.nonePending(this.#sentMethods)]
+              ? [...facts.conclusions(), ...facts.futureRequests(), ...ofPending]
               : facts.boundsOfMaps()),
           ];
     const all = [...facts.tests, ...quantified, ...facts.equations(), ...facts.inequalities()].filter(
@@ -90,23 +91,17 @@ export class Guesser {
     const tests = facts.tests.filter(
       (test) => test.samples !== facts.everywhere && countOf(test.samples) >= MIN_SUPPORT,
     );
-    // An invocation outlives most of what its client has seen, so nothing conditional is guessed of it.
-    const conditional = (scene.holder === "sent" ? [] : sometimes).flatMap((fact) =>
+    // An invocation outlives most of what its client has seen. But a late one is often harmless only because of what has happened since.
+    const isUnconditional = scene.holder === "sent" && !this.#program.hasLateRequests;
+    const conditional = (isUnconditional ? [] : sometimes).flatMap((fact) =>
       weakestFor(fact, tests).map((test) => binary(test.expression, "==>", fact.expression)),
     );
     const terms = [
       ...always.map(({ expression }) => expression),
       ...conditional.filter((one) => !known.has(identityOf(one))),
     ];
-    return withoutRepeats(terms).slice(0, MAX.guesses).map(conjunct);
-  }
-
-  /** The methods whose invocations can stay pending. */
-  get #sentMethods(): string[] {
-    const sent = stepsOf(this.#program).flatMap((step) =>
-      step.kind === "commit" ? step.sent.operation : [],
-    );
-    return [...new Set(sent.flatMap((operation) => (operation.kind === "invoke" ? operation.method : [])))];
+    const confirmed = suggested.filter((one) => samples.every((sample) => sample.holds(one)));
+    return distinct([...withoutRepeats(terms).slice(0, MAX.guesses), ...confirmed]).map(conjunct);
   }
 
   #sceneText({ holder, place }: Scene): string {
@@ -122,6 +117,9 @@ const countOf = (bits: bigint): number => bits.toString(2).replaceAll("0", "").l
 
 const isEquation = (expression: Expression): boolean =>
   expression.kind === "binary" && expression.operator === "==";
+
+const relatesClientToObject = (expression: Expression): boolean =>
+  ["slot", "object-field"].every((kind) => termsWithin(expression).some((part) => part.kind === kind));
 
 const isSubset = (some: Fact, others: Fact): boolean => (some.samples & ~others.samples) === 0n;
 

@@ -101,15 +101,19 @@ function conclusionsOf(predicate: Expression, isConditional = false): Expression
 
 function ghostsAt({ specification, isAtomic }: AbstractProgram, place: Place | undefined): Expression[] {
   if (place === undefined) return [];
-  const { code, parameters } = place.procedure;
-  const fresh = parameters.flatMap(({ isFresh }, i) =>
-    isFresh ? slotOf(code.owned + i, code.slots[code.owned + i]!) : [],
-  );
   return [
     ...(specification ? [ghost("done"), ghost("answer")] : []),
     ...(isAtomic && place.form === "?" ? [ghost("unheard")] : []),
-    ...fresh.map((value) => binary(ghost("issuer", value), "==", ME)),
+    ...freshParametersAt(place).map((value) => binary(ghost("issuer", value), "==", ME)),
   ];
+}
+
+export function freshParametersAt(place: Place | undefined): Expression[] {
+  if (place === undefined) return [];
+  const { code, parameters } = place.procedure;
+  return parameters.flatMap(({ isFresh }, i) =>
+    isFresh ? slotOf(code.owned + i, code.slots[code.owned + i]!) : [],
+  );
 }
 
 function fieldsOf({ groups, specification }: AbstractProgram): Expression[] {
