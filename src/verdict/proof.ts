@@ -8,7 +8,7 @@ import type { Finding } from "../trace/document-trace.ts";
  * - `violated`: a reachable state or step breaks a property or a conjunct.
  * - `not inductive`: a step breaks one from a state that satisfies them all, and that may be unreachable.
  * - `unknown`: the solver decided neither, or a limit stopped it.
- * - `refused`: the model has code that a proof cannot follow.
+ * - `refused`: the model has code that a proof cannot follow, or a workload that breaks what a proof assumes.
  */
 export type ProofVerdict = "proved" | "violated" | "not inductive" | "unknown" | "refused";
 
@@ -67,6 +67,8 @@ export interface Proof extends ProofScope {
 export interface ProgramProof {
   /** The procedures that any client may call at any time, as in `handle(fresh id, value)`. */
   readonly calls: readonly string[];
+  /** The procedures that the workload does not name, if there are any. The proof does not cover a client that calls them. */
+  readonly uncalled?: readonly string[];
   /** Whether every call on an object has a calling form. */
   readonly isAtomic: boolean;
   /** How many conjuncts Muchado has guessed and proved, beside those of the user. */

@@ -11,6 +11,15 @@ export const PROOFS = {
     example: "Beyond 2^53, `ballot + 1` equals `ballot`, which never happens in the formulas.",
     remedy: "Make sure that the numbers stay below these limits at the sizes that you use.",
   },
+  "no-late-requests": {
+    summary: "no request arrives after its client has moved on",
+    sentence:
+      "no request of a call with ?, + or !! is carried out after a later call on its object has succeeded",
+    example: "A charge times out, the client refunds it, and then the charge arrives.",
+    remedy:
+      "Add `late = 1` to the theorem's `given`, or pass `--faults late=1`. A proof then covers any number of late requests.",
+    note: "not covered: requests that arrive late; add late = 1 to given, or --faults late=1",
+  },
   "in-range": {
     summary: "as `--assume-in-range` says, no field leaves its type",
     sentence: "no step gives a field a value outside its type: {names}",

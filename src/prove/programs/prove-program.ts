@@ -14,14 +14,17 @@ import {
   abstractProgram,
   type Callable,
   type Conjunct,
+  mayBeLate,
 } from "../../language/abstraction/abstract-program.ts";
 import { stepText } from "../../language/abstraction/describe.ts";
 import { falseConjunct, type Mistake, requiredOf } from "../../language/abstraction/mistakes.ts";
 import { provedText, sizesOf } from "../../language/abstraction/sizes.ts";
 import { spanOf } from "../../language/abstraction/steps.ts";
 import type { CompiledTheorem } from "../../language/compile/compile-theorem.ts";
+import { repeatedFreshArguments } from "../../language/compile/fresh-arguments.ts";
+import { uncalledProcedures } from "../../language/steps/workload-gaps.ts";
 import type { Span } from "../../language/syntax/ast.ts";
-import { errorAt, formatError } from "../../language/syntax/errors.ts";
+import { errorAt, formatError, formatWarning, type LanguageError } from "../../language/syntax/errors.ts";
 import { blankProof, type ProgramProof, type Proof, type ProofScope } from "../../verdict/proof.ts";
 import { FALSE, TRUE } from "../logic/term.ts";
 import type { Queries } from "../solver/queries.ts";
@@ -55,16 +58,27 @@ type Ending = Partial<Omit<Proof, "program">> & { readonly program?: Partial<Pro
 export class ProgramProver {
   /** Why the theorem says less than it seems to. */
   readonly vacuous: string[] = [];
-  readonly assumptions = [assume("exact-arithmetic")];
   progress = "translating";
   readonly #task: ProgramTask;
   readonly #program: AbstractProgram;
+  /** Set if the theorem's own workload has runs that a proof would leave out. */
+  readonly #repeatedFreshArgument: LanguageError | undefined;
   #induction: Induction | undefined;
   #guesses: readonly Conjunct[] = [];
 
   constructor(task: ProgramTask) {
     this.#task = task;
-    this.#program = abstractProgram(task.theorem.sources());
+    this.#program = abstractProgram(task.theorem.sources(), {
+      hasLateRequests: task.scope.faults.includes("late"),
+    });
+    const { typed, theorem } = this.#program.sources;
+    [this.#repeatedFreshArgument] = repeatedFreshArguments(typed, theorem, task.theorem.workloads);
+  }
+
+  get assumptions(): string[] {
+    const { hasLateRequests, places } = this.#program;
+    const omitsLateRequests = !hasLateRequests && places.some(mayBeLate);
+    return [assume("exact-arithmetic"), ...(omitsLateRequests ? [assume("no-late-requests")] : [])];
   }
 
   /** The queries of each obligation. */
@@ -79,9 +93,10 @@ export class ProgramProver {
     return provedText(this.#program, this.#task.scope.free);
   }
 
-  /** Those about the bounds of the search are left out. */
+  /** Those about the bounds of the search are left out, and so is one that the proof states as its refusal. */
   get warnings(): string[] {
-    return [...this.#task.theorem.warnings, ...this.#program.warnings];
+    const refused = this.#repeatedFreshArgument && formatWarning(this.#repeatedFreshArgument);
+    return [...this.#task.theorem.warnings.filter((one) => one !== refused), ...this.#program.warnings];
   }
 
   /** @throws Misreading; Error if the solver breaks */
@@ -100,18 +115,30 @@ export class ProgramProver {
       );
       return `${code.name}(${names.join(", ")})`;
     });
+    // A proof covers all that the workload names, even if `calls` cuts it short.
+    const uncalled = uncalledProcedures(this.#task.theorem).filter((name) =>
+      this.#program.procedures.every(({ code }) => code.name !== name),
+    );
     return {
       ...blankProof(scope),
       obligations: replies.length,
       recalled: replies.filter((own) => own.length > 0 && own.every(({ isRecalled }) => isRecalled)).length,
       ...ending,
-      program: { calls, isAtomic: this.#program.isAtomic, guessed: this.#guesses.length, ...ending.program },
+      program: {
+        calls,
+        ...(uncalled.length > 0 && { uncalled }),
+        isAtomic: this.#program.isAtomic,
+        guessed: this.#guesses.length,
+        ...ending.program,
+      },
     };
   }
 
   async #runStages(): Promise<Ending> {
     const { theorem, scope, pace, seed, ignoresFailingRuns, listsGuesses } = this.#task;
     const program = this.#program;
+    if (this.#repeatedFreshArgument)
+      return { verdict: "refused", refusal: formatError(this.#repeatedFreshArgument) };
     const sizes = sizesOf(program, scope.free, theorem.bounds.clients);
     const translation = await pace.run(() => new Translation(program, sizes));
     await pace.run(() => requiredOf(program).map((conjunct) => translation.hypothesis(conjunct)));

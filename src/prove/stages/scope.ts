@@ -35,7 +35,10 @@ export function scopeOf(instance: Instance, properties: readonly string[], given
 /** The bounds of a program's search that its proof does not have. */
 const ONLY_SEARCHED = ["calls", "times", "methods"];
 
-/** The clients of a program fail, crash and lose answers at will, whatever budgets its search has. */
+/**
+ * The clients of a program fail, crash and lose answers at will, whatever budgets its search has. Requests arrive late only if its search
+ * allows that, since many a program that is right without them is wrong with them.
+ */
 export function scopeOfProgram(theorem: ModelledTheorem, instance: Instance, given: Assignments): ProofScope {
   const free = theorem.sizes().filter((name) => !Object.hasOwn(given, name));
   const fixed = Object.entries(instance.bounds).filter(
@@ -44,7 +47,7 @@ export function scopeOfProgram(theorem: ModelledTheorem, instance: Instance, giv
   return {
     free,
     fixed: Object.fromEntries(fixed),
-    faults: Object.keys(instance.budgets),
+    faults: Object.keys(instance.budgets).filter((name) => name !== "late" || instance.budgets[name]! > 0),
     properties: instance.properties.map(([name]) => name),
     uncovered: [],
     conjuncts: theorem.invariants(),

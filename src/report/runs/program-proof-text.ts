@@ -1,12 +1,15 @@
 /** The lines that describe the proof of a program in `.ado`, where they differ from those of other models. */
-import type { FailedSteps, ProgramProof } from "../../verdict/proof.ts";
+import { type FailedSteps, lineWithNames, type ProgramProof } from "../../verdict/proof.ts";
 import type { Painter } from "../text/paint.ts";
 import { printable, printableLines } from "../text/printable.ts";
 
 type Wrapper = (lines: readonly string[]) => string[];
 
 /** What a finished proof covers, and the guesses that it needs. */
-export function coveredLines({ calls, needed }: ProgramProof): string[] {
+export function coveredLines(
+  { calls, uncalled = [], needed }: ProgramProof,
+  faults: readonly string[],
+): string[] {
   const isFresh = calls.some((call) => /[( ]fresh \S/.test(call));
   const listed =
     needed?.length === 0
@@ -15,6 +18,8 @@ export function coveredLines({ calls, needed }: ProgramProof): string[] {
   return [
     `each client may call ${calls.join(", ")} in any order, any number of times, with any arguments`,
     ...(isFresh ? ["but no two calls pass the same value as fresh"] : []),
+    ...lineWithNames("not called, and so not covered", uncalled),
+    ...(faults.includes("late") ? ["any number of requests may arrive late, each at any later moment"] : []),
     "no call has a run-time error",
     ...(needed === undefined ? [] : listed),
   ];

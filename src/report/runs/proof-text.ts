@@ -74,7 +74,7 @@ export function proofLines(
   if (verdict === "proved")
     return wrapped([
       `${free.length === 0 ? "at these bounds" : "at all these sizes"}: ${theorem ?? (properties.length > 0 ? properties : conjuncts).join(", ")}`,
-      ...(program ? coveredLines(program) : []),
+      ...(program ? coveredLines(program, proof.faults) : []),
       ...stayedFixedLines(proof),
       ...items("but not where system throws:", proof.leftOut),
       ...items("but not where the model is invalid, as at:", proof.invalidFrom ?? []),

@@ -3,7 +3,13 @@ import { readdirSync, readFileSync } from "node:fs";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { readProgram } from "../../../language/read-program.ts";
-import { abortingProgram, formedProgram, program } from "../../../language/test/fixtures/programs.ts";
+import {
+  abortingProgram,
+  asWritten,
+  formedProgram,
+  program,
+  withLateRequest,
+} from "../../../language/test/fixtures/programs.ts";
 import { typedProgram } from "../../../language/test/fixtures/typed-program.ts";
 import { mutatedText } from "../../../mutate/mutation.ts";
 import { programMutations } from "../../../mutate/program-mutations.ts";
@@ -137,22 +143,28 @@ test.for([
   expect(tried).toBeGreaterThan(0);
 });
 
-test("no random program that a search refutes is proved, and the formulas of each agree with the interpreter", async () => {
-  const texts = fc.sample(fc.oneof(program, formedProgram, abortingProgram), {
-    seed: TEST_SEED,
-    numRuns: scaled(30),
-  });
-  const theorems = texts
-    .map((text) => theoremIn(text))
-    .filter(({ claim }) => ["implements", "always", "never"].includes(claim.kind));
-  const verdicts = new Set<string>();
-  await withQueries(async (queries) => {
-    for (const theorem of theorems) {
-      const { verdict } = await bySolverAlone(theorem, queries);
-      if (verdict === "proved")
-        expect(searchOf(theorem), theorem.sources().typed.program.source).not.toMatch(REFUTED);
-      verdicts.add(verdict);
-    }
-  });
-  expect([...verdicts]).toEqual(expect.arrayContaining(["proved", "not inductive"]));
-});
+test.for([
+  { which: "as written", rewrite: asWritten, count: 30 },
+  { which: "with late requests", rewrite: withLateRequest, count: 12 },
+])(
+  "no random program $which that a search refutes is proved, and its formulas agree with the interpreter",
+  async ({ rewrite, count }) => {
+    const texts = fc.sample(fc.oneof(program, formedProgram, abortingProgram), {
+      seed: TEST_SEED,
+      numRuns: scaled(count),
+    });
+    const theorems = texts
+      .map((text) => theoremIn(rewrite(text)))
+      .filter(({ claim }) => ["implements", "always", "never"].includes(claim.kind));
+    const verdicts = new Set<string>();
+    await withQueries(async (queries) => {
+      for (const theorem of theorems) {
+        const { verdict } = await bySolverAlone(theorem, queries);
+        if (verdict === "proved")
+          expect(searchOf(theorem), theorem.sources().typed.program.source).not.toMatch(REFUTED);
+        verdicts.add(verdict);
+      }
+    });
+    expect([...verdicts]).toEqual(expect.arrayContaining(["proved", "not inductive"]));
+  },
+);
