@@ -126,6 +126,7 @@ const MATCHERS = ["src/embed/vitest.ts", "src/embed/jest.ts"];
 const OWN_WRITES: { readonly [place: string]: string } = {
   "bin/load-engine.js": "renames a temporary file itself, before the engine is loaded",
   "src/base/atomic-write.ts": "is the atomic write",
+  "src/base/file-lock.ts": "writes empty files, of which only the names count",
   "src/cli/output/reporters.ts": "appends to a summary that other steps of a job share",
   "src/compiled/clang-package.ts": "is loaded without the engine, and fills a temporary folder",
   "src/nodes/hosts/go/": "fills the folder of a build, which is kept only if the build succeeds",

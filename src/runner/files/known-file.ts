@@ -1,8 +1,10 @@
-/** Reads and updates the file of known violations. */
+/** Reads and updates the file of known violations. Several commands may do so at once, and each may reach it by another link. */
 
-import { existsSync, realpathSync } from "node:fs";
+import { existsSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve, sep } from "node:path";
 import { writeAtomically } from "../../base/atomic-write.ts";
+import { withFileLock } from "../../base/file-lock.ts";
+import { realPathOf } from "../../base/real-path.ts";
 import { type KnownViolation, type KnownViolations, STANDARD_KNOWN } from "../../gate/known-violations.ts";
 import { printable } from "../../report/text/printable.ts";
 import { idOf } from "../../triage/signature.ts";
@@ -29,6 +31,8 @@ export class KnownFile {
   readonly path: string;
   readonly isStandard: boolean;
   readonly accepts: boolean;
+  /** Where the file is, without links. The names of models are relative to that folder. */
+  readonly #realPath: string;
   /** As they were when the command began. */
   #entries: readonly KnownViolation[];
   readonly #validate: Validate;
@@ -56,6 +60,7 @@ export class KnownFile {
     this.path = path;
     this.isStandard = resolve(path) === resolve(STANDARD_KNOWN);
     this.accepts = accepts;
+    this.#realPath = realPathOrRefusal(path);
     this.#validate = validate;
     this.#entries = this.#read().entries;
     for (const target of new Set(this.#entries.map(({ target }) => target).filter(this.#isMissing))) {
@@ -67,12 +72,12 @@ export class KnownFile {
   /** A model's name in the file. It depends neither on the working directory nor on the other models of its file. */
   nameOf(target: { readonly name: string; readonly file?: string; readonly export?: string }): string {
     if (target.file === undefined) return target.name;
-    const path = relative(realpathSync(dirname(this.path)), realpathSync(target.file)).replaceAll(sep, "/");
+    const path = this.#nameOfFile(realpathSync.native(target.file));
     return target.export === "default" ? path : `${path}:${target.export}`;
   }
 
   entriesOf(target: string): readonly KnownViolation[] {
-    return this.#entries.filter((one) => one.target === target);
+    return this.#entries.filter((one) => this.#presentName(one.target) === target);
   }
 
   /** Removes the violations with these ids.  @returns the ids that the file does not have */
@@ -94,19 +99,33 @@ export class KnownFile {
     ]);
   }
 
-  readonly #isMissing = (target: string): boolean => {
-    const file = /^(.*\.(?:m?[jt]s|ado))(?::[^:/]*)?$/i.exec(target)?.[1];
-    return file !== undefined && !existsSync(resolve(dirname(this.path), file));
-  };
+  #nameOfFile(file: string): string {
+    return relative(dirname(this.#realPath), file).replaceAll(sep, "/");
+  }
+
+  /**
+   * The name that {@link nameOf} gives the target of an entry; `undefined` if its file does not exist. If this file is a link, release
+   * ebc706bf has named models relative to the link.
+   */
+  #presentName(target: string): string | undefined {
+    const [, file, exported = ""] = MODEL_IN_FILE.exec(target) ?? [];
+    if (file === undefined || mayExist(resolve(dirname(this.#realPath), file))) return target;
+    const fromLink = resolve(realpathSync.native(dirname(this.path)), file);
+    return mayExist(fromLink) ? this.#nameOfFile(fromLink) + exported : undefined;
+  }
+
+  readonly #isMissing = (target: string): boolean => this.#presentName(target) === undefined;
 
   #write(change: (entries: readonly KnownViolation[]) => readonly KnownViolation[]): void {
-    // Another command may have written it meanwhile.
-    const { entries, text, hasConflict } = this.#read();
-    const violations = sortedOnce(change(entries));
-    if (!hasConflict && JSON.stringify(violations) === JSON.stringify(entries)) return;
-    const content: KnownViolations = { format: "muchado-known", version: 1, violations };
-    const written = `${JSON.stringify(content, null, 2)}\n`;
-    writeAtomically(this.path, text.includes("\r\n") ? written.replaceAll("\n", "\r\n") : written);
+    withFileLock(this.#realPath, () => {
+      // Another command may have written it meanwhile.
+      const { entries, text, hasConflict } = this.#read();
+      const violations = sortedOnce(change(entries));
+      if (!hasConflict && JSON.stringify(violations) === JSON.stringify(entries)) return;
+      const content: KnownViolations = { format: "muchado-known", version: 1, violations };
+      const written = `${JSON.stringify(content, null, 2)}\n`;
+      writeAtomically(this.#realPath, text.includes("\r\n") ? written.replaceAll("\n", "\r\n") : written);
+    });
   }
 
   #read(): { entries: KnownViolation[]; text: string; hasConflict: boolean } {
@@ -140,6 +159,27 @@ export class KnownFile {
     const problem = this.#validate(value);
     if (problem !== undefined) refuse(problem);
     return (value as KnownViolations).violations.map((one) => ({ ...one, id: idOf(one.signature) }));
+  }
+}
+
+/** The name of a model in a file, as its file and its export. */
+const MODEL_IN_FILE = /^(.*\.(?:m?[jt]s|ado))(:[^:/]*)?$/i;
+
+/** @throws UsageError if the path is a link that leads nowhere */
+function realPathOrRefusal(path: string): string {
+  try {
+    return realPathOf(path);
+  } catch (error) {
+    throw new UsageError(`${path}: its link cannot be followed (${(error as Error).message})`);
+  }
+}
+
+/** A file in a folder that this user cannot read may well be there. */
+function mayExist(path: string): boolean {
+  try {
+    return statSync(path, { throwIfNoEntry: false }) !== undefined;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code !== "ENOTDIR";
   }
 }
 
