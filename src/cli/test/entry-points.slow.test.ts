@@ -122,7 +122,12 @@ function flags({ bounds = {}, faults = {}, properties = [], reduce, all }: Case[
 /** Leaves out how a run was made, and how far its threads had come when a mistake of the model stopped them. */
 function essence({ run, message }: Answer): object {
   if (run === undefined) return { message };
-  const { seconds: _, workers: __, bytes: ___, repeat: ____, ...rest } = run;
+  const { seconds: _, workers: __, bytes: ___, repeat, violations, ...others } = run;
+  // Each entry point words the repetition in its own way, but words it alike for a run and its violations.
+  const rest = {
+    ...others,
+    violations: violations?.map((one) => ({ ...one, repeat: one.repeat === repeat })),
+  };
   return run.failure === null ? rest : { ...rest, states: 0, transitions: 0, depth: 0, coverage: null };
 }
 
