@@ -23,6 +23,7 @@ function versions(guide: string, name: string): string[] {
 }
 
 interface Workflow {
+  readonly permissions: object;
   readonly jobs: {
     readonly check: { readonly steps: readonly { readonly run?: string; readonly uses?: string }[] };
   };
@@ -74,6 +75,11 @@ async function pipeline(cwd: string) {
     summary: readFileSync(summary, "utf8"),
   };
 }
+
+test("the sample pipeline has the permissions that an upload of SARIF needs in a private repository", () => {
+  const { permissions } = parse(block(HOW_TO, "yaml")) as Workflow;
+  expect(permissions).toEqual({ actions: "read", contents: "read", "security-events": "write" });
+});
 
 describe("the configurations of the guide, with the fixed lease,", () => {
   const [first, wider, certified] = versions(HOW_TO, "muchado.config.ts");
