@@ -19,14 +19,14 @@ const REMEDIES: { readonly [G in Gate]: string } = {
 };
 
 export function outcomeText(outcome: SuiteOutcome, seconds: number, options: TextOptions): string {
-  const { runs, generated = [], failures, certified } = outcome;
+  const { runs, generated = [], failures, certified, exitCode } = outcome;
   const mutants = [...outcome.mutants, ...generated.flatMap((one) => one.mutants)];
   const gated = failures.flatMap(({ run }) => (run === null ? [] : runs[run]!));
+  const failedGates = new Set(failures.map(({ gate }) => gate)).size;
   const more = [
     ...(mutants.length > 0 ? [plural(mutants.length, "mutant")] : []),
-    failures.length > 0
-      ? `${plural(new Set(failures.map(({ gate }) => gate)).size, "gate")} failed`
-      : "no gate failed",
+    ...(failedGates > 0 ? [`${plural(failedGates, "gate")} failed`] : []),
+    ...(failedGates === 0 && exitCode === 0 ? ["no gate failed"] : []),
     ...(certified.length > 0 ? [`${plural(certified.length, "certificate")} written`] : []),
   ];
   return suiteText({ ...outcome, seconds, gated }, options, more) + gatesText(outcome, options);

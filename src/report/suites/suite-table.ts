@@ -1,5 +1,6 @@
 /** Formats several runs as a table: a row for each run, grouped by what the runs show. */
 
+import { NO_TRAP } from "../../triage/signature.ts";
 import { hasOnlyKnown, holdsFully, type Run } from "../../verdict/run.ts";
 import { caveatsOf } from "../caveats/caveats.ts";
 import { describeReductions } from "../runs/reduction-lines.ts";
@@ -18,10 +19,15 @@ const GAP = "  ";
 
 const checks = (run: Run, name: string): boolean => run.properties.some((one) => one.name === name);
 
+/** Only foreign code can trap, so only its models have that property. */
+const isOfLibrary = (run: Run): boolean =>
+  checks(run, NO_TRAP) || [...(run.uncheckedProperties ?? []), ...(run.skipped ?? [])].includes(NO_TRAP);
+
 /** The groups in the order of the table. A run belongs to the last one that takes it. */
 const GROUPS: readonly (readonly [title: string, takes: (run: Run) => boolean])[] = [
   ["Protocols refine the ADO", (run) => checks(run, "refines-ado")],
   ["Applications are linearizable", (run) => checks(run, "linearizable")],
+  ["Libraries are linearizable", (run) => checks(run, "linearizable") && isOfLibrary(run)],
   ["Known counterexamples", (run) => run.expected === "violated"],
   ["Proofs", (run) => run.proof !== undefined],
   ["Sweeps", (run) => run.sweep !== undefined],
@@ -29,7 +35,7 @@ const GROUPS: readonly (readonly [title: string, takes: (run: Run) => boolean])[
   ["Logs", (run) => run.log !== undefined],
 ];
 const OTHERS = "Other properties";
-const TITLES = GROUPS.map(([title]) => title).toSpliced(2, 0, OTHERS);
+const TITLES = GROUPS.map(([title]) => title).toSpliced(3, 0, OTHERS);
 
 const titleOf = (run: Run): string => GROUPS.findLast(([, takes]) => takes(run))?.[0] ?? OTHERS;
 

@@ -37,6 +37,15 @@ Known counterexamples
 `);
   });
 
+  test.for<Partial<Run>>([
+    { properties: [...checking("no-trap").properties!, ...checking("linearizable").properties!] },
+    { ...checking("linearizable"), uncheckedProperties: ["no-trap"] },
+  ])("does not file a library under applications", (library) => {
+    expect(textOf([...runs, run({ target: "raft-js", ...library })])).toMatch(
+      /✓ store .*\nLibraries are linearizable\n {2}✓ raft-js .*\nOther properties\n/,
+    );
+  });
+
   test("fits a narrow terminal, and keeps a model's text from acting on it", () => {
     const lines = textOf([...runs, run({ target: ILL })], {}, { width: 30 }).split("\n");
     expect(lines.filter((line) => line.length > 30 || line.includes("\u001b"))).toEqual([]);
@@ -111,5 +120,12 @@ test("a failed gate marks its run, and ends the report with its cause and remedy
 gate counts: states: 10, expected 11 (in lamp uses=3 crash=1)
   if the model was meant to change, put the new \`counts\` into the configuration
 `,
+  );
+});
+
+test("a report of ci that fails by a violation does not say that no gate failed", () => {
+  const runs = [run(checking("lit", "violated"))];
+  expect(outcomeText({ ...fairReport.outcome, runs, failures: [], exitCode: 1 }, 2, options)).toContain(
+    "\n0 of 1 passed in 2.00 s: 1 violated (exit code 1)\n",
   );
 });
