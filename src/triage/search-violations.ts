@@ -6,10 +6,9 @@
 import type { Exploration } from "../explore/explore.ts";
 import { canonicalizerOf, type Merging, resetOf } from "../explore/kernel/merging.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
-import { EnabledSteps } from "../explore/steps/enabled-steps.ts";
 import { type Instance, pack } from "../model/instance.ts";
-import { packedStepsOf } from "../model/packed-steps.ts";
 import { stepsOf } from "../model/plain.ts";
+import { successorsIn } from "./successors.ts";
 import { type Trail, trailFrom } from "./trail.ts";
 import type { Distinct, Triage } from "./triage.ts";
 import { Visits } from "./visits.ts";
@@ -45,7 +44,7 @@ export function* searchViolations(
 ): Interruptible<"complete" | "violation" | "memory"> {
   const { maxDepth = Infinity, maxBytes, isLast } = options;
   const visits = new Visits(instance.words, representativesOf(instance, options));
-  const successorsOf = successorFunction(instance);
+  const successorsOf = successorsIn(instance);
   let isDone = false;
 
   function* take(parent: number, steps: readonly Trail[]): Interruptible<void> {
@@ -90,23 +89,5 @@ function representativesOf(
     reset?.();
     canonicalizer.canonicalize();
     return words;
-  };
-}
-
-function successorFunction(instance: Instance): (before: Trail) => Trail[] {
-  const packed = packedStepsOf(instance)?.(instance);
-  if (packed === undefined) {
-    const steps = new EnabledSteps(instance);
-    return (before) => steps.of(before.state).map(({ action, after }) => ({ state: after, before, action }));
-  }
-  const after = new Int32Array(instance.words);
-  return (before) => {
-    const successors: Trail[] = [];
-    after.set(before.state);
-    packed.expand(before.state, after, (action) => {
-      successors.push({ state: after.slice(), before, action });
-      after.set(before.state);
-    });
-    return successors;
   };
 }

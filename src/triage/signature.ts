@@ -12,11 +12,17 @@ export interface Signature {
   readonly nth?: number;
   /** The words of the reason, without its values. */
   readonly reason?: string;
-  /** The kind of the step that violates the property. */
+  /** The kind of the step that violates the property; in a program, its procedure. */
   readonly at?: string;
-  /** The actions and faults that the trace cannot do without, in alphabetical order. */
+  /** In a program, the procedures that the trace cannot do without, in alphabetical order. */
+  readonly procedures?: readonly string[];
+  /** In a program, the methods that the trace cannot do without, in alphabetical order. */
+  readonly methods?: readonly string[];
+  /** In a program, the methods whose requests must arrive late, in alphabetical order. Absent if there are none. */
+  readonly late?: readonly string[];
+  /** The actions and faults that the trace cannot do without, in alphabetical order. In a program, only the faults. */
   readonly needs?: readonly string[];
-  /** The fewest faults of its traces, counting a library's timers and requests too. A violation that takes fewer is another one. */
+  /** The fewest faults of its traces, counting a library's timers and requests, and a program's calls. A violation that takes fewer is another one. */
   readonly cost?: number;
 }
 
@@ -34,8 +40,27 @@ export const idOf = (signature: Signature): string =>
   nameWithHash(signature.property, patternOf(signature) + (signature.cost ?? ""));
 
 /** All of a signature but its cost, as a text. */
-export const patternOf = ({ property, exception, nth, reason, at, needs }: Signature): string =>
-  JSON.stringify([property, exception, nth, reason, at, needs]);
+export function patternOf(signature: Signature): string {
+  const { property, exception, nth, reason, at, needs, procedures, methods, late } = signature;
+  // Other models keep the ids that they had before programs got these parts.
+  const ofProgram = procedures === undefined ? [] : [procedures, methods, late];
+  return JSON.stringify([property, exception, nth, reason, at, needs, ...ofProgram]);
+}
+
+/**
+ * Whether a signature names the action of its last step, and no procedures. That of a program is then of release ebc706bf, and fits
+ * nearly every violation with its reason.
+ */
+export const namesActions = ({ at, procedures }: Signature): boolean =>
+  at !== undefined && procedures === undefined;
+
+/** All that a violation cannot do without, for readers. A method is written as `.take()`, since a procedure may have its name. */
+export function needsOf({ procedures = [], methods = [], late, needs = [] }: Signature): string[] {
+  const methodText = (name: string): string => `.${name}()`;
+  const needText = (need: string): string[] =>
+    need === "late" && late ? late.map((name) => `late ${methodText(name)}`) : [need];
+  return [...procedures, ...methods.map(methodText), ...needs.flatMap(needText)];
+}
 
 export const propertyOfId = (id: string): string => id.replace(/-[\da-f]{8}$/, "");
 

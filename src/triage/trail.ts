@@ -1,5 +1,6 @@
 /** A run on packed states, as a list from its end to its first state. Runs that begin alike share that part. */
 
+import type { StepRole } from "../language/theorem/step-roles.ts";
 import { type Instance, pack } from "../model/instance.ts";
 import type { NamedStep } from "../model/plain.ts";
 
@@ -11,6 +12,8 @@ export interface Trail {
   readonly action: number;
   /** The last step with its choice. It is costly to find, so it is set when it is first needed. */
   name?: NamedStep;
+  /** In a program, what the last step is part of. */
+  role?: StepRole;
 }
 
 export const trailFrom = (state: Int32Array): Trail => ({ state, before: undefined, action: -1 });

@@ -1,7 +1,8 @@
 /**
  * `triage` tells the violations of a model apart, so that known ones can pass while any other fails. `search-violations.ts` visits the
  * runs, and hands each violating step to the {@link Triage} of this file, which gives it a signature (`signature.ts`). A signature names
- * the actions that a violation needs: `omission.ts` finds them by following the trail without one action after another.
+ * the actions that a violation needs: `omission.ts` finds them by following the trail without one action after another. That of a
+ * program names procedures and methods, which `fewest-calls.ts` finds.
  *
  * Two violations get one signature only if a real run shows that they are alike. So an omission that is missed reports a violation
  * twice, and hides none. Behind a violation, the system is broken already, and most of what goes wrong there follows from that. So only a
@@ -10,21 +11,27 @@
 
 import { entry } from "../base/entry.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
+import { theoremOf } from "../language/theorem/theorem-of.ts";
 import { blackBoxOf } from "../model/black-box.ts";
 import { type Instance, propertiesNamed } from "../model/instance.ts";
 import { isCostly, isOfRuns } from "../model/property.ts";
-import { Omission } from "./omission.ts";
+import { FewestCalls } from "./fewest-calls.ts";
+import { type Attempt, Omission } from "./omission.ts";
 import { Referee } from "./referee.ts";
 import {
   exceptionIn,
+  idOf,
   isAmong,
   isBare,
   matches,
   NO_TRAP,
+  namesActions,
   patternOf,
+  propertyOfId,
   reasonIn,
   type Signature,
 } from "./signature.ts";
+import { successorsIn } from "./successors.ts";
 import { prefixesOf, type Trail } from "./trail.ts";
 
 /** A violation that is unlike all before it, with a run that shows it. */
@@ -39,8 +46,11 @@ const WIDTHS = [1, 24];
 export class Triage {
   readonly #instance: Instance;
   readonly #known: readonly Signature[];
+  readonly #ids: readonly string[];
   readonly #referee: Referee;
   readonly #omission: Omission;
+  /** Set if the model is a program. */
+  readonly #calls: FewestCalls | undefined;
   /** The properties that a state or a step can violate, and those of them that are quick to ask. */
   readonly #properties: readonly string[];
   readonly #cheap: readonly string[];
@@ -54,8 +64,16 @@ export class Triage {
   readonly #lines = new Map<string, string[]>();
   #behind: readonly string[];
 
-  /** @param known signatures that a violation gets if its trail can be reduced to one of them */
-  constructor(instance: Instance, properties: readonly string[], known: readonly Signature[]) {
+  /**
+   * @param known signatures that a violation gets if its trail can be reduced to one of them
+   * @param expected the ids and the properties of the violations that a configuration expects
+   */
+  constructor(
+    instance: Instance,
+    properties: readonly string[],
+    known: readonly Signature[],
+    expected: readonly string[] = [],
+  ) {
     const asked = propertiesNamed(instance, properties).filter(
       ([, property]) => property.kind !== "sometimes" && !isOfRuns(property),
     );
@@ -63,8 +81,10 @@ export class Triage {
     this.#instance = instance;
     // A violation is the costliest one that it matches, so that a cheaper one is gone once it is fixed.
     this.#known = known.toSorted((a, b) => (b.cost ?? 0) - (a.cost ?? 0));
+    this.#ids = expected.filter((name) => propertyOfId(name) !== name);
     this.#referee = new Referee(instance);
     this.#omission = new Omission(instance);
+    this.#calls = theoremOf(instance) && new FewestCalls(successorsIn(instance));
     this.#properties = asked.map(([name]) => name);
     this.#cheap = asked.flatMap(([name, property]) => (isCostly(property) ? [] : name));
     this.#kinds = instance.transitions.map(({ name }) => (scheduling.includes(name) ? undefined : name));
@@ -110,10 +130,15 @@ export class Triage {
    * @returns the violation, if it is unlike all before it
    */
   *add(trail: Trail, property: string, isBehind: boolean): Interruptible<Distinct | undefined> {
-    let distinct: Distinct;
+    let distinct: Distinct | undefined;
     if (property === NO_TRAP) distinct = { signature: this.#signatureOfException(trail), trail };
-    else distinct = isBehind ? { signature: { property }, trail } : yield* this.#reduce(trail, property);
-    if (this.#isFound(distinct)) return undefined;
+    else if (isBehind) distinct = { signature: { property }, trail };
+    else if (this.#calls === undefined) distinct = yield* this.#reduce(trail, property);
+    else
+      distinct =
+        (yield* this.#knownByActions(trail, property)) ??
+        (yield* this.#reduceCalls(this.#calls, trail, property));
+    if (distinct === undefined || this.#isFound(distinct)) return undefined;
     this.#found.set(patternOf(distinct.signature), distinct);
     this.#behind = this.#behind.filter((name) => name !== property || name === NO_TRAP);
     return distinct;
@@ -132,9 +157,41 @@ export class Triage {
     return { property: NO_TRAP, exception, ...(nth > 1 && { nth }) };
   }
 
+  /** A program's violation with the signature that release ebc706bf gave it, if a file or a configuration still has that. */
+  *#knownByActions(trail: Trail, property: string): Interruptible<Distinct | undefined> {
+    const former = this.#known.filter(namesActions);
+    if (former.length + this.#ids.length === 0) return undefined;
+    const distinct = yield* this.#reduce(trail, property);
+    const { signature } = distinct;
+    return isAmong(signature, former) || this.#ids.includes(idOf(signature)) ? distinct : undefined;
+  }
+
+  /** Leaves out the steps that a program's violation does not need.  @returns `undefined` if an earlier violation is left */
+  *#reduceCalls(calls: FewestCalls, trail: Trail, property: string): Interruptible<Distinct | undefined> {
+    const symptom = this.#symptomOf(trail, property);
+    const signed = (trail: Trail): Distinct => ({
+      signature: { ...symptom, ...calls.partsOf(trail) },
+      trail,
+    });
+    if (this.#isFound(signed(trail))) return undefined;
+    const least = yield* calls.reduce(trail, patternOf(symptom), (other) => this.#judge(other, symptom));
+    return least && signed(least);
+  }
+
+  #symptomOf(trail: Trail, property: string): Signature {
+    return { property, ...reasonIn(this.#referee.why(property, trail)) };
+  }
+
+  /** Whether the last step of a trail violates this property for this reason, or else anything. */
+  #judge(trail: Trail, { property, reason }: Signature): ReturnType<Attempt["judge"]> {
+    if (!this.#referee.isViolated(property, trail))
+      return this.#cheap.some((name) => this.#referee.isViolated(name, trail)) ? "other" : "none";
+    return this.#symptomOf(trail, property).reason === reason ? "same" : "other";
+  }
+
   /** Omits actions until the trail has a signature that was found before, or needs all that are left. */
   *#reduce(trail: Trail, property: string): Interruptible<Distinct> {
-    const symptom = { property, ...reasonIn(this.#referee.why(property, trail)) };
+    const symptom = this.#symptomOf(trail, property);
     const found = Array.from(this.#found.values(), ({ signature }) => signature);
     let least = this.#signed(trail, symptom);
     while (!this.#isFound(least)) {
@@ -158,15 +215,12 @@ export class Triage {
    * old bug could take the place of a new one wherever both are enabled.
    */
   *#within(
-    { signature: { property, reason, at }, trail }: Distinct,
+    { signature, trail }: Distinct,
     lists: readonly (readonly string[])[],
   ): Interruptible<Trail | undefined> {
-    const referee = this.#referee;
-    const judge = (other: Trail): "same" | "other" | "none" => {
-      if (!referee.isViolated(property, other))
-        return this.#cheap.some((name) => referee.isViolated(name, other)) ? "other" : "none";
-      const hasReason = reasonIn(referee.why(property, other)).reason === reason;
-      return hasReason && this.#kindOfLastStep(other) === at ? "same" : "other";
+    const judge: Attempt["judge"] = (other) => {
+      const outcome = this.#judge(other, signature);
+      return outcome === "same" && this.#kindOfLastStep(other) !== signature.at ? "other" : outcome;
     };
     for (const width of WIDTHS)
       for (const kinds of lists) {

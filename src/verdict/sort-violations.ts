@@ -33,7 +33,7 @@ export function* sortViolations(
 ): Interruptible<Run> {
   const { violations, groups, dead } = exploration;
   const properties = violations.map(({ property }) => property);
-  const triage = new Triage(instance, properties, known.signatures);
+  const triage = new Triage(instance, properties, known.signatures, known.expected);
   const options = { groups, dead, maxDepth: depthCovered(exploration), maxBytes };
   let limit: Limit | null = null;
   try {

@@ -182,6 +182,14 @@ export class EnabledSteps {
     return this.found;
   }
 
+  /** For each listed step, the events that it counts. */
+  told(): (readonly string[])[] {
+    const told: (readonly string[])[] = [];
+    for (const [action, { tells }] of this.#instance.transitions.entries())
+      this.#compiled.eachOf[action]!((choice) => told.push(tells?.(choice) ?? []));
+    return told;
+  }
+
   /** Makes room for more steps; called by generated code. */
   grow(): void {
     this.actions = growWords(this.actions);

@@ -7,52 +7,13 @@ import type { Condensed, RemainingUse } from "../../ado/condensed.ts";
 import { entry } from "../../base/entry.ts";
 import type { Instance } from "../../model/instance.ts";
 import type { PackedSteps } from "../../model/packed-steps.ts";
-import type { Address, BitPosition } from "../../schema/drafts/layout.ts";
-import type { AnyType, Scalar } from "../../schema/drafts/type.ts";
-import type { RecordPlace } from "../../schema/types/record.ts";
-import { part } from "../../schema/types/record.ts";
 import type { Kind } from "./answers.ts";
 import type { CallEvent } from "./attempts.ts";
 import type { Arrival, ClientState, Intent } from "./client.ts";
 import { withRequests } from "./late-requests.ts";
 import { MAX_KEPT, type Moves, type Option } from "./moves.ts";
 import type { ObserverState } from "./observer.ts";
-
-/** A field of the state that holds the number of a value. */
-class Field<V> {
-  readonly #type: Scalar<V>;
-  readonly #path: string;
-  readonly #word: number;
-  readonly #shift: number;
-  readonly #mask: number;
-
-  constructor({ root, address }: Instance, ...path: string[]) {
-    const inner = (type: AnyType, name: string): AnyType =>
-      new Map((type as RecordPlace<object, unknown>).fields).get(name)!;
-    const { word, shift } = path.reduce<Address>((at, name) => part(at, name), address) as BitPosition;
-    this.#type = path.reduce(inner, root) as Scalar<V>;
-    this.#path = path.join(".");
-    this.#word = word;
-    this.#shift = shift;
-    this.#mask = (1 << this.#type.bits) - 1;
-  }
-
-  read(words: Int32Array): number {
-    return (words[this.#word]! >>> this.#shift) & this.#mask;
-  }
-
-  write(words: Int32Array, number: number): void {
-    words[this.#word] = (words[this.#word]! & ~(this.#mask << this.#shift)) | (number << this.#shift);
-  }
-
-  decode(number: number): V {
-    return this.#type.decode(number);
-  }
-
-  encode(value: V): number {
-    return this.#type.encode(value, this.#path);
-  }
-}
+import { Field } from "./packed-field.ts";
 
 /** A function of one field, computed once for each of its values. */
 class Table<R> {

@@ -76,10 +76,11 @@ function swept(run: Run): string {
   return `### Sweep of ${code(runTitle(run))}\n\n${codeBlock(lines.join("\n"), "text")}\n\n`;
 }
 
-/** The known violations and the skipped properties of a run. */
+/** The known violations and the skipped properties of a run, with its warnings. */
 function passedOver(run: Run): string {
   if ((run.known ?? run.skipped) === undefined) return "";
-  const lines = knownLines(run).map(printable);
+  const warnings = (run.warnings ?? []).map((warning) => `warning: ${warning}`);
+  const lines = [...warnings, ...knownLines(run)].map(printable);
   return `### Passed over in ${code(runTitle(run))}\n\n${codeBlock(lines.join("\n"), "text")}\n\n`;
 }
 

@@ -4,6 +4,7 @@ import { NO_REASON } from "../../model/violation.ts";
 import type { Run } from "../../verdict/run.ts";
 import type { KnownSummary, Violation } from "../../verdict/violations.ts";
 import { count, plural } from "../text/figures.ts";
+import { signatureLines } from "../traces/violation-text.ts";
 
 export const nothingViolated = ({ violations = [] }: Run): string =>
   violations.length > 0 ? "nothing new is violated" : "nothing is violated";
@@ -26,9 +27,11 @@ export function knownLines(run: Run): string[] {
   const isOfRuns = ({ kind }: Violation): boolean => !["always", "atEnd", "step", "refines"].includes(kind);
   const mayHide = passing.filter(isOfRuns).map(({ signature }) => signature.property);
   return [
-    ...passing.map(
-      (one) => `${wordFor(one)} ${one.id}: ${(one.explanation?.[0] ?? one.why ?? NO_REASON).split("\n")[0]}`,
-    ),
+    ...passing.flatMap((one) => [
+      `${wordFor(one)} ${one.id}: ${(one.explanation?.[0] ?? one.why ?? NO_REASON).split("\n")[0]}`,
+      // The violations of a theorem often have the same message.
+      ...(one.signature.procedures ? signatureLines(one.signature).map((line) => `  ${line}`) : []),
+    ]),
     ...(known?.gone ?? []).map((id) => `gone ${id}`),
     ...(known?.accepted && known.unmet.length > 0 ? [unmetLine(known)] : []),
     ...mayHide.map((name) => `only one violation of ${name} was sought, so a new one may lie behind it`),

@@ -1,7 +1,7 @@
 /** Prints the violations of a run: what is wrong, the trace, where it is stored, and what to run next. */
 
 import { reasonParts } from "../../trace/reason-parts.ts";
-import { isBare, type Signature } from "../../triage/signature.ts";
+import { isBare, needsOf, type Signature } from "../../triage/signature.ts";
 import type { PropertyResult, Run } from "../../verdict/run.ts";
 import { plural } from "../text/figures.ts";
 import { cutBy } from "../text/limit-text.ts";
@@ -39,9 +39,10 @@ function shownViolations({ properties, violations, repeat: ofRun }: Run): readon
 }
 
 /** What sets a violation apart from the others, unless its reason says that. */
-function signatureLines(signature: Signature): string[] {
-  const { needs = [], at } = signature;
+export function signatureLines(signature: Signature): string[] {
+  const { at } = signature;
   if (isBare(signature)) return ["seen only behind another violation, from which it may follow"];
+  const needs = needsOf(signature);
   return needs.length === 0
     ? []
     : [`needs: ${needs.join(", ")}${at === undefined ? "" : `; ends with: ${at}`}`];

@@ -1,11 +1,13 @@
 /** Plans which violations of a target pass. */
 
 import type { KnownViolation } from "../../gate/known-violations.ts";
+import type { Instance } from "../../model/instance.ts";
 import type { Model } from "../../model/model.ts";
 import { shellWord } from "../../report/text/shell-word.ts";
 import type { Known } from "../../verdict/violations.ts";
 import type { KnownFile } from "../files/known-file.ts";
 import type { Target } from "../targets/targets.ts";
+import { isOutdated } from "./outdated-signatures.ts";
 
 export interface KnownPlan extends Known {
   /** Where the signatures come from. The checks of a sweep lack it, since only the whole sweep reports to the file. */
@@ -14,6 +16,8 @@ export interface KnownPlan extends Known {
     /** The target's name there. */
     readonly target: string;
     readonly entries: readonly KnownViolation[];
+    /** Those of them that may hide other bugs of a program. */
+    readonly outdated: readonly KnownViolation[];
   };
 }
 
@@ -23,6 +27,7 @@ export interface KnownPlan extends Known {
  */
 export function planKnown(
   target: Target,
+  instance: Instance,
   file: KnownFile | undefined,
   expected: Model["expected"] | "holds" = target.model.expected,
 ): KnownPlan | undefined {
@@ -30,7 +35,11 @@ export function planKnown(
   const name = file.nameOf(target);
   const entries = file.entriesOf(name);
   if (entries.length === 0 && !file.accepts) return undefined;
-  return { signatures: entries.map(({ signature }) => signature), source: { file, target: name, entries } };
+  const outdated = entries.filter(({ signature }) => isOutdated(instance, signature));
+  // What an outdated entry has let pass is then new, so it gets entries of its own, which replace that one.
+  const passing = file.accepts ? entries.filter((one) => !outdated.includes(one)) : entries;
+  const signatures = passing.map(({ signature }) => signature);
+  return { signatures, source: { file, target: name, entries, outdated } };
 }
 
 /** The option that names the file, for the command that repeats a run. */

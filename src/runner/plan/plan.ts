@@ -172,7 +172,8 @@ export function planRun(
   const bounds = { ...simulated, ...options.bounds };
   const plan = planModel(target, { ...options, bounds }, guardOf(target, options.stepSeconds));
   const { reference, origin, file } = target;
-  const known = command === "check" ? planKnown(target, options.known, options.expected) : undefined;
+  const known =
+    command === "check" ? planKnown(target, plan.instance, options.known, options.expected) : undefined;
   const words = [`muchado ${command}`, ...argumentWords(target.name, plan, options), ...knownWords(known)];
   return { ...plan, ...(known && { known }), reference, origin, file, repeat: words.join(" ") };
 }

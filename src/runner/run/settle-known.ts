@@ -10,6 +10,7 @@ import { resultAmong } from "../../verdict/sort-violations.ts";
 import { missingViolation } from "../../verdict/vacuity.ts";
 import { includesRunsAt, isNamed, type Violation } from "../../verdict/violations.ts";
 import type { KnownPlan } from "../plan/known-plan.ts";
+import { isOutdated, isReplaced, warnOfOutdated } from "../plan/outdated-signatures.ts";
 import type { Plan } from "../plan/plan-model.ts";
 
 /** Whether a check would have met a known violation, if that were still there. */
@@ -38,11 +39,16 @@ export function settleCheck({ known, instance, skipped }: Plan, result: Run): Ru
   if (known === undefined) return run;
   // A new violation is the answer of its run, as if the search had ended there.
   const hasNew = run.violations?.some(({ isKnown }) => !isKnown) && !known.source?.file.accepts;
-  return againstNames(
-    settleKnown(known, hasNew ? { ...run, vacuous: [] } : run, (entry) => decides(instance, run, entry)),
-    known.expected,
+  const isDecided = (entry: KnownViolation): boolean => decides(instance, run, entry);
+  const settled = settleKnown(known, hasNew ? { ...run, vacuous: [] } : run, isDecided);
+  const outdatedNames = (run.violations ?? []).flatMap(({ id, signature }) =>
+    known.expected?.includes(id) && isOutdated(instance, signature) ? id : [],
   );
+  return warnOfOutdated(againstNames(settled, known.expected), outdatedNames, renewalOfName);
 }
+
+const renewalOfName = (repeat: string): string => `name in its place the ids that this shows: ${repeat}`;
+const renewalOfEntry = (repeat: string): string => `renew it, and read what that accepts: ${repeat} --accept`;
 
 /**
  * Says which entries of the file are gone, and accepts the new violations if that is asked for.
@@ -56,14 +62,16 @@ export function settleKnown(
   placeOf: (violation: Violation) => Pick<Violation, "bounds" | "faults"> = (violation) => violation,
 ): Run {
   if (source === undefined) return run;
-  const { file, target, entries } = source;
+  const { file, target, entries, outdated } = source;
   const { violations = [] } = run;
   const met = violations.map(({ signature }) => signature);
   const absent = entries.filter(({ signature }) => !isAmong(signature, met));
-  const gone = absent.filter(isDecided);
+  const isRenewed = (entry: KnownViolation): boolean =>
+    file.accepts && outdated.includes(entry) && isReplaced(entry.signature, run);
+  const gone = absent.filter((entry) => isDecided(entry) || isRenewed(entry));
   const ids = (all: readonly { readonly id: string }[]): string[] => all.map(({ id }) => id);
   const known = { file: file.path, gone: ids(gone), unmet: ids(absent.filter((one) => !gone.includes(one))) };
-  if (!file.accepts) return { ...run, known };
+  if (!file.accepts) return warnOfOutdated({ ...run, known }, ids(outdated), renewalOfEntry);
   const fresh = violations.filter(({ isKnown }) => !isKnown);
   const present = entries.filter((one) => !absent.includes(one));
   const unchecked = run.uncheckedProperties ?? run.skipped;
