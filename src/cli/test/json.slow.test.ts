@@ -101,6 +101,7 @@ describe.concurrent("JSON keeps to its schema", () => {
     expect(document.composed).toEqual([
       {
         program: "program.ado",
+        assumesNoLateRequests: true,
         protocol: "vertical-paxos",
         theorem: "A implements R given each set(1) then get(), over vertical-paxos",
         bounds: { clients: 1, calls: 2, times: 2, crash: 0, lost: 0 },

@@ -49,9 +49,7 @@ export function axesOf(instance: Instance, sweeping: Sweeping): Axis[] {
     const isTotal = kind === "restriction" && name === "inputs" && blackBoxOf(instance) !== undefined;
     return { name, isFault: false, kind, isTotal, min, max, usual: instance.bounds[name] ?? 0 };
   });
-  const unnamed =
-    blackBoxOf(instance)?.unnamedFaults ??
-    Object.fromEntries(unnamedFaultsOf(instance).map((name) => [name, 0]));
+  const unnamed = blackBoxOf(instance)?.unnamedFaults ?? addedFaults(instance, sweeping);
   const budgets = { ...unnamed, ...instance.budgets };
   const ofFaults = Object.entries(budgets).map(([name, usual]): Axis => {
     return { name, isFault: true, kind: "budget", min: 0, max: MAX_BUDGET, usual };
@@ -62,6 +60,12 @@ export function axesOf(instance: Instance, sweeping: Sweeping): Axis[] {
     );
     return { ...axis, min: Math.max(min, axis.min), max: Math.min(max, axis.max) };
   });
+}
+
+/** With 0, the faults that a program could name. A user who has limited all others wants a sweep that ends, and gets none of them. */
+function addedFaults(instance: Instance, { faults }: Sweeping): Assignments {
+  const isLimited = Object.keys(instance.budgets).every((name) => limitsOf(faults[name]).max !== undefined);
+  return isLimited ? {} : Object.fromEntries(unnamedFaultsOf(instance).map((name) => [name, 0]));
 }
 
 function kindOf(instance: Instance, name: string): Axis["kind"] {

@@ -4,8 +4,11 @@ import { appendFileSync, existsSync, readFileSync, realpathSync } from "node:fs"
 import { join, relative, sep } from "node:path";
 import { writeAtomically } from "../../base/atomic-write.ts";
 import { throwIfDiskFull, writeFailureOf } from "../../base/write-error.ts";
+import { theoremOf } from "../../language/theorem/theorem-of.ts";
+import type { Assignments } from "../../model/assignments.ts";
 import { hasBlackBoxes } from "../../model/black-box.ts";
 import { foreignCodeIn, foreignExecutables } from "../../model/foreign-code.ts";
+import type { Instance } from "../../model/instance.ts";
 import type { Report } from "../../sweep/turn.ts";
 import { idOf, type Signature } from "../../triage/signature.ts";
 import { identityOf } from "../checkpoints/identity.ts";
@@ -147,8 +150,14 @@ async function keyOf(model: string, plan: PlannedRun): Promise<string | undefine
   // To watch a library load would start its harness for each choice.
   const inputs = hasBlackBoxes(instance) ? [] : await inputsOf(plan);
   const code = foreignCodeIn(instance.root).map((one) => [one, foreignExecutables.get(one)]);
+  const budgets = budgetsThatMatter(instance);
   return (
-    inputs &&
-    sha256(JSON.stringify([model, instance.bounds, instance.budgets, properties, reductions, inputs, code]))
+    inputs && sha256(JSON.stringify([model, instance.bounds, budgets, properties, reductions, inputs, code]))
   );
+}
+
+/** A program with `late=0` is the same search as one that does not name that fault. */
+function budgetsThatMatter(instance: Instance): Assignments {
+  const { late, ...others } = instance.budgets;
+  return late === 0 && theoremOf(instance) !== undefined ? others : instance.budgets;
 }

@@ -107,6 +107,12 @@ describe("a program whose calls are requests", () => {
     expect(runs[0]!.sweep).toMatchObject({ recalled: 4, held: [{ states: 1193 }] });
   });
 
+  test("has those results recalled by a sweep that adds late requests", async () => {
+    const line = "sweep till.ado:once --faults crash=..1,lost=..1,late=..1 --results held --workers 1";
+    const { runs } = await documentOf(line, copyOf("programs"));
+    expect(runs[0]!.sweep!.recalled).toBeGreaterThan(0);
+  });
+
   test("has the violation of its sweep repeated", async () => {
     const { stdout } = await run("sweep till.ado:twice --results violated --json", copyOf("programs"));
     expect(JSON.parse(stdout).runs[0]).toMatchObject({ verdict: "violated", sweep: { searched: 0 } });
