@@ -13,15 +13,15 @@ const isSlow = (file) => file.endsWith(".slow.test.js");
  * their process, so their tests have processes of their own.
  */
 const STARTING = {
-  "fast with commands": ["src/cli", "src/runner"],
+  "fast with commands": ["src/app/cli", "src/app/runner"],
   "fast with processes": [
     "bench",
     "build",
     "models/test/implementations",
-    "src/compiled",
-    "src/embed",
-    "src/nodes",
-    "src/toolchain",
+    "src/systems/compiled",
+    "src/app/embed",
+    "src/systems/nodes",
+    "src/base/toolchain",
   ],
 };
 const isBelow = (folders, file) => folders.some((folder) => file.startsWith(`dist/${folder}/`));
@@ -44,7 +44,7 @@ const shared = {
 
 const freeing = {
   execArgv: [...shared.execArgv, "--expose-gc"],
-  setupFiles: [shared.setupFiles, "dist/src/cli/test/fixtures/free-memory.js"],
+  setupFiles: [shared.setupFiles, "dist/src/app/cli/test/fixtures/free-memory.js"],
 };
 
 // The files of a project share their processes, which load and compile the engine once.
@@ -52,10 +52,15 @@ const fast = { ...shared, testTimeout: 300_000, maxWorkers: 2, isolate: false };
 
 /** The slow tests, in the parts that `npm run test:long` names. A file belongs to the first part with a prefix of its path. */
 const PARTS = {
-  proofs: ["src/prove/", "src/infer/", "src/cli/test/commands/prove", "src/embed/test/many-proofs"],
-  libraries: ["models/test/libraries/", "src/nodes/", "src/compiled/", "src/toolchain/"],
+  proofs: [
+    "src/proofs/prove/",
+    "src/proofs/infer/",
+    "src/app/cli/test/commands/prove",
+    "src/app/embed/test/many-proofs",
+  ],
+  libraries: ["models/test/libraries/", "src/systems/nodes/", "src/systems/compiled/", "src/base/toolchain/"],
   models: ["models/", "properties/"],
-  commands: ["src/cli/", "src/runner/", "src/embed/", "src/page/", "bench/", "build/"],
+  commands: ["src/app/cli/", "src/app/runner/", "src/app/embed/", "src/reports/page/", "bench/", "build/"],
   searches: ["src/"],
 };
 const partOf = (file) =>

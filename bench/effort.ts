@@ -5,7 +5,7 @@ import { catalog } from "../models/catalog.ts";
 import { implementations } from "../models/implementations.ts";
 import { withInvariant } from "../properties/proofs.ts";
 import { type CatalogEntry, exploreParallel, instantiate, prove } from "../src/index.ts";
-import { theoremsOf } from "../src/language/load.ts";
+import { theoremsOf } from "../src/systems/language/load.ts";
 import { startCpuClock } from "./measure.ts";
 
 const root = new URL("../../", import.meta.url);

@@ -1,9 +1,9 @@
 /** Writes what it takes to search compiled code into README.md beside this file: Multi-Paxos in C, and the same protocol in TypeScript. */
 
 import { loadCatalog } from "../models/catalog.ts";
-import { NodeRunner } from "../src/compiled/node-runner.ts";
-import { NodeSteps } from "../src/compiled/node-steps.ts";
 import { explore, instantiate } from "../src/index.ts";
+import { NodeRunner } from "../src/systems/compiled/node-runner.ts";
+import { NodeSteps } from "../src/systems/compiled/node-steps.ts";
 import { startCpuClock } from "./measure.ts";
 import { table, whole, writeFigures } from "./report.ts";
 

@@ -1,8 +1,8 @@
 /** Writes how fast two processes search through Redis, beside two threads, into the benchmark's README: `machines URL`. */
 
 import { spawn } from "node:child_process";
-import { count } from "../src/report/text/figures.ts";
-import type { Document } from "../src/verdict/document.ts";
+import { count } from "../src/reports/text/figures.ts";
+import type { Document } from "../src/verdicts/judge/document.ts";
 import { root } from "./contenders.ts";
 import { measure } from "./measure.ts";
 import { table, writeFigures } from "./report.ts";

@@ -1,4 +1,4 @@
 #!/usr/bin/env node
 // The command line.
 
-require("./start.js")("cli/main.js", __filename);
+require("./start.js")("app/cli/main.js", __filename);

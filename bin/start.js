@@ -56,7 +56,7 @@ module.exports = async function start(entry, script) {
   const folder = isJoined ? "lib" : "dist";
   const words = process.argv.slice(2);
   if (isMainThread && mayRunUserCode(words)) {
-    const { canInspect, supervise } = await load(`${folder}/src/runner/process/supervisor.js`);
+    const { canInspect, supervise } = await load(`${folder}/src/app/runner/process/supervisor.js`);
     if (canInspect) return supervise(script);
   }
   setFlags();

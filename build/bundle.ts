@@ -10,8 +10,8 @@ import { dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Plugin } from "esbuild";
 import { loadCatalog } from "../models/all.ts";
-import { NAMED_MODELS_FOLDER } from "../src/model/bundling/bundled-models.ts";
-import { joinPart } from "../src/runner/files/page-assets.ts";
+import { joinPart } from "../src/app/runner/files/page-assets.ts";
+import { NAMED_MODELS_FOLDER } from "../src/modelling/model/bundling/bundled-models.ts";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
 const [dist, lib] = [join(root, "dist"), join(root, "lib")];
@@ -30,21 +30,21 @@ async function modulesBelow(folder: string): Promise<string[]> {
 
 /** Modules that need next to nothing of the engine: a thread that begins soon, and what waits for packages that can only be imported. */
 const ALONE = [
-  "runner/process/supervisor.js",
-  "verdict/exit-codes.js",
-  "explore/calls/watch-threads.js",
-  "explore/calls/follow-call.js",
-  "nodes/hosts/javascript/watchdog-worker.js",
-  "compiled/clang-package.js",
-  "prove/solver/z3-worker.js",
-  "toolchain/processes/broker-process.js",
-  "toolchain/processes/relay-worker.js",
-  "toolchain/processes/pipes.js",
-  "embed/vitest.js",
+  "app/runner/process/supervisor.js",
+  "verdicts/judge/exit-codes.js",
+  "search/explore/calls/watch-threads.js",
+  "search/explore/calls/follow-call.js",
+  "systems/nodes/hosts/javascript/watchdog-worker.js",
+  "systems/compiled/clang-package.js",
+  "proofs/prove/solver/z3-worker.js",
+  "base/toolchain/processes/broker-process.js",
+  "base/toolchain/processes/relay-worker.js",
+  "base/toolchain/processes/pipes.js",
+  "app/embed/vitest.js",
 ];
 
 /** The modules with which the scripts of `bin` start a process. */
-const MAINS = ["cli/main.js", "runner/child-main.js"];
+const MAINS = ["app/cli/main.js", "app/runner/child-main.js"];
 
 const isTest = (file: string): boolean => /(^|[\\/])test([\\/]|$)/.test(file);
 
@@ -62,7 +62,7 @@ async function entries(): Promise<string[]> {
   for (const folder of ["models", "properties", "src"]) {
     const isEngine = folder === "src";
     for (const module of await modulesBelow(join(dist, folder))) {
-      if (module.startsWith(join(engine, "page/client"))) continue;
+      if (module.startsWith(join(engine, "reports/page/client"))) continue;
       const text = await readFile(module, "utf8");
       const named = isEngine
         ? /new URL\("(\.[^"]+\.js)", import\.meta\.url\)/g
@@ -72,7 +72,7 @@ async function entries(): Promise<string[]> {
     }
   }
   for (const alone of ALONE) found.delete(join(engine, alone));
-  found.add(join(engine, "embed/matchers.js"));
+  found.add(join(engine, "app/embed/matchers.js"));
   return [...found].filter((file) => file.startsWith(engine));
 }
 
@@ -211,8 +211,8 @@ for (const [folder, part] of [
   [engine, "explorer-page.js"],
   [join(root, "src"), "page.css"],
 ] as const) {
-  const text = await joinPart(pathToFileURL(join(folder, "page/client", part)));
-  await write(join(lib, "src/page/client", part), text);
+  const text = await joinPart(pathToFileURL(join(folder, "reports/page/client", part)));
+  await write(join(lib, "src/reports/page/client", part), text);
 }
 for (const folder of ["models", "properties"]) {
   const from = join(dist, folder);

@@ -3,11 +3,11 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { loadCatalog } from "../models/all.ts";
-import { randomBelow } from "../src/explore/steps/sample.ts";
-import { theoremsOf } from "../src/language/load.ts";
-import type { CatalogEntry } from "../src/model/catalog.ts";
-import { type Instance, instantiate } from "../src/model/instance.ts";
-import { initialStates, steps } from "../src/model/plain.ts";
+import type { CatalogEntry } from "../src/modelling/model/catalog.ts";
+import { type Instance, instantiate } from "../src/modelling/model/instance.ts";
+import { initialStates, steps } from "../src/modelling/model/plain.ts";
+import { randomBelow } from "../src/search/explore/steps/sample.ts";
+import { theoremsOf } from "../src/systems/language/load.ts";
 
 export const REVISIONS_FILE = new URL("../../models/revisions.json", import.meta.url);
 

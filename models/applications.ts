@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import type { CatalogEntry, PinnedRun } from "../src/index.ts";
-import { type FindProtocol, type TheoremEntry, theoremsOf } from "../src/language/load.ts";
+import { type FindProtocol, type TheoremEntry, theoremsOf } from "../src/systems/language/load.ts";
 
 /** The programs stand beside the sources, not in the build. */
 const folder = new URL("../../models/applications/", import.meta.url);

@@ -1,7 +1,7 @@
 /** The faults that can be planted in the built translation. */
 
 import { readdirSync, readFileSync } from "node:fs";
-import { editModule } from "../../src/prove/test/fixtures/edited-module.ts";
+import { editModule } from "../../src/proofs/prove/test/fixtures/edited-module.ts";
 
 /** One text in place of another. */
 export interface Fault {
@@ -14,7 +14,7 @@ export interface Fault {
   readonly line: string;
 }
 
-export const PROVER = new URL("../../src/prove/", import.meta.url);
+export const PROVER = new URL("../../src/proofs/prove/", import.meta.url);
 
 /** Those that build formulas. The others evaluate them, or talk to the solver. */
 const FOLDERS = ["ado", "code", "logic", "loops", "state", "system", "values"];

@@ -2,12 +2,12 @@
 
 import { createHash } from "node:crypto";
 import { withInvariant } from "../../properties/proofs.ts";
-import { type Instance, instantiate } from "../../src/model/instance.ts";
-import type { Model } from "../../src/model/model.ts";
-import { withinSteps } from "../../src/prove/logic/work.ts";
-import { digestOfFormulas } from "../../src/prove/stages/digest.ts";
-import { settingOf } from "../../src/prove/test/fixtures/checked.ts";
-import { randomPrograms } from "../../src/prove/test/fixtures/random-program.ts";
+import { type Instance, instantiate } from "../../src/modelling/model/instance.ts";
+import type { Model } from "../../src/modelling/model/model.ts";
+import { withinSteps } from "../../src/proofs/prove/logic/work.ts";
+import { digestOfFormulas } from "../../src/proofs/prove/stages/digest.ts";
+import { settingOf } from "../../src/proofs/prove/test/fixtures/checked.ts";
+import { randomPrograms } from "../../src/proofs/prove/test/fixtures/random-program.ts";
 
 const BUNDLED = ["two-phase-commit", "paxos", "single-paxos"];
 const PUBLISHED = ["abd", "bracha", "bully", "lamport-mutex", "sharded-store", "viewstamped", "zab"];
@@ -23,7 +23,7 @@ export async function instanceOf(sample: string): Promise<Instance> {
 async function modelOf(sample: string): Promise<Model> {
   if (BUNDLED.includes(sample)) return withInvariant(sample);
   if (PUBLISHED.includes(sample))
-    return (await import(`../../src/prove/test/fixtures/published/${sample}.js`)).default;
+    return (await import(`../../src/proofs/prove/test/fixtures/published/${sample}.js`)).default;
   return [...randomPrograms([Number(sample)])][0]!.model;
 }
 

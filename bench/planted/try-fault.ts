@@ -1,6 +1,6 @@
 /** A process that plants one fault, and prints what the check of the translation does about it. Its argument is a `Job`. */
 
-import type { Instance } from "../../src/model/instance.ts";
+import type { Instance } from "../../src/modelling/model/instance.ts";
 import { type Fault, plant } from "./faults.ts";
 
 export interface Job {
@@ -22,8 +22,8 @@ const LARGE_SHARE = 8;
 const { fault, samples }: Job = JSON.parse(process.argv[2]!);
 plant(fault);
 const { digestOf, instanceOf } = await import("./samples.ts");
-const { Difference } = await import("../../src/prove/check/translation.ts");
-const { checked } = await import("../../src/prove/test/fixtures/checked.ts");
+const { Difference } = await import("../../src/proofs/prove/check/translation.ts");
+const { checked } = await import("../../src/proofs/prove/test/fixtures/checked.ts");
 
 /** As in a proof, but without the solver's states for the branches that are left. */
 async function outcomeOf(instance: Instance, share: number): Promise<"differs" | "agrees" | "fails"> {

@@ -1,6 +1,6 @@
 /** Writes what programs cost into the benchmark's README. */
 
-import { count } from "../../src/report/text/figures.ts";
+import { count } from "../../src/reports/text/figures.ts";
 import { root } from "../contenders.ts";
 import { type Measurement, measure } from "../measure.ts";
 import { table, writeFigures } from "../report.ts";

@@ -5,7 +5,7 @@
 
 import { pathToFileURL } from "node:url";
 import fc from "fast-check";
-import { checkedProgram, formedProgram, program } from "../../src/language/test/fixtures/programs.ts";
+import { checkedProgram, formedProgram, program } from "../../src/systems/language/test/fixtures/programs.ts";
 import { root } from "../contenders.ts";
 import { buildOf } from "../two-builds.ts";
 
@@ -19,7 +19,8 @@ const say = (line: string): void => void process.stdout.write(`${line}\n`);
 async function deciderIn(folder: string): Promise<(source: string) => string | undefined> {
   const load = (file: string) => import(pathToFileURL(`${folder}dist/${file}.js`).href);
   const { explore, instantiate }: typeof import("../../src/index.ts") = await load("src/index");
-  const { theoremsOf }: typeof import("../../src/language/load.ts") = await load("src/language/load");
+  const { theoremsOf }: typeof import("../../src/systems/language/load.ts") =
+    await load("src/systems/language/load");
   const { overOf }: typeof import("../../models/catalog.ts") = await load("models/catalog");
   return (source) => {
     const read = theoremsOf("random.ado", source, overOf);

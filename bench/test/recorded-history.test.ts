@@ -1,7 +1,10 @@
 import { expect, test } from "vitest";
-import { parseHistory } from "../../src/history/formats/history-file.ts";
-import { linearize } from "../../src/history/linearizability/linearize.ts";
-import { builtInSpecifications, startingWith } from "../../src/history/objects/specifications.ts";
+import { parseHistory } from "../../src/specifications/history/formats/history-file.ts";
+import { linearize } from "../../src/specifications/history/linearizability/linearize.ts";
+import {
+  builtInSpecifications,
+  startingWith,
+} from "../../src/specifications/history/objects/specifications.ts";
 import { recordedHistory } from "../recorded-history.ts";
 
 test("the history of the benchmark has all its calls, and is linearizable", () => {

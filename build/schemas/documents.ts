@@ -1,20 +1,20 @@
 /** The type of each JSON document that Muchado prints or reads. The doc comment of a field here is the title of its schema. */
 
-import type { Config } from "../../src/gate/config.ts";
-import type { KnownViolations } from "../../src/gate/known-violations.ts";
-import type { historyDocument } from "../../src/report/histories/history-document.ts";
-import type { isolationDocument } from "../../src/report/histories/isolation-document.ts";
-import type { outcomeDocument } from "../../src/report/pipeline/ci-json.ts";
-import type { estimateDocument } from "../../src/report/runs/estimate-text.ts";
-import type { failureDocument } from "../../src/report/runs/failure-document.ts";
-import type { generatedDocument } from "../../src/report/runs/generated-mutants-text.ts";
-import type { matrixDocument } from "../../src/report/runs/kill-matrix.ts";
-import type { listDocument } from "../../src/report/runs/listing.ts";
-import type { proofDocument } from "../../src/report/runs/proof-document.ts";
-import type { replayDocument } from "../../src/report/runs/replay-text.ts";
-import type { validationDocument } from "../../src/report/runs/validation.ts";
-import type { StoredTrace } from "../../src/trace/stored-trace.ts";
-import type { Document, documentToJson } from "../../src/verdict/document.ts";
+import type { historyDocument } from "../../src/reports/histories/history-document.ts";
+import type { isolationDocument } from "../../src/reports/histories/isolation-document.ts";
+import type { outcomeDocument } from "../../src/reports/pipeline/ci-json.ts";
+import type { estimateDocument } from "../../src/reports/runs/estimate-text.ts";
+import type { failureDocument } from "../../src/reports/runs/failure-document.ts";
+import type { generatedDocument } from "../../src/reports/runs/generated-mutants-text.ts";
+import type { matrixDocument } from "../../src/reports/runs/kill-matrix.ts";
+import type { listDocument } from "../../src/reports/runs/listing.ts";
+import type { proofDocument } from "../../src/reports/runs/proof-document.ts";
+import type { replayDocument } from "../../src/reports/runs/replay-text.ts";
+import type { validationDocument } from "../../src/reports/runs/validation.ts";
+import type { Config } from "../../src/verdicts/gate/config.ts";
+import type { KnownViolations } from "../../src/verdicts/gate/known-violations.ts";
+import type { Document, documentToJson } from "../../src/verdicts/judge/document.ts";
+import type { StoredTrace } from "../../src/verdicts/trace/stored-trace.ts";
 
 export interface Documents {
   /** What any command of `muchado` prints with `--json` where it has no answer */

@@ -2,17 +2,17 @@
 
 import { join } from "node:path";
 import { API, type Checker, type Symbol as TypeSymbol } from "typescript/unstable/sync";
-import { packageFolder } from "../../src/model/stack.ts";
+import { packageFolder } from "../../src/modelling/model/stack.ts";
 import type { Documents } from "./documents.ts";
 import { type Schema, type SchemaRules, SchemaWriter } from "./schema-writer.ts";
 
 type Name = keyof Documents;
 
-/** Where each schema lies, unless it is in `src/report`. */
+/** Where each schema lies, unless it is in `src/reports/schemas`. */
 const FOLDERS: { readonly [name in Name]?: string } = {
-  config: "src/gate",
-  known: "src/gate",
-  trace: "src/trace",
+  config: "src/verdicts/gate",
+  known: "src/verdicts/gate",
+  trace: "src/verdicts/trace",
 };
 
 /** The earlier schemas whose definitions a schema refers to. Users load these with it, so the lists must not grow. */
@@ -69,7 +69,7 @@ function schemasOf(checker: Checker, documents: readonly TypeSymbol[]): Map<stri
     writers.set(name, writer);
     const whole = writer.spelledOut(checker.getTypeOfSymbol(document)!);
     const canFail = name !== "failure" && FOLDERS[name] === undefined;
-    schemas.set(join(packageFolder, FOLDERS[name] ?? "src/report", `${name}.schema.json`), {
+    schemas.set(join(packageFolder, FOLDERS[name] ?? "src/reports/schemas", `${name}.schema.json`), {
       $schema: "https://json-schema.org/draft/2020-12/schema",
       $comment: "Derived from the TypeScript types by `npm run schemas`. Do not edit.",
       title: checker.getDocumentationCommentOfSymbol(document),

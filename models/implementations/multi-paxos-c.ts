@@ -1,7 +1,7 @@
 /** Multi-Paxos in C, every step of which is to be one of the ADO. */
 
-import type { Replacement } from "../../src/compiled/compiled-system.ts";
 import { type Model, model } from "../../src/index.ts";
+import type { Replacement } from "../../src/systems/compiled/compiled-system.ts";
 import { multiPaxosSystem } from "./multi-paxos-system.ts";
 
 /** The code as it stands, or with some of its text replaced. */

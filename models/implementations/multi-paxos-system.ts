@@ -1,7 +1,6 @@
 /** Servers that run `multi-paxos.c`: their structs, their messages, and how both are seen as the ADO. */
 
 import { refinesAdo } from "../../properties/refines-ado.ts";
-import { compiledSystem, type Replacement } from "../../src/compiled/compiled-system.ts";
 import {
   type AdoView,
   array,
@@ -17,6 +16,7 @@ import {
   subset,
   volatile,
 } from "../../src/index.ts";
+import { compiledSystem, type Replacement } from "../../src/systems/compiled/compiled-system.ts";
 
 export interface Entry {
   readonly ballot: number;

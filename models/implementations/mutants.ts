@@ -1,7 +1,7 @@
 /** Multi-Paxos in C with one defect each, of the sort that code has and models do not. */
 
-import type { Replacement } from "../../src/compiled/compiled-system.ts";
 import type { Mutant, PinnedRun } from "../../src/index.ts";
+import type { Replacement } from "../../src/systems/compiled/compiled-system.ts";
 import { mutantsOf } from "../mutants/mutants-of.ts";
 import { multiPaxosC } from "./multi-paxos-c.ts";
 

@@ -1,7 +1,7 @@
 /** A token that is passed around by code in a language other than C: `token.as`, compiled by AssemblyScript. */
 
-import { compiledSystem } from "../../src/compiled/compiled-system.ts";
 import { flag, type Model, messages, model, node, range } from "../../src/index.ts";
+import { compiledSystem } from "../../src/systems/compiled/compiled-system.ts";
 
 export const tokenModel = (code: Uint8Array): Model =>
   model({

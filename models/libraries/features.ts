@@ -1,7 +1,7 @@
 /** The features of a Raft as it is deployed. Each is a bound that is off by default, and has one name in all bundled libraries. */
 
 import type { Bound, Model, PinnedRun } from "../../src/index.ts";
-import { type Host, type NodeOptions, nodeModel } from "../../src/nodes/nodes.ts";
+import { type Host, type NodeOptions, nodeModel } from "../../src/systems/nodes/nodes.ts";
 
 export type Bounds = { readonly [name: string]: number };
 

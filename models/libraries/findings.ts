@@ -1,7 +1,7 @@
 /** Makes the two targets of each defect in docs/findings.md: one that shows it, and a twin that takes the precaution and holds. */
 
 import type { Model } from "../../src/index.ts";
-import { type NodeOptions, nodeModel } from "../../src/nodes/nodes.ts";
+import { type NodeOptions, nodeModel } from "../../src/systems/nodes/nodes.ts";
 import type { Bounds } from "./features.ts";
 
 export interface Finding<Precaution> {

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { codeIn, tableRows } from "../../src/cli/test/fixtures/guide.ts";
+import { codeIn, tableRows } from "../../src/app/cli/test/fixtures/guide.ts";
 import { type Instance, instantiate, type Model } from "../../src/index.ts";
-import { initialStates, steps } from "../../src/model/plain.ts";
-import { diff } from "../../src/schema/diff.ts";
+import { initialStates, steps } from "../../src/modelling/model/plain.ts";
+import { diff } from "../../src/modelling/schema/diff.ts";
 import { catalog } from "../catalog.ts";
 
 const page = readFileSync(

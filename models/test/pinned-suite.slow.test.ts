@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { explore, instantiate } from "../../src/index.ts";
-import { theoremsOf } from "../../src/language/load.ts";
+import { theoremsOf } from "../../src/systems/language/load.ts";
 import { loadCatalog } from "../all.ts";
 
 const catalog = await loadCatalog(undefined, "pinned");

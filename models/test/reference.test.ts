@@ -1,9 +1,9 @@
 /** Models whose counts are published elsewhere, and every model of the catalog against the plain implementation. */
 
 import { describe, expect, test } from "vitest";
-import * as tree from "../../src/ado/ado-21.ts";
-import { searchPlainly } from "../../src/explore/test/fixtures/plain-search.ts";
 import { explore, instantiate } from "../../src/index.ts";
+import { searchPlainly } from "../../src/search/explore/test/fixtures/plain-search.ts";
+import * as tree from "../../src/specifications/ado/ado-21.ts";
 import { catalog } from "../catalog.ts";
 
 const maxBytes = 2 ** 28;
@@ -38,7 +38,7 @@ describe("the ADO of 2 clients and 3 times has as many states packed as its publ
   });
 });
 
-/** Breadth-first search over the functions of `src/ado/ado-21.ts`: an implementation that shares nothing with the model. */
+/** Breadth-first search over the functions of `src/specifications/ado/ado-21.ts`: an implementation that shares nothing with the model. */
 function statesOfTrees(clients: number, times: number, methods: number): number {
   const known = new Set([JSON.stringify(tree.EMPTY)]);
   const queue = [tree.EMPTY];

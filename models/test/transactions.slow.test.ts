@@ -3,9 +3,9 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { explore, instantiate } from "../../src/index.ts";
-import { formatError, theoremsOf } from "../../src/language/load.ts";
-import { calledProcedures, overlapIn } from "../../src/language/steps/workload-gaps.ts";
-import { theoremOf } from "../../src/language/theorem/theorem-of.ts";
+import { formatError, theoremsOf } from "../../src/systems/language/load.ts";
+import { calledProcedures, overlapIn } from "../../src/systems/language/steps/workload-gaps.ts";
+import { theoremOf } from "../../src/systems/language/theorem/theorem-of.ts";
 
 const source = readFileSync(
   new URL("../../../models/applications/transactions.ado", import.meta.url),

@@ -1,14 +1,19 @@
 import { describe, expect, test } from "vitest";
-import { Interrupted } from "../../src/explore/paths/interruptible.ts";
+import { Interrupted } from "../../src/search/explore/paths/interruptible.ts";
 import { isLong } from "../../src/test/fixtures/tiers.ts";
-import type { Known } from "../../src/validate/mapping.ts";
+import type { Known } from "../../src/verdicts/validate/mapping.ts";
 import {
   logOf,
   type ServerEvent,
   serverEvents,
   serverMapping,
-} from "../../src/validate/test/fixtures/cluster.ts";
-import { type ValidateOptions, type Validation, validate, validating } from "../../src/validate/validate.ts";
+} from "../../src/verdicts/validate/test/fixtures/cluster.ts";
+import {
+  type ValidateOptions,
+  type Validation,
+  validate,
+  validating,
+} from "../../src/verdicts/validate/validate.ts";
 import multiPaxos from "../protocols/multi-paxos.ts";
 import twoPhaseCommit from "../protocols/two-phase-commit.ts";
 import { elected, filledIn, methods } from "./fixtures/silent-leader.ts";

@@ -1,29 +1,9 @@
 /** The test of the house: what its plan promises and no compiler checks. */
 
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { basename, dirname, join, normalize } from "node:path";
-import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-
-const root = fileURLToPath(new URL("../../../", import.meta.url));
-const read = (file: string): string => readFileSync(join(root, file), "utf8");
-
-/** Files below a folder, as paths from the root. */
-function filesIn(folder: string, ending: string): string[] {
-  return readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
-    .map((file) => join(folder, file))
-    .filter((file) => file.endsWith(ending));
-}
-
-const isTest = (file: string): boolean => file.split("/").includes("test");
-const sources = filesIn("src", ".ts");
-const engine = sources.filter((file) => !isTest(file));
-
-/** The files that a file imports, types included. */
-function importsOf(file: string): string[] {
-  const specifiers = read(file).matchAll(/(?:from|import)\s*\(?\s*"(\.[^"]+)"/g);
-  return [...specifiers].map(([, specifier]) => normalize(join(dirname(file), specifier!)));
-}
+import { engine, filesIn, importsOf, isTest, read, root, sources } from "./fixtures/source-files.ts";
 
 /** The packages that are loaded with a built file: what it and the files that it imports at once import. */
 function packagesWith(file: string): string[] {
@@ -39,159 +19,44 @@ function packagesWith(file: string): string[] {
   return [...packages].sort();
 }
 
-/** Rooms from left to right; those of one place do not know each other. */
-const ROOMS = [
-  ["base"],
-  ["javascript"],
-  ["schema", "explain"],
-  ["model", "toolchain"],
-  ["explore", "compiled"],
-  ["simulate", "liveness", "distribute"],
-  ["ado"],
-  ["refine", "history"],
-  ["language", "nodes"],
-  ["estimate", "sweep", "mutate"],
-  ["trace", "triage"],
-  ["verdict"],
-  ["validate", "prove"],
-  ["gate", "infer"],
-  ["report"],
-  ["page", "testing"],
-  ["runner"],
-  ["embed"],
-  ["cli"],
-];
-/** Folders of the large rooms, likewise; what stands in the room itself comes last. */
-const FOLDERS: { readonly [room: string]: readonly string[] } = {
-  schema: ["plain", "drafts", "types"],
-  history: ["operations", "formats", "objects", "isolation", "monitors", "linearizability"],
-  nodes: ["hosts", "calls", "steps", "novelty", "random", "verify", "recovery"],
-  report: ["text", "traces", "caveats", "runs", "suites", "exports", "histories", "pipeline", "explanations"],
-  explore: [
-    "calls",
-    "steps",
-    "reduce",
-    "dead",
-    "kernel",
-    "properties",
-    "paths",
-    "search",
-    "threads",
-    "checkpoints",
-  ],
-  language: ["syntax", "parser", "types", "compile", "steps", "abstraction", "theorem", "editor"],
-  runner: [
-    "process",
-    "files",
-    "targets",
-    "plan",
-    "old-formats",
-    "checkpoints",
-    "run",
-    "sweep",
-    "mutants",
-    "queue",
-    "logs",
-    "histories",
-    "suite",
-  ],
-  prove: [
-    "logic",
-    "evaluate",
-    "values",
-    "loops",
-    "code",
-    "state",
-    "ado",
-    "system",
-    "solver",
-    "check",
-    "stages",
-    "programs",
-  ],
-  infer: ["language", "solver", "separate"],
-  cli: ["options", "output", "servers", "commands"],
-};
 /** What models and properties may import of the engine: the files that the package exports as modules. */
 const DOORS = [
   "src/index.ts",
-  "src/language/load.ts",
-  "src/compiled/compiled-system.ts",
-  "src/nodes/nodes.ts",
-  "src/testing/drive.ts",
+  "src/systems/language/load.ts",
+  "src/systems/compiled/compiled-system.ts",
+  "src/systems/nodes/nodes.ts",
+  "src/app/testing/drive.ts",
 ];
 /** What the package exports beside them, for test runners. */
-const MATCHERS = ["src/embed/vitest.ts", "src/embed/jest.ts"];
+const MATCHERS = ["src/app/embed/vitest.ts", "src/app/embed/jest.ts"];
 /** The files and folders that write without `writeAtomically`, and why. */
 const OWN_WRITES: { readonly [place: string]: string } = {
   "bin/load-engine.js": "renames a temporary file itself, before the engine is loaded",
   "src/base/atomic-write.ts": "is the atomic write",
   "src/base/file-lock.ts": "writes empty files, of which only the names count",
-  "src/cli/output/reporters.ts": "appends to a summary that other steps of a job share",
-  "src/compiled/clang-package.ts": "is loaded without the engine, and fills a temporary folder",
-  "src/nodes/hosts/go/": "fills the folder of a build, which is kept only if the build succeeds",
-  "src/nodes/hosts/java/": "fills the folder of a build, which is kept only if the build succeeds",
-  "src/nodes/hosts/javascript/reveal-file.ts":
+  "src/app/cli/output/reporters.ts": "appends to a summary that other steps of a job share",
+  "src/systems/compiled/clang-package.ts": "is loaded without the engine, and fills a temporary folder",
+  "src/systems/nodes/hosts/go/": "fills the folder of a build, which is kept only if the build succeeds",
+  "src/systems/nodes/hosts/java/": "fills the folder of a build, which is kept only if the build succeeds",
+  "src/systems/nodes/hosts/javascript/reveal-file.ts":
     "fills a temporary folder while a harness's input and output are guarded",
-  "src/nodes/hosts/rust/derive-debug.ts":
+  "src/systems/nodes/hosts/rust/derive-debug.ts":
     "fills the folder of a build, which is kept only if the build succeeds",
-  "src/runner/checkpoints/checkpoints.ts": "tries a write, and removes the file",
-  "src/runner/child-main.ts": "writes to pipes",
-  "src/runner/files/checkpoint-format.ts": "streams gigabytes to a temporary file, and renames it",
-  "src/runner/files/disk-file.ts": "has a file without a name, which ends with the search",
-  "src/runner/files/out-folder.ts": "tries a write, and removes the file",
-  "src/runner/logs/event-log.ts": "streams a log to a temporary folder",
-  "src/runner/process/standard-streams.ts": "writes to stdout and stderr",
-  "src/runner/sweep/kept-results.ts": "appends lines, and its reader skips half a line",
-  "src/toolchain/processes/": "opens pipes",
+  "src/app/runner/checkpoints/checkpoints.ts": "tries a write, and removes the file",
+  "src/app/runner/child-main.ts": "writes to pipes",
+  "src/app/runner/files/checkpoint-format.ts": "streams gigabytes to a temporary file, and renames it",
+  "src/app/runner/files/disk-file.ts": "has a file without a name, which ends with the search",
+  "src/app/runner/files/out-folder.ts": "tries a write, and removes the file",
+  "src/app/runner/logs/event-log.ts": "streams a log to a temporary folder",
+  "src/app/runner/process/standard-streams.ts": "writes to stdout and stderr",
+  "src/app/runner/sweep/kept-results.ts": "appends lines, and its reader skips half a line",
+  "src/base/toolchain/processes/": "opens pipes",
 };
 const LONGEST_FILE_LINES = 400;
 /** The command line only reads options and shows results. */
 const MAX_CLI_LINES = 4000;
 
 describe("the house", () => {
-  test("has only the rooms of its plan", () => {
-    const rooms = readdirSync(join(root, "src"), { withFileTypes: true }).filter((entry) =>
-      entry.isDirectory(),
-    );
-    expect([...ROOMS.flat(), "test"]).toEqual(expect.arrayContaining(rooms.map(({ name }) => name)));
-  });
-
-  test("has rooms that know only the rooms to their left", () => {
-    const placeOf = (room: string): number => ROOMS.findIndex((rooms) => rooms.includes(room));
-    const roomOf = (file: string): string => file.split("/")[1]!;
-    const wrong = engine.flatMap((file) => {
-      if (file === "src/index.ts") return [];
-      const [room, place] = [roomOf(file), placeOf(roomOf(file))];
-      return importsOf(file)
-        .filter(
-          (imported) =>
-            !imported.startsWith("src/") ||
-            !(roomOf(imported) === room || placeOf(roomOf(imported)) < place) ||
-            imported === "src/index.ts",
-        )
-        .map((imported) => `${file} imports ${imported}`);
-    });
-    expect(wrong).toEqual([]);
-  });
-
-  test("has folders in its large rooms that know only those before them", () => {
-    const wrong = Object.entries(FOLDERS).flatMap(([room, folders]) => {
-      const placeOf = (file: string): number => {
-        const [, , folder, inner] = file.split("/");
-        return inner === undefined ? folders.length : folders.indexOf(folder!);
-      };
-      return engine
-        .filter((file) => file.startsWith(`src/${room}/`))
-        .flatMap((file) =>
-          importsOf(file)
-            .filter((imported) => imported.startsWith(`src/${room}/`) && placeOf(imported) > placeOf(file))
-            .map((imported) => `${file} imports ${imported}`),
-        );
-    });
-    expect(wrong).toEqual([]);
-  });
-
   test("has no files that import each other in a circle", () => {
     const files = ["src", "models", "properties", "bench", "build"].flatMap((folder) =>
       filesIn(folder, ".ts"),
@@ -213,13 +78,13 @@ describe("the house", () => {
   });
 
   test("has one door to the old formats", () => {
-    const isOld = (file: string): boolean => file.startsWith("src/runner/old-formats/");
+    const isOld = (file: string): boolean => file.startsWith("src/app/runner/old-formats/");
     const used = engine.flatMap((file) => (isOld(file) ? [] : importsOf(file).filter(isOld)));
-    expect([...new Set(used)]).toEqual(["src/runner/old-formats/old-formats.ts"]);
+    expect([...new Set(used)]).toEqual(["src/app/runner/old-formats/old-formats.ts"]);
   });
 
   test("has a thin command line", () => {
-    const lines = engine.flatMap((file) => (file.startsWith("src/cli/") ? read(file).split("\n") : []));
+    const lines = engine.flatMap((file) => (file.startsWith("src/app/cli/") ? read(file).split("\n") : []));
     expect(lines.length).toBeLessThan(MAX_CLI_LINES);
   });
 
@@ -240,13 +105,13 @@ describe("the house", () => {
   test.for([
     ["src/index.js", []],
     ["models/catalog.js", []],
-    ["src/cli/main.js", []],
-    ["src/cli/commands/check.js", []],
-    ["src/explore/threads/worker.js", []],
-    ["src/simulate/worker.js", ["fast-check"]],
-    ["src/language/load.js", []],
-    ["src/compiled/compiled-system.js", []],
-    ["src/language/theorem/load-theorem.js", []],
+    ["src/app/cli/main.js", []],
+    ["src/app/cli/commands/check.js", []],
+    ["src/search/explore/threads/worker.js", []],
+    ["src/search/simulate/worker.js", ["fast-check"]],
+    ["src/systems/language/load.js", []],
+    ["src/systems/compiled/compiled-system.js", []],
+    ["src/systems/language/theorem/load-theorem.js", []],
   ] as const)("opens lightly: what is loaded with %s", ([file, packages]) => {
     expect(packagesWith(`dist/${file}`)).toEqual(packages);
   });
@@ -262,11 +127,11 @@ describe("the house", () => {
     );
     // There it is the name of a field in an observation, which any library may have.
     const readers = [
-      "src/nodes/hosts/javascript/wire.ts",
-      "src/refine/ballot-report.ts",
-      "src/refine/observation.ts",
+      "src/systems/nodes/hosts/javascript/wire.ts",
+      "src/specifications/refine/ballot-report.ts",
+      "src/specifications/refine/observation.ts",
     ];
-    expect(wrong.sort()).toEqual(readers.map((file) => `${file} names paxos`));
+    expect(wrong.sort()).toEqual(readers.sort().map((file) => `${file} names paxos`));
   });
 
   test("has no file that takes long to read", () => {
@@ -288,7 +153,7 @@ describe("the house", () => {
     const writers = [...engine, ...filesIn("bin", ".js")].filter((file) => writes.test(read(file)));
     const places = Object.keys(OWN_WRITES);
     const found = writers.map((file) => places.find((place) => file.startsWith(place)) ?? file);
-    expect([...new Set(found)].sort()).toEqual(places);
+    expect([...new Set(found)].sort()).toEqual(places.sort());
   });
 
   test("asks one module for the machine's memory and cores", () => {

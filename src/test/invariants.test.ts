@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { loadCatalog } from "../../models/all.ts";
 import { withInvariant } from "../../properties/proofs.ts";
-import { instantiate } from "../model/instance.ts";
+import { instantiate } from "../modelling/model/instance.ts";
 
 test("the catalog offers a proof for exactly the models that have an invariant", async () => {
   // The catalog has a list of its own, so that a check need not load the invariants.

@@ -79,7 +79,7 @@ test("the messages and comments of the source name only pages and headings that 
     })),
   );
   expect(named).toContainEqual({
-    source: "src/runner/init.ts",
+    source: "src/app/runner/init.ts",
     file: "docs/how-to/go.md",
     anchor: undefined,
   });

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import * as muchado from "../index.ts";
-import * as language from "../language/load.ts";
+import * as language from "../systems/language/load.ts";
 
 /** What programs written for the first release import. Its types stand in `fixtures/released-types.ts`. */
 const RELEASED = `

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { type Instance, instantiate } from "../../../src/index.ts";
-import { theoremsOf } from "../../../src/language/load.ts";
-import { initialStates, steps } from "../../../src/model/plain.ts";
+import { initialStates, steps } from "../../../src/modelling/model/plain.ts";
+import { theoremsOf } from "../../../src/systems/language/load.ts";
 import { root } from "../../contenders.ts";
 import tickets from "../../programs/tickets.ts";
 

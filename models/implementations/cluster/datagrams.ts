@@ -1,6 +1,6 @@
 /** What servers and clients send each other, as `runtime/server.c` lays it out. */
 
-import type { LogEntry } from "../../../src/language/load.ts";
+import type { LogEntry } from "../../../src/systems/language/load.ts";
 
 /** By the number that a datagram begins with. */
 const TYPES = ["pull", "pulled", "push", "pushed", "prepare", "promise", "accept", "accepted"] as const;

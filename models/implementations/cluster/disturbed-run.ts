@@ -5,7 +5,7 @@
 
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import type { ProgramCall } from "../../../src/language/load.ts";
+import type { ProgramCall } from "../../../src/systems/language/load.ts";
 import { History, type Subject } from "./history.ts";
 import { ServerGroup } from "./server-group.ts";
 import { ServerLog } from "./server-log.ts";

@@ -3,7 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import type { ProgramCall, ProgramClient, RunnableProgram } from "../../../src/language/load.ts";
+import type { ProgramCall, ProgramClient, RunnableProgram } from "../../../src/systems/language/load.ts";
 
 /** Models are built into `dist/models`; the command stands beside `dist`. */
 const muchado = fileURLToPath(new URL("../../../../bin/muchado.js", import.meta.url));

@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { formatErrors, theoremsOf } from "../../../src/language/load.ts";
+import { formatErrors, theoremsOf } from "../../../src/systems/language/load.ts";
 import { type Disturbance, runDisturbed } from "./disturbed-run.ts";
 import type { Subject } from "./history.ts";
 import { runScheduled } from "./scheduled-run.ts";

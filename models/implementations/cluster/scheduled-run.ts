@@ -5,7 +5,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { ProgramClient, ReplicatedLog } from "../../../src/language/load.ts";
+import type { ProgramClient, ReplicatedLog } from "../../../src/systems/language/load.ts";
 import { replacements } from "../mutants.ts";
 import { datagramOf } from "./datagrams.ts";
 import { History, type Subject } from "./history.ts";

@@ -2,7 +2,7 @@
 
 import type { Socket } from "node:dgram";
 import { setTimeout as pause } from "node:timers/promises";
-import type { LogEntry, ReplicatedLog } from "../../../src/language/load.ts";
+import type { LogEntry, ReplicatedLog } from "../../../src/systems/language/load.ts";
 import { LOG_CAPACITY, pullDatagram, pushDatagram, type Reply, readReply } from "./datagrams.ts";
 import { openSocket, send } from "./wire.ts";
 

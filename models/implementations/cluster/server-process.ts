@@ -5,7 +5,7 @@ import { appendFileSync, cpSync, readFileSync, rmSync, writeFileSync } from "nod
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import type { Replacement } from "../../../src/compiled/compiled-system.ts";
+import type { Replacement } from "../../../src/systems/compiled/compiled-system.ts";
 import { LOG_CAPACITY, TEXT_SIZE } from "./datagrams.ts";
 
 const sources = fileURLToPath(new URL("../../../../models/implementations/", import.meta.url));

@@ -1,6 +1,6 @@
 /** The target `etcd-raft`: the small harness, or the one in `deployed` once a bound switches on a feature. */
 
-import { goProgram, type Host, type NodeOptions } from "../../../src/nodes/nodes.ts";
+import { goProgram, type Host, type NodeOptions } from "../../../src/systems/nodes/nodes.ts";
 import {
   feature,
   featureBounds,

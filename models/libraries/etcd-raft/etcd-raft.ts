@@ -1,6 +1,6 @@
 /** etcd's raft, unmodified, behind the harness in `main.go`. */
 
-import { goProgram, type NodeOptions, nodeModel } from "../../../src/nodes/nodes.ts";
+import { goProgram, type NodeOptions, nodeModel } from "../../../src/systems/nodes/nodes.ts";
 import { budget, sourceFolderOf } from "../features.ts";
 
 export const folder = sourceFolderOf(import.meta.url);

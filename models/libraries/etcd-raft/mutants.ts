@@ -1,8 +1,8 @@
 /** Mistakes in the use of etcd's raft. Each changes the harness, and none the library. */
 
-import type { Replacement } from "../../../src/compiled/compiled-system.ts";
 import type { Mutant } from "../../../src/index.ts";
-import { goProgram, nodeModel } from "../../../src/nodes/nodes.ts";
+import type { Replacement } from "../../../src/systems/compiled/compiled-system.ts";
+import { goProgram, nodeModel } from "../../../src/systems/nodes/nodes.ts";
 import { mutantsOf } from "../../mutants/mutants-of.ts";
 import { at } from "../features.ts";
 import { folder, options } from "./etcd-raft.ts";

@@ -1,6 +1,6 @@
 /** Defects of hashicorp/raft v1.7.3, as docs/findings.md describes them. */
 
-import { type NodeOptions, nodeModel } from "../../../src/nodes/nodes.ts";
+import { type NodeOptions, nodeModel } from "../../../src/systems/nodes/nodes.ts";
 import { type Finding, targetsOf } from "../findings.ts";
 import { options, recoveryWith } from "./hashicorp-raft.ts";
 

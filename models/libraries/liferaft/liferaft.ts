@@ -1,6 +1,6 @@
 /** The npm package `@markwylde/liferaft`, with its own log. `node.ts` is the harness. */
 
-import { javascript, nodeModel } from "../../../src/nodes/nodes.ts";
+import { javascript, nodeModel } from "../../../src/systems/nodes/nodes.ts";
 
 export default nodeModel({
   name: "liferaft",

@@ -2,7 +2,7 @@
 
 import type { EventEmitter } from "node:events";
 import { createRequire } from "node:module";
-import { defineNode, type Env } from "../../../src/nodes/nodes.ts";
+import { defineNode, type Env } from "../../../src/systems/nodes/nodes.ts";
 
 // The package has no types.
 const require = createRequire(import.meta.url);

@@ -1,6 +1,6 @@
 /** The target `microraft`: the small harness, or the one in `deployed` once a bound switches on a feature. */
 
-import { type Host, javaProgram, type NodeOptions } from "../../../src/nodes/nodes.ts";
+import { type Host, javaProgram, type NodeOptions } from "../../../src/systems/nodes/nodes.ts";
 import { feature, featureBounds, featuresAt, featureTimers, register, smallOrDeployed } from "../features.ts";
 import { harness, options as small } from "./microraft.ts";
 

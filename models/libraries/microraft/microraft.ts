@@ -1,6 +1,6 @@
 /** MicroRaft, unmodified, behind the harness in `Server.java`. */
 
-import { javaProgram, type NodeOptions, nodeModel } from "../../../src/nodes/nodes.ts";
+import { javaProgram, type NodeOptions, nodeModel } from "../../../src/systems/nodes/nodes.ts";
 import { budget, sourceFolderOf } from "../features.ts";
 
 export const harness = {

@@ -1,8 +1,8 @@
 /** The bundled Multi-Paxos in C as a black box: `harness.c` is all that Muchado knows of it. */
 
-import type { Replacement } from "../../../src/compiled/compiled-system.ts";
 import type { Model } from "../../../src/index.ts";
-import { nodeModel, type Observation, webassembly } from "../../../src/nodes/nodes.ts";
+import type { Replacement } from "../../../src/systems/compiled/compiled-system.ts";
+import { nodeModel, type Observation, webassembly } from "../../../src/systems/nodes/nodes.ts";
 
 const files = ["harness.c", "../../implementations/multi-paxos.c"].map(
   (file) => new URL(file, import.meta.url),

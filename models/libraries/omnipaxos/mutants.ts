@@ -1,7 +1,7 @@
 /** Mistakes in the use of OmniPaxos. Each changes the inputs or effects of the harness, so none needs a build of its own. */
 
 import type { Mutant } from "../../../src/index.ts";
-import { type Host, type Input, type Json, nodeModel } from "../../../src/nodes/nodes.ts";
+import { type Host, type Input, type Json, nodeModel } from "../../../src/systems/nodes/nodes.ts";
 import { mutantsOf } from "../../mutants/mutants-of.ts";
 import { at } from "../features.ts";
 import { optionsOf } from "./omnipaxos.ts";

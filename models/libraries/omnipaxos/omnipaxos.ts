@@ -1,5 +1,5 @@
 import type { Model } from "../../../src/index.ts";
-import { type NodeOptions, nodeModel, rustProgram } from "../../../src/nodes/nodes.ts";
+import { type NodeOptions, nodeModel, rustProgram } from "../../../src/systems/nodes/nodes.ts";
 import { budget, feature, sourceFolderOf } from "../features.ts";
 
 export const folder = sourceFolderOf(import.meta.url);

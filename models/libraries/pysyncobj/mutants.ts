@@ -1,8 +1,8 @@
 /** Defects that are planted in PySyncObj as it loads, and a mistake in its use. */
 
-import type { Replacement } from "../../../src/compiled/compiled-system.ts";
 import type { Mutant } from "../../../src/index.ts";
-import { nodeModel, python } from "../../../src/nodes/nodes.ts";
+import type { Replacement } from "../../../src/systems/compiled/compiled-system.ts";
+import { nodeModel, python } from "../../../src/systems/nodes/nodes.ts";
 import { mutantsOf } from "../../mutants/mutants-of.ts";
 import { at } from "../features.ts";
 import { harness, options } from "./pysyncobj.ts";

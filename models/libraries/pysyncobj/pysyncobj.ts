@@ -1,6 +1,6 @@
 /** PySyncObj, unmodified, behind the harness in `main.py`. */
 
-import { type NodeOptions, nodeModel, type PythonOptions, python } from "../../../src/nodes/nodes.ts";
+import { type NodeOptions, nodeModel, type PythonOptions, python } from "../../../src/systems/nodes/nodes.ts";
 import { budget, featureBounds, sourceFolderOf } from "../features.ts";
 
 /** How the harness avoids the defect in docs/findings.md. */

@@ -1,6 +1,6 @@
 /** The harness: connects a `Raft` to Muchado's network, disk and clients. */
 
-import { defineNode, type Env } from "../../../src/nodes/nodes.ts";
+import { defineNode, type Env } from "../../../src/systems/nodes/nodes.ts";
 import { type Defect, defects } from "./defects.ts";
 import type { Message } from "./messages.ts";
 import { operations } from "./operator.ts";

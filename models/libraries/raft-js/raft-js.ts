@@ -1,7 +1,7 @@
 /** The project's own Raft as a black box. `raft.ts` is the library, and `node.ts` its harness. Each feature is off by default. */
 
 import type { Model } from "../../../src/index.ts";
-import { javascript, nodeModel } from "../../../src/nodes/nodes.ts";
+import { javascript, nodeModel } from "../../../src/systems/nodes/nodes.ts";
 import { featureBounds, featuresAt, featureTimers, register } from "../features.ts";
 import type { Defect } from "./defects.ts";
 import type { Settings } from "./node.ts";

@@ -1,7 +1,7 @@
 /** The target `raft-rs`. With any feature on, it runs the harness in `deployed`, and otherwise that in `src/main.rs`. */
 
 import type { Bound } from "../../../src/index.ts";
-import { type NodeOptions, rustProgram } from "../../../src/nodes/nodes.ts";
+import { type NodeOptions, rustProgram } from "../../../src/systems/nodes/nodes.ts";
 import {
   type Bounds,
   feature,

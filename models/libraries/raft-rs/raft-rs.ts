@@ -1,4 +1,4 @@
-import { type NodeOptions, nodeModel, rustProgram } from "../../../src/nodes/nodes.ts";
+import { type NodeOptions, nodeModel, rustProgram } from "../../../src/systems/nodes/nodes.ts";
 import { budget, sourceFolderOf } from "../features.ts";
 
 /** The crate `raft`, unmodified, behind the harness in `src/main.rs`. `deployed.ts` adds features to it. */

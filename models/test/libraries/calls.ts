@@ -2,9 +2,9 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { Model } from "../../../src/index.ts";
-import type { Effect, Host, Input } from "../../../src/nodes/hosts/host.ts";
-import { type NodeOptions, nodeModel } from "../../../src/nodes/nodes.ts";
-import type { Observation } from "../../../src/refine/observation.ts";
+import type { Observation } from "../../../src/specifications/refine/observation.ts";
+import type { Effect, Host, Input } from "../../../src/systems/nodes/hosts/host.ts";
+import { type NodeOptions, nodeModel } from "../../../src/systems/nodes/nodes.ts";
 
 /** What a node that runs has done with the last of its inputs. */
 export interface Call {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { goProgram, nodeModel } from "../../../src/nodes/nodes.ts";
-import { lacksGo } from "../../../src/nodes/test/process/fixtures/go.ts";
+import { goProgram, nodeModel } from "../../../src/systems/nodes/nodes.ts";
+import { lacksGo } from "../../../src/systems/nodes/test/process/fixtures/go.ts";
 import { isLong, sampleOf } from "../../../src/test/fixtures/tiers.ts";
 import etcdRaft, { deployedOptions } from "../../libraries/etcd-raft/deployed.ts";
 import { folder } from "../../libraries/etcd-raft/etcd-raft.ts";

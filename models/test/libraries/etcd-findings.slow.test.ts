@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
-import { folder, muchado } from "../../../src/cli/test/fixtures/command.ts";
-import { folderAt } from "../../../src/nodes/hosts/process/toolchain.ts";
-import { lacksGo } from "../../../src/nodes/test/process/fixtures/go.ts";
+import { folder, muchado } from "../../../src/app/cli/test/fixtures/command.ts";
+import { folderAt } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import { lacksGo } from "../../../src/systems/nodes/test/process/fixtures/go.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
 import { folder as harnessFolder } from "../../libraries/etcd-raft/etcd-raft.ts";
 import { findings } from "../../libraries/etcd-raft/findings.ts";

@@ -1,11 +1,11 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
-import { folder as emptyFolder, muchado } from "../../../src/cli/test/fixtures/command.ts";
+import { folder as emptyFolder, muchado } from "../../../src/app/cli/test/fixtures/command.ts";
 import { type LoggedEvent, validate } from "../../../src/index.ts";
-import { packageFolder } from "../../../src/model/stack.ts";
-import { folderAt } from "../../../src/nodes/hosts/process/toolchain.ts";
-import { lacksGo } from "../../../src/nodes/test/process/fixtures/go.ts";
+import { packageFolder } from "../../../src/modelling/model/stack.ts";
+import { folderAt } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import { lacksGo } from "../../../src/systems/nodes/test/process/fixtures/go.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
 import { folder } from "../../libraries/etcd-raft/etcd-raft.ts";
 import type { TraceEvent } from "../../logs/etcd-events.ts";

@@ -1,9 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import type { PinnedRun } from "../../../src/index.ts";
-import { folderAt } from "../../../src/nodes/hosts/process/toolchain.ts";
-import { goProgram, type Host, type Input, nodeModel } from "../../../src/nodes/nodes.ts";
-import { lacksGo } from "../../../src/nodes/test/process/fixtures/go.ts";
+import { folderAt } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import { goProgram, type Host, type Input, nodeModel } from "../../../src/systems/nodes/nodes.ts";
+import { lacksGo } from "../../../src/systems/nodes/test/process/fixtures/go.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
 import { findings } from "../../libraries/hashicorp-raft/findings.ts";
 import hashicorpRaft, { harness, options } from "../../libraries/hashicorp-raft/hashicorp-raft.ts";

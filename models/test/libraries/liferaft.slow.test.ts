@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { folder, muchado } from "../../../src/cli/test/fixtures/command.ts";
+import { folder, muchado } from "../../../src/app/cli/test/fixtures/command.ts";
 
 test("liferaft commits two values at one index, as the manual shows", async () => {
   const { exitCode, stdout } = await muchado(

@@ -1,11 +1,17 @@
 import { delimiter, join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { filesBelow } from "../../../src/nodes/hosts/java/class-path.ts";
-import { Jdk } from "../../../src/nodes/hosts/java/jdk.ts";
-import { MavenProject } from "../../../src/nodes/hosts/java/maven.ts";
-import { lacksMaven } from "../../../src/nodes/hosts/java/test/fixtures/java.ts";
-import { folderAt, runTool } from "../../../src/nodes/hosts/process/toolchain.ts";
-import { type Host, type Input, javaProgram, nodeModel, type Outcome } from "../../../src/nodes/nodes.ts";
+import { filesBelow } from "../../../src/systems/nodes/hosts/java/class-path.ts";
+import { Jdk } from "../../../src/systems/nodes/hosts/java/jdk.ts";
+import { MavenProject } from "../../../src/systems/nodes/hosts/java/maven.ts";
+import { lacksMaven } from "../../../src/systems/nodes/hosts/java/test/fixtures/java.ts";
+import { folderAt, runTool } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import {
+  type Host,
+  type Input,
+  javaProgram,
+  nodeModel,
+  type Outcome,
+} from "../../../src/systems/nodes/nodes.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
 import microraft, { deployedOptions } from "../../libraries/microraft/deployed.ts";
 import { findings } from "../../libraries/microraft/findings.ts";

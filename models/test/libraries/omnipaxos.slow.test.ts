@@ -1,12 +1,12 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { muchado, folder as testFolder } from "../../../src/cli/test/fixtures/command.ts";
+import { muchado, folder as testFolder } from "../../../src/app/cli/test/fixtures/command.ts";
 import { instantiate, type PinnedRun } from "../../../src/index.ts";
-import { folderAt } from "../../../src/nodes/hosts/process/toolchain.ts";
-import { Cargo } from "../../../src/nodes/hosts/rust/cargo.ts";
-import { nodeModel, rustProgram } from "../../../src/nodes/nodes.ts";
-import { lacksCargo } from "../../../src/nodes/test/fixtures/cargo.ts";
-import { searchWhole, sightsIn } from "../../../src/nodes/test/fixtures/searches.ts";
+import { folderAt } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import { Cargo } from "../../../src/systems/nodes/hosts/rust/cargo.ts";
+import { nodeModel, rustProgram } from "../../../src/systems/nodes/nodes.ts";
+import { lacksCargo } from "../../../src/systems/nodes/test/fixtures/cargo.ts";
+import { searchWhole, sightsIn } from "../../../src/systems/nodes/test/fixtures/searches.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
 import { at } from "../../libraries/features.ts";
 import { folder, optionsOf } from "../../libraries/omnipaxos/omnipaxos.ts";

@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { folderAt, runTool } from "../../../src/nodes/hosts/process/toolchain.ts";
-import { install } from "../../../src/nodes/hosts/python/install.ts";
-import { Interpreter } from "../../../src/nodes/hosts/python/interpreter.ts";
-import { lacksPip } from "../../../src/nodes/hosts/python/test/fixtures/python.ts";
+import { folderAt, runTool } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import { install } from "../../../src/systems/nodes/hosts/python/install.ts";
+import { Interpreter } from "../../../src/systems/nodes/hosts/python/interpreter.ts";
+import { lacksPip } from "../../../src/systems/nodes/hosts/python/test/fixtures/python.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
 import { findings } from "../../libraries/pysyncobj/findings.ts";
 import { mutants } from "../../libraries/pysyncobj/mutants.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { folder, muchado } from "../../../src/cli/test/fixtures/command.ts";
+import { folder, muchado } from "../../../src/app/cli/test/fixtures/command.ts";
 import type { PinnedRun } from "../../../src/index.ts";
 import { sampleOf } from "../../../src/test/fixtures/tiers.ts";
 import { mutants } from "../../libraries/raft-js/mutants.ts";

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { folder, muchado } from "../../../src/cli/test/fixtures/command.ts";
+import { folder, muchado } from "../../../src/app/cli/test/fixtures/command.ts";
 import { instantiate, simulate } from "../../../src/index.ts";
-import { folderAt } from "../../../src/nodes/hosts/process/toolchain.ts";
-import { Cargo } from "../../../src/nodes/hosts/rust/cargo.ts";
-import { nodeModel } from "../../../src/nodes/nodes.ts";
-import { lacksCargo } from "../../../src/nodes/test/fixtures/cargo.ts";
+import { folderAt } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
+import { Cargo } from "../../../src/systems/nodes/hosts/rust/cargo.ts";
+import { nodeModel } from "../../../src/systems/nodes/nodes.ts";
+import { lacksCargo } from "../../../src/systems/nodes/test/fixtures/cargo.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
 import raftRs, { crate, type Precaution, withFeatures } from "../../libraries/raft-rs/deployed.ts";
 import { findings } from "../../libraries/raft-rs/findings.ts";

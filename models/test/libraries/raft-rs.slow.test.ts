@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { muchado } from "../../../src/cli/test/fixtures/command.ts";
+import { muchado } from "../../../src/app/cli/test/fixtures/command.ts";
 import { instantiate } from "../../../src/index.ts";
-import { formerDigestsOf } from "../../../src/model/foreign-code.ts";
-import { lacksCargo } from "../../../src/nodes/test/fixtures/cargo.ts";
-import { searchDropping, searchWhole, sightsIn } from "../../../src/nodes/test/fixtures/searches.ts";
+import { formerDigestsOf } from "../../../src/modelling/model/foreign-code.ts";
+import { lacksCargo } from "../../../src/systems/nodes/test/fixtures/cargo.ts";
+import { searchDropping, searchWhole, sightsIn } from "../../../src/systems/nodes/test/fixtures/searches.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
 import raftRs, { basic } from "../../libraries/raft-rs/raft-rs.ts";
 

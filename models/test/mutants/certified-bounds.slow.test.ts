@@ -3,10 +3,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Config, ConfiguredRun } from "../../../src/gate/config.ts";
 import { check, instantiate, type Mutant } from "../../../src/index.ts";
-import { packageFolder } from "../../../src/model/stack.ts";
+import { packageFolder } from "../../../src/modelling/model/stack.ts";
 import { sampleOfEach } from "../../../src/test/fixtures/tiers.ts";
+import type { Config, ConfiguredRun } from "../../../src/verdicts/gate/config.ts";
 import { catalog } from "../../catalog.ts";
 
 const PROTOCOLS = ["single-paxos", "multi-paxos", "cas-paxos", "vertical-paxos", "chain-replication", "raft"];

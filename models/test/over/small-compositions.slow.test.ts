@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { explore, instantiate, judge } from "../../../src/index.ts";
-import { theoremsOf } from "../../../src/language/load.ts";
-import { objectLines } from "../../../src/report/traces/tree-text.ts";
-import { documentsOf } from "../../../src/trace/test/fixtures/documents.ts";
+import { objectLines } from "../../../src/reports/traces/tree-text.ts";
+import { theoremsOf } from "../../../src/systems/language/load.ts";
+import { documentsOf } from "../../../src/verdicts/trace/test/fixtures/documents.ts";
 import { loadCatalog, overOf } from "../../catalog.ts";
 import { type Composition, theoremOf } from "../../over/compositions.ts";
 import { paxosRules } from "../../protocols/paxos-rules.ts";

@@ -3,8 +3,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, instantiate, type Model } from "../../../src/index.ts";
-import { theoremsOf } from "../../../src/language/load.ts";
-import { WHOLE_WORK } from "../../../src/model/audit/audit.ts";
+import { WHOLE_WORK } from "../../../src/modelling/model/audit/audit.ts";
+import { theoremsOf } from "../../../src/systems/language/load.ts";
 import { isLong, scaled } from "../../../src/test/fixtures/tiers.ts";
 import { overOf } from "../../catalog.ts";
 

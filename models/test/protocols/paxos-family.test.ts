@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { explore, instantiate } from "../../../src/index.ts";
-import { pack } from "../../../src/model/instance.ts";
+import { pack } from "../../../src/modelling/model/instance.ts";
 import multiPaxos from "../../protocols/multi-paxos.ts";
 import singlePaxos from "../../protocols/single-paxos.ts";
 import verticalPaxos from "../../protocols/vertical-paxos.ts";

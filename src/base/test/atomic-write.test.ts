@@ -2,7 +2,7 @@ import { chmodSync, lstatSync, mkdirSync, readdirSync, readFileSync, statSync, s
 import { constants } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { folder } from "../../cli/test/fixtures/command.ts";
+import { folder } from "../../app/cli/test/fixtures/command.ts";
 import { writeAtomically } from "../atomic-write.ts";
 import { writeFailureOf } from "../write-error.ts";
 

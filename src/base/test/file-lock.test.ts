@@ -1,7 +1,7 @@
 import { readdirSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { folder } from "../../cli/test/fixtures/command.ts";
+import { folder } from "../../app/cli/test/fixtures/command.ts";
 import { withFileLock } from "../file-lock.ts";
 
 test("A lock is given up even if its work throws", () => {

@@ -1,0 +1,63 @@
+/** `muchado ci`: runs the suite of a configuration through its gates, and writes the reports that a pipeline wants. */
+
+import { WriteError } from "../../../base/write-error.ts";
+import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
+import { outcomeText } from "../../../reports/pipeline/ci-text.ts";
+import { generatedText } from "../../../reports/runs/generated-mutants-text.ts";
+import { matrixText } from "../../../reports/runs/kill-matrix.ts";
+import { runText } from "../../../reports/runs/run-text.ts";
+import { isToldByRow } from "../../../reports/suites/suite-table.ts";
+import { painter } from "../../../reports/text/paint.ts";
+import { FAULT } from "../../../verdicts/judge/exit-codes.ts";
+import { runPreparation, watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { noAnswer } from "../../runner/process/notices.ts";
+import { planSuite } from "../../runner/suite/plan-suite.ts";
+import { runPart } from "../../runner/suite/run-part.ts";
+import { runSuite } from "../../runner/suite/run-suite.ts";
+import { fromRoot } from "../../runner/suite/source-places.ts";
+import { withStoredTheorems } from "../../runner/suite/stored-theorems.ts";
+import type { SuiteListener } from "../../runner/suite/suite-settings.ts";
+import { ciOptions } from "../options/ci-options.ts";
+import type { Typed } from "../options/command-line.ts";
+import { Reporters } from "../output/reporters.ts";
+import { hasColor, print, terminalWidth } from "../output/streams.ts";
+import { TerminalProgress } from "../output/terminal-progress.ts";
+
+/** @returns the exit code.  @throws UsageError */
+export async function ci(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  const startedAt = new Date();
+  const { options, reporters, suite } = await runPreparation(async () => {
+    const options = await ciOptions(typed);
+    const reporters = new Reporters(options.reporters, process.env.GITHUB_STEP_SUMMARY);
+    const planned = await planSuite(options.file, loadCatalog, options.known);
+    return { options, reporters, suite: await withStoredTheorems(planned, options) };
+  });
+  const { file, part } = options;
+  const paint = painter(hasColor(options.isPlain));
+  const say = (text: string): void => {
+    if (reporters.isText) print(text);
+  };
+  const text = () => ({ width: terminalWidth(), paint, hasCoverage: false, isVerbose: typed.has("verbose") });
+  const listener: SuiteListener = {
+    display: new TerminalProgress(process.stderr, options.isQuiet),
+    signal: watchForInterrupts().signal,
+    onRun(run) {
+      // A shard has no table: that comes with `--merge`.
+      if (part !== undefined || typed.has("verbose") || !isToldByRow(run)) say(runText(run, text()));
+    },
+    onGenerated: (generated) => say(generatedText(generated, text())),
+    onMutant: (tried) => say(matrixText(tried, paint)),
+  };
+  if (part !== undefined) return runPart(suite, part, options, listener);
+  const start = performance.now();
+  const { outcome, sources } = await runSuite(suite, options, listener);
+  say(outcomeText(outcome, (performance.now() - start) / 1000, text()));
+  try {
+    await reporters.write({ outcome, sources, startedAt, configuration: fromRoot(file.path) ?? file.path });
+  } catch (error) {
+    if (error instanceof WriteError) throw error;
+    const why = error instanceof Error ? error.message : String(error);
+    return noAnswer(FAULT, `a report cannot be written: ${why}`);
+  }
+  return outcome.exitCode;
+}

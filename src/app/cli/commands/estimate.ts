@@ -1,0 +1,41 @@
+/** `muchado estimate`: predicts the states, time and memory of a check without running it. */
+
+import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
+import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
+import { type EstimatedCheck, estimateDocument, estimateText } from "../../../reports/runs/estimate-text.ts";
+import { modelTask } from "../../../search/explore/threads/model-task.ts";
+import { FAULT, INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { estimateInThread } from "../../runner/estimate.ts";
+import { ESTIMATE_SECONDS } from "../../runner/plan/defaults.ts";
+import { planRuns } from "../../runner/plan/plan.ts";
+import { runPreparation, watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { noAnswer, remark } from "../../runner/process/notices.ts";
+import { readTool } from "../../runner/process/tool.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
+import { checkOptions } from "../options/check-options.ts";
+import type { Typed } from "../options/command-line.ts";
+import { print } from "../output/streams.ts";
+
+/** @returns the exit code.  @throws UsageError */
+export async function estimate(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  const options = checkOptions(typed);
+  // The limits apply to the estimate, so the command that repeats the check omits them.
+  const limits = { ...options.limits, typed: [] };
+  if (options.targets.length === 0) throw new UsageError("estimate needs a target, as `check` takes them");
+  const plans = await runPreparation(() => planRuns({ ...options, limits }, loadCatalog));
+  const { signal } = watchForInterrupts();
+  const maxSeconds = options.limits.maxSeconds ?? ESTIMATE_SECONDS;
+  const checks: EstimatedCheck[] = [];
+  for (const { instance, reference, target, properties, reductions, repeat } of plans) {
+    if (!options.isQuiet) remark(`${target}: exploring smaller bounds for at most about ${maxSeconds} s`);
+    const task = { ...modelTask(instance, reference), properties, reductions, maxSeconds };
+    const reply = await estimateInThread(task, signal);
+    if (reply === undefined) break;
+    if (reply.kind === "faulty") return noAnswer(FAULT, `${target}: the model is at fault: ${reply.message}`);
+    checks.push({ target, bounds: instance.bounds, faults: instance.budgets, repeat, ...reply.cost });
+  }
+  if (signal.aborted && checks.length === 0)
+    return noAnswer(INTERRUPTED, "interrupted before there was an answer");
+  print(options.isJson ? jsonText(estimateDocument(readTool(), checks)) : checks.map(estimateText).join(""));
+  return signal.aborted ? INTERRUPTED : 0;
+}

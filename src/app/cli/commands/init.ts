@@ -1,0 +1,54 @@
+/** `muchado init`: writes a small working project into the current folder, and prints the next command. */
+
+import { didYouMean } from "../../../base/suggestion.ts";
+import { TEMPLATES, type TemplateKind, writeTemplate } from "../../runner/init.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
+import type { Typed } from "../options/command-line.ts";
+import { print } from "../output/streams.ts";
+
+const KINDS = Object.keys(TEMPLATES) as TemplateKind[];
+
+/** Other usual names of the kinds. */
+const SYNONYMS = new Map([
+  ["js", "javascript"],
+  ["ts", "javascript"],
+  ["typescript", "javascript"],
+  ["golang", "go"],
+  ["jvm", "java"],
+  ["py", "python"],
+  ["ado", "application"],
+]);
+
+/** Without a kind, it lists them.  @returns the exit code.  @throws UsageError */
+export function init(typed: Typed): number {
+  const [word] = typed.targets;
+  print(word === undefined ? kindsText() : startProject(kindNamed(word)));
+  return 0;
+}
+
+function kindNamed(word: string): TemplateKind {
+  const name = word.toLowerCase();
+  const kind = KINDS.find((one) => one === (SYNONYMS.get(name) ?? name));
+  if (kind !== undefined) return kind;
+  const advice = didYouMean(name, KINDS) ?? `the kinds are ${KINDS.join(", ")}`;
+  throw new UsageError(`there is no kind of project named ${word}; ${advice}`);
+}
+
+function kindsText(): string {
+  const width = Math.max(...KINDS.map((kind) => kind.length));
+  const rows = KINDS.map((kind) => `  ${kind.padEnd(width)}  ${TEMPLATES[kind].about}\n`);
+  return `muchado init KIND writes a small working project into this folder:\n${rows.join("")}`;
+}
+
+/** Writes the files, and returns what to tell the user. */
+function startProject(kind: TemplateKind): string {
+  const { about, target, guide } = TEMPLATES[kind];
+  const paths = writeTemplate(kind, ".");
+  const lines = [
+    `wrote ${about}:`,
+    ...paths.map((path) => `  ${path}`),
+    `guide: ${guide} in Muchado's package`,
+    `next: npx muchado check ${target}`,
+  ];
+  return `${lines.join("\n")}\n`;
+}

@@ -1,0 +1,58 @@
+/** `muchado simulate --keep`: writes random runs to files, for test drivers in any language. */
+
+import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
+import { writeAtomically } from "../../../base/atomic-write.ts";
+import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
+import { itfText } from "../../../reports/exports/export-itf.ts";
+import { count, plural } from "../../../reports/text/figures.ts";
+import { printable } from "../../../reports/text/printable.ts";
+import { KEEPS, keptRuns } from "../../../search/simulate/kept-runs.ts";
+import { INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { documentRun } from "../../../verdicts/trace/run-document.ts";
+import { encodeTrace } from "../../../verdicts/trace/trace-bytes.ts";
+import { makeFolder } from "../../runner/files/make-folder.ts";
+import { stemOf } from "../../runner/files/run-name.ts";
+import { planRuns } from "../../runner/plan/plan.ts";
+import { watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { readTool } from "../../runner/process/tool.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
+import type { SimulateOptions } from "../options/simulate-options.ts";
+import { print } from "../output/streams.ts";
+
+/** The default number of random runs. */
+const STANDARD_RUNS = 1000;
+
+/** Writes each kept run in two formats: as a JSON trace and as ITF.  @returns the exit code.  @throws UsageError */
+export async function keepRuns(
+  options: SimulateOptions,
+  { keep, hasRuns }: { readonly keep: string; readonly hasRuns: boolean },
+  loadCatalog: LoadCatalog,
+): Promise<number> {
+  const how = KEEPS.find((known) => known === keep);
+  if (how === undefined)
+    throw new UsageError(`--keep: it is ${KEEPS.join(" or ")}, not ${JSON.stringify(keep)}`);
+  if (options.out === undefined)
+    throw new UsageError("--keep writes runs as files: say where with --out FOLDER");
+  const { signal } = watchForInterrupts();
+  const { seed, steps } = options;
+  const runs = hasRuns ? options.to : STANDARD_RUNS;
+  makeFolder(options.out);
+  for (const { instance, target, repeat } of await planRuns(options, loadCatalog, "simulate")) {
+    const origin = { tool: readTool(), target, repeat: `${repeat} --keep ${keep} --runs ${runs}`, seed };
+    let [drawn, kept] = [0, 0];
+    for (const run of keptRuns(instance, { seed, runs, steps, keep: how })) {
+      drawn++;
+      await setImmediate();
+      if (signal.aborted) return INTERRUPTED;
+      const document = run && documentRun(instance, run, origin);
+      if (document === undefined) continue;
+      const path = join(options.out, `${stemOf(document)}-run${++kept}`);
+      writeAtomically(`${path}.trace.json`, encodeTrace(document, "json"));
+      writeAtomically(`${path}.itf.json`, itfText(document));
+    }
+    const what = `${count(kept)} of ${plural(drawn, "run")}`;
+    print(`kept ${what} of ${printable(target)} in ${printable(options.out)}, with seed ${seed}\n`);
+  }
+  return 0;
+}

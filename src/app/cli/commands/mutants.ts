@@ -1,0 +1,109 @@
+/** `muchado mutants`: tests a check on models with one defect each, which are known or generated. */
+
+import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
+import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
+import { generatedDocument, generatedText } from "../../../reports/runs/generated-mutants-text.ts";
+import { matrixDocument, matrixText } from "../../../reports/runs/kill-matrix.ts";
+import { plural } from "../../../reports/text/figures.ts";
+import { painter } from "../../../reports/text/paint.ts";
+import { type GeneratedMutants, generatedCode } from "../../../verdicts/gate/generated-mutants.ts";
+import {
+  type MutantResult,
+  mutantResultOf,
+  type TriedMutant,
+  unexpectedResults,
+} from "../../../verdicts/gate/mutants.ts";
+import { outcomeCode } from "../../../verdicts/gate/outcome.ts";
+import { INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import { type Generation, planGeneration } from "../../runner/mutants/plan-generation.ts";
+import { tryGenerated } from "../../runner/mutants/try-generated.ts";
+import { chosenMutants, planMutantRuns } from "../../runner/plan/planned-mutants.ts";
+import { runPreparation, watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
+import { carryOut } from "../../runner/run/carry-out.ts";
+import { type Job, schedule } from "../../runner/run/scheduler.ts";
+import { targetOf } from "../../runner/targets/targets.ts";
+import { checkOptions } from "../options/check-options.ts";
+import type { Typed } from "../options/command-line.ts";
+import { seconds } from "../options/option-values.ts";
+import { hasColor, print, terminalWidth } from "../output/streams.ts";
+import { TerminalProgress } from "../output/terminal-progress.ts";
+
+/** @returns the exit code: 3 if a mutant is not caught as its model says.  @throws UsageError */
+export async function mutants(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  if (typed.has("generate")) return generateMutants(typed, loadCatalog);
+  const stray = ["bound", "faults", "property"].find((option) => typed.values(option).length > 0);
+  if (stray !== undefined)
+    throw new UsageError(`--${stray} needs --generate: a known mutant has its own settings`);
+  const interrupts = watchForInterrupts();
+  const options = checkOptions(typed);
+  const chosen = chosenMutants(await loadCatalog(), options.targets);
+  const planned = chosen.map((entry) => planMutantRuns(targetOf(entry), entry.mutant!, options));
+  const jobs = planned
+    .flatMap(({ plans }) => plans)
+    .map(({ plan }): Job => ({ plan, carryOut: (resources) => carryOut(plan, options, resources) }));
+  const { workers, isSequential, limits } = options;
+  const answers = schedule(jobs, {
+    workers,
+    isSequential,
+    maxBytes: limits.maxBytes,
+    signal: interrupts.signal,
+    display: new TerminalProgress(process.stderr, options.isQuiet),
+  });
+  const tried: TriedMutant[] = [];
+  for (const { mutant, plans } of planned) {
+    const runs = [];
+    for (const { at } of plans) {
+      const { value: run } = await answers.next();
+      if (run !== undefined) runs.push({ at, run });
+    }
+    if (interrupts.signal.aborted) break;
+    tried.push({ mutant, runs });
+    if (!options.isJson) print(matrixText(tried.at(-1)!, painter(hasColor(options.isPlain))));
+  }
+  if (options.isJson) print(jsonText(matrixDocument(tried)));
+  else print(summary(tried, planned.length));
+  return interrupts.signal.aborted
+    ? INTERRUPTED
+    : outcomeCode({ runs: [], mutants: tried, failures: tried.flatMap(unexpectedResults) });
+}
+
+const DECIDED: readonly MutantResult[] = ["killed", "survives"];
+
+function summary(tried: readonly TriedMutant[], planned: number): string {
+  const killed = tried.filter(({ runs }) => mutantResultOf(runs[0]!.run) === "killed").length;
+  const unexpected = tried.flatMap(unexpectedResults);
+  const open = tried.filter(({ runs }) =>
+    runs.some(({ run }) => !DECIDED.includes(mutantResultOf(run))),
+  ).length;
+  const rest =
+    unexpected.length > 0
+      ? `${unexpected.length} unexpected`
+      : open > 0
+        ? `${open} without an answer`
+        : "all as expected";
+  const end = tried.length < planned ? `interrupted, ${planned - tried.length} not tried` : rest;
+  return `\n${plural(tried.length, "mutant")}: ${killed} killed, ${tried.length - killed} not; ${end}\n`;
+}
+
+/** @returns the exit code: 1 if only larger bounds catch a mutant.  @throws UsageError */
+async function generateMutants(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  const options = checkOptions(typed);
+  if (options.targets.length === 0)
+    throw new UsageError("--generate needs a target: a model file, a program, or a name from `muchado list`");
+  const planned: Generation[] = [];
+  for (const name of new Set(options.targets))
+    planned.push(await runPreparation(() => planGeneration(name, options, loadCatalog)));
+  const { signal } = watchForInterrupts();
+  const display = new TerminalProgress(process.stderr, options.isQuiet);
+  const text = { width: terminalWidth(), paint: painter(hasColor(options.isPlain)), hasCoverage: false };
+  const mutantStepSeconds = seconds(typed, "step-seconds");
+  const all: GeneratedMutants[] = [];
+  for (const generation of planned) {
+    all.push(await tryGenerated(generation, { ...options, mutantStepSeconds, display, signal }));
+    if (!options.isJson) print((all.length > 1 ? "\n" : "") + generatedText(all.at(-1)!, text));
+    if (signal.aborted) break;
+  }
+  if (options.isJson) print(jsonText(generatedDocument(all)));
+  return generatedCode(all);
+}

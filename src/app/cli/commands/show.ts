@@ -1,0 +1,113 @@
+/** `muchado show`: prints a trace step by step, or exports it. */
+
+import { writeAtomically } from "../../../base/atomic-write.ts";
+import { didYouMean } from "../../../base/suggestion.ts";
+import { throwIfDiskFull, writeFailureOf } from "../../../base/write-error.ts";
+import { jsonPieces } from "../../../modelling/schema/plain/json-text.ts";
+import { showText } from "../../../reports/runs/show-text.ts";
+import { painter } from "../../../reports/text/paint.ts";
+import { isPartOf, pathsOf, type Selection } from "../../../reports/traces/trace-selection.ts";
+import { toStoredTrace } from "../../../verdicts/trace/stored-trace.ts";
+import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
+import { PageFile } from "../../runner/files/page-file.ts";
+import { checkWritable } from "../../runner/files/writable.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
+import type { Typed } from "../options/command-line.ts";
+import { wholeNumber } from "../options/option-values.ts";
+import { readTraceFile } from "../options/trace-file.ts";
+import { hasColor, print, printPieces, terminalWidth } from "../output/streams.ts";
+
+/** @returns the exit code.  @throws UsageError */
+export async function show(typed: Typed): Promise<number> {
+  const { file, document } = readTraceFile(typed);
+  refuseTogether(typed);
+  const selection = selectionOf(typed, document);
+  const format = exportFormat(typed);
+  if (format !== undefined) {
+    const text = (await EXPORTS[format]())(document);
+    if (text === undefined)
+      throw new UsageError(`${file ?? document.target}: only a trace of black-box nodes has inputs`);
+    const out = typed.value("out");
+    if (out !== undefined) checkWritable(`--out ${out}`, out);
+    if (out === undefined) print(text);
+    else await writeForOption(`--out ${out}`, () => writeAtomically(out, text));
+    return 0;
+  }
+  const html = typed.value("html");
+  if (html !== undefined) {
+    const page = new PageFile(html);
+    page.add(document);
+    await writeForOption(`--html ${html}`, () => page.write());
+    return 0;
+  }
+  if (typed.has("json")) {
+    printPieces(jsonPieces(toStoredTrace(document)));
+    return 0;
+  }
+  const paint = painter(hasColor(typed.has("no-color")));
+  print(showText(document, { file, paint, width: terminalWidth(), ...selection }));
+  return 0;
+}
+
+const EXPORTS = {
+  itf: async () => (await import("../../../reports/exports/export-itf.ts")).itfText,
+  "itf-nested": async () => (await import("../../../reports/exports/export-itf.ts")).nestedItfText,
+  mermaid: async () => (await import("../../../reports/exports/export-mermaid.ts")).mermaidText,
+  svg: async () => (await import("../../../reports/exports/export-svg.ts")).svgText,
+  inputs: async () => (await import("../../../reports/exports/export-inputs.ts")).inputsText,
+};
+
+function exportFormat(typed: Typed): keyof typeof EXPORTS | undefined {
+  const format = typed.value("export");
+  if (format === undefined) {
+    if (typed.value("out") !== undefined)
+      throw new UsageError("--out needs --export: what is to be written there?");
+    return undefined;
+  }
+  if (Object.hasOwn(EXPORTS, format)) return format as keyof typeof EXPORTS;
+  const known = Object.keys(EXPORTS);
+  throw new UsageError(`--export: ${JSON.stringify(format)} is none of ${known.join(", ")}`);
+}
+
+const FORMS = ["json", "html", "export"];
+const CHOICES = ["verbose", "full", "only", "from", "to"];
+
+/** Refuses options that ask for more than one output format.  @throws UsageError */
+function refuseTogether(typed: Typed): void {
+  const isTyped = (option: string): boolean => typed.has(option) || typed.values(option).length > 0;
+  const [first, second] = FORMS.filter(isTyped);
+  if (second !== undefined) throw new UsageError(`choose one of --${first} and --${second}`);
+  const chosen = CHOICES.find(isTyped);
+  if (first !== undefined && chosen !== undefined)
+    throw new UsageError(`--${chosen} chooses what is printed as text: leave it out with --${first}`);
+}
+
+/** Writes what `option` asks for.  @throws UsageError if it cannot be written. */
+async function writeForOption(option: string, write: () => void | Promise<void>): Promise<void> {
+  try {
+    await write();
+  } catch (error) {
+    throwIfDiskFull(error);
+    throw new UsageError(`${option}: it cannot be written: ${writeFailureOf(error).reason}`);
+  }
+}
+
+function selectionOf(typed: Typed, document: TraceDocument): Selection {
+  const last = document.trace.steps.length;
+  const selection = {
+    isFull: typed.has("full"),
+    isVerbose: typed.has("verbose"),
+    only: typed.value("only"),
+    from: wholeNumber(typed, "from", { min: 0, max: last }) ?? 0,
+    to: wholeNumber(typed, "to", { min: 0, max: last }) ?? last,
+  };
+  const { only, from, to } = selection;
+  if (from > to) throw new UsageError(`--from ${from} is after --to ${to}`);
+  const paths = pathsOf(document);
+  if (only === undefined || paths.some((path) => isPartOf(path, only))) return selection;
+  const known = [...new Set(paths.flatMap((path) => [path, path.split(/[.[]/)[0]!]))];
+  const suggestion =
+    didYouMean(only, known) ??
+    `its fields: ${[...new Set(paths.map((path) => path.split(/[.[]/)[0]!))].join(", ")}`;
+  throw new UsageError(`the state has no field ${JSON.stringify(only)}; ${suggestion}`);
+}

@@ -1,0 +1,172 @@
+/** `muchado validate`: checks whether the log of a real system is a run of a model. */
+
+import { writeAtomically } from "../../../base/atomic-write.ts";
+import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
+import { ActionError } from "../../../modelling/model/plain.ts";
+import { locate } from "../../../modelling/model/stack.ts";
+import { Misread } from "../../../modelling/schema/drafts/errors.ts";
+import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
+import {
+  logsText,
+  type ValidationContext,
+  validationDocument,
+  validationText,
+} from "../../../reports/runs/validation.ts";
+import { painter } from "../../../reports/text/paint.ts";
+import { printableLines } from "../../../reports/text/printable.ts";
+import { Interrupted } from "../../../search/explore/paths/interruptible.ts";
+import {
+  FAULT,
+  gravest,
+  INCONCLUSIVE,
+  INTERRUPTED,
+  USAGE,
+  VACUOUS,
+  VIOLATED,
+} from "../../../verdicts/judge/exit-codes.ts";
+import { documentRun } from "../../../verdicts/trace/run-document.ts";
+import { encodeTrace } from "../../../verdicts/trace/trace-bytes.ts";
+import { defaultLimits, type SearchLimits } from "../../../verdicts/validate/limits.ts";
+import type { Validation } from "../../../verdicts/validate/validate.ts";
+import { extensionOf } from "../../runner/files/extension.ts";
+import { isFolder } from "../../runner/files/folder-files.ts";
+import { checkWritable } from "../../runner/files/writable.ts";
+import { type PlannedLog, planLogs } from "../../runner/logs/planned-logs.ts";
+import { nameOfLog, validateFiles } from "../../runner/logs/validate-files.ts";
+import { watchForInterrupts } from "../../runner/process/interrupts.ts";
+import { noAnswer, remark } from "../../runner/process/notices.ts";
+import { readTool } from "../../runner/process/tool.ts";
+import { UsageError } from "../../runner/process/usage-error.ts";
+import type { Typed } from "../options/command-line.ts";
+import { assignments, seconds, wholeNumber } from "../options/option-values.ts";
+import { hasColor, print } from "../output/streams.ts";
+import { TerminalProgress } from "../output/terminal-progress.ts";
+
+/** @returns the exit code.  @throws UsageError */
+export async function validateLog(typed: Typed, loadCatalog: LoadCatalog): Promise<number> {
+  const { signal } = watchForInterrupts();
+  const plans = await planTyped(typed, loadCatalog);
+  const out = typed.value("out");
+  if (out !== undefined && plans.length > 1)
+    throw new UsageError("--out writes the run of one log; name that file");
+  if (out !== undefined) checkWritable(`--out ${out}`, out);
+  if (typed.targets.some(isFolder)) return validateEach(plans, typed, signal);
+  const answer = await answerTo(plans[0]!, typed, signal);
+  if ("message" in answer) return noAnswer(answer.exitCode, answer.message);
+  print(typed.has("json") ? jsonText(answer.document()) : answer.text());
+  return answer.exitCode;
+}
+
+/** A log that cannot be read does not stop the others. */
+async function validateEach(
+  plans: readonly PlannedLog[],
+  typed: Typed,
+  signal: AbortSignal,
+): Promise<number> {
+  const isJson = typed.has("json");
+  const documents: object[] = [];
+  const exitCodes: number[] = [];
+  for (const plan of plans) {
+    const answer = signal.aborted
+      ? { exitCode: INTERRUPTED, message: "interrupted before its turn" }
+      : await answerTo(plan, typed, signal).catch((error: unknown) => {
+          if (error instanceof UsageError) return { exitCode: USAGE, message: error.message };
+          throw error;
+        });
+    exitCodes.push(answer.exitCode);
+    const log = nameOfLog(plan.files);
+    if (isJson) documents.push("message" in answer ? { log, ...answer } : answer.document());
+    else if (!("message" in answer)) print(answer.text());
+    else if (!signal.aborted)
+      remark(answer.message.startsWith(log) ? answer.message : `${log}: ${answer.message}`);
+  }
+  const exitCode = signal.aborted ? INTERRUPTED : gravest(exitCodes);
+  print(isJson ? jsonText({ tool: readTool(), exitCode, logs: documents }) : logsText(exitCodes));
+  return exitCode;
+}
+
+type Answer = { readonly exitCode: number } & (
+  | { readonly message: string }
+  | { readonly text: () => string; readonly document: () => object }
+);
+
+async function answerTo(plan: PlannedLog, typed: Typed, signal: AbortSignal): Promise<Answer> {
+  const start = performance.now();
+  let validation: Validation;
+  try {
+    validation = await validateFiles(plan, {
+      signal,
+      display: new TerminalProgress(process.stderr, typed.has("quiet")),
+    });
+  } catch (error) {
+    if (error instanceof Interrupted)
+      return error.limit === "time"
+        ? {
+            exitCode: INCONCLUSIVE,
+            message: "stopped at the limit of time while the log was read for the first time",
+          }
+        : { exitCode: INTERRUPTED, message: "interrupted before there was an answer" };
+    if (!(error instanceof ActionError || error instanceof Misread)) throw error;
+    const place = locate(error.cause);
+    const what = printableLines(place === undefined ? error.message : `${error.message} (${place})`);
+    return { exitCode: FAULT, message: `the model is at fault: ${what.join("\n")}` };
+  }
+  const origin = { tool: readTool(), target: plan.target.name, repeat: plan.repeat };
+  const file = typed.value("out");
+  if (file !== undefined) {
+    const document = documentRun(validation.instance, validation.run, origin, validation.violations[0]);
+    writeAtomically(file, encodeTrace(document, extensionOf(file) === ".json" ? "json" : "msgpack"));
+  }
+  const exitCode = exitCodeOf(validation, typed.value("inconclusive") === "warn");
+  const seconds = (performance.now() - start) / 1000;
+  const context: ValidationContext = { ...origin, log: nameOfLog(plan.files), seconds, exitCode, file };
+  return {
+    exitCode,
+    text: () => validationText(validation, context, painter(hasColor(typed.has("no-color")))),
+    document: () => validationDocument(validation, context),
+  };
+}
+
+function exitCodeOf({ verdict, limit, events, violations }: Validation, isWarned: boolean): number {
+  if (limit === "interrupted") return INTERRUPTED;
+  if (verdict === "not explained" || violations.length > 0) return VIOLATED;
+  if (verdict === "explained" && events === 0) return VACUOUS;
+  return verdict === "inconclusive" && !isWarned ? INCONCLUSIVE : 0;
+}
+
+async function planTyped(typed: Typed, loadCatalog: LoadCatalog): Promise<PlannedLog[]> {
+  if (typed.targets.length === 0)
+    throw new UsageError(
+      "say which log is meant: files of JSON lines, a folder of logs, or - for standard input",
+    );
+  const options = {
+    ...limitsOf(typed),
+    bounds: assignments(typed, "bound"),
+    faults: assignments(typed, "faults"),
+    ...(typed.values("property").length > 0 && { properties: typed.values("property") }),
+  };
+  const target = typed.value("target");
+  if (target === undefined)
+    throw new UsageError("say which model explains the log: --target multi-paxos, or a file");
+  const mapping = typed.value("mapping");
+  if (mapping === undefined)
+    throw new UsageError(
+      "say how events map to actions of the model: --mapping FILE.ts, as docs/reference/validation.md shows",
+    );
+  return planLogs(
+    { files: typed.targets, target, mapping },
+    { options, seconds: seconds(typed, "max-seconds") },
+    { loadCatalog },
+  );
+}
+
+function limitsOf(typed: Typed): SearchLimits {
+  const limit = (option: string, standard: number, min = 0): number =>
+    wholeNumber(typed, option, { min, max: 2 ** 30 }) ?? standard;
+  return {
+    fill: limit("fill", defaultLimits.fill),
+    back: limit("back", defaultLimits.back),
+    skew: limit("skew", defaultLimits.skew),
+    places: limit("max-states", defaultLimits.places, 1),
+  };
+}

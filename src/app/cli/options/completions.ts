@@ -1,0 +1,20 @@
+/** Computes the shell completions for a partly typed command line. */
+
+import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
+import { type CommandInfo, commands, commandWord, isCommand } from "./flags.ts";
+
+/** Returns nothing where a file or a free value is expected: the shell completes files itself. */
+export async function completions(
+  words: readonly string[],
+  loadCatalog: LoadCatalog,
+): Promise<readonly string[]> {
+  const before = words.slice(0, -1);
+  const command = commandWord(before);
+  if (!isCommand(command)) return Object.keys(commands);
+  const { options, operand }: CommandInfo = commands[command];
+  if ((words.at(-1) ?? "").startsWith("-")) return Object.keys(options).map((option) => `--${option}`);
+  const last = before.at(-1) ?? "";
+  if (last.startsWith("--") && options[last.slice(2)]?.value !== undefined) return [];
+  if (command === "init") return Object.keys((await import("../../runner/init.ts")).TEMPLATES);
+  return operand?.name === "target" ? (await loadCatalog()).map(({ model }) => model.name) : [];
+}

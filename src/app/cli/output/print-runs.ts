@@ -1,0 +1,59 @@
+/** Shows the runs of a check or a simulation, as text or as one JSON document. */
+
+import { jsonPieces } from "../../../modelling/schema/plain/json-text.ts";
+import { proofDocument } from "../../../reports/runs/proof-document.ts";
+import { runText } from "../../../reports/runs/run-text.ts";
+import { isToldByRow } from "../../../reports/suites/suite-table.ts";
+import { suiteText } from "../../../reports/suites/suite-text.ts";
+import { painter } from "../../../reports/text/paint.ts";
+import type { TextOptions } from "../../../reports/text/text-options.ts";
+import { documentToJson } from "../../../verdicts/judge/document.ts";
+import { FAULT } from "../../../verdicts/judge/exit-codes.ts";
+import type { Run } from "../../../verdicts/judge/run.ts";
+import { noAnswer } from "../../runner/process/notices.ts";
+import type { TraceFiles } from "../../runner/run/result-files.ts";
+import type { Results, RunListener } from "../../runner/run/run-jobs.ts";
+import type { CheckOptions } from "../options/check-options.ts";
+import { hasColor, print, printPieces, terminalWidth } from "./streams.ts";
+import { TerminalProgress } from "./terminal-progress.ts";
+
+/** How runs are laid out as text. */
+export interface TextStyle extends Omit<TextOptions, "traceFiles"> {
+  readonly isVerbose: boolean;
+}
+
+export function terminalStyle({ isVerbose, isQuiet, hasCoverage, isPlain }: CheckOptions): TextStyle {
+  return { isVerbose, isQuiet, hasCoverage, width: terminalWidth(), paint: painter(hasColor(isPlain)) };
+}
+
+/** Prints each run as it ends, and then a summary.  @returns the exit code */
+export async function printRuns(
+  options: CheckOptions,
+  start: (listener: RunListener) => Promise<Results>,
+): Promise<number> {
+  const results = await start({
+    display: new TerminalProgress(process.stderr, options.isQuiet),
+    keepsViolation: true,
+    onRun(run, traceFiles, plannedRuns, isKept) {
+      if (!options.isJson)
+        print(textOfRun(run, traceFiles, plannedRuns, { ...terminalStyle(options), isKept }));
+    },
+  });
+  const { document, unwritten } = results;
+  if (options.isJson) printPieces(jsonPieces((options.proving ? proofDocument : documentToJson)(document)));
+  else print(textOfSummary(results, terminalStyle(options)));
+  return unwritten === undefined ? document.exitCode : noAnswer(FAULT, unwritten);
+}
+
+/** The report of a run; empty for one among several that its row in their table tells well enough. */
+export function textOfRun(run: Run, traceFiles: TraceFiles, plannedRuns: number, style: TextStyle): string {
+  const isInFull = style.isVerbose || style.hasCoverage || plannedRuns === 1 || !isToldByRow(run);
+  return isInFull ? runText(run, { ...style, traceFiles: new Map(traceFiles) }) : "";
+}
+
+/** The table and the result of several runs; empty for a single one. */
+export function textOfSummary({ document, traceFiles, seconds }: Results, style: TextStyle): string {
+  const runs = document.runs.slice(0, traceFiles.length);
+  const missing = document.runs.length - runs.length;
+  return document.runs.length === 1 ? "" : suiteText({ ...document, runs, missing, seconds }, style);
+}

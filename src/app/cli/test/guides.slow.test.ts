@@ -1,0 +1,27 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { packageFolder } from "../../../modelling/model/stack.ts";
+import { lacksJava } from "../../../systems/nodes/hosts/java/test/fixtures/java.ts";
+import { lacksPython } from "../../../systems/nodes/hosts/python/test/fixtures/python.ts";
+import { lacksCargo } from "../../../systems/nodes/test/fixtures/cargo.ts";
+import { lacksGo } from "../../../systems/nodes/test/process/fixtures/go.ts";
+import { blocksOf, hasCommands, MANUAL_PAGES, replayed } from "./fixtures/guide.ts";
+
+/** For each page that needs a compiler, whether this machine lacks it. */
+const LACKS_COMPILER: { readonly [page: string]: boolean } = {
+  "docs/how-to/go.md": lacksGo,
+  "docs/how-to/java.md": lacksJava,
+  "docs/how-to/python.md": lacksPython,
+  "docs/how-to/rust.md": lacksCargo,
+};
+
+const read = (page: string): string => readFileSync(join(packageFolder, page), "utf8");
+
+test.for(MANUAL_PAGES.filter((page) => hasCommands(blocksOf(read(page)))))(
+  "%s shows what its commands print; `vitest -u` has it show what they print now",
+  async (page, { skip }) => {
+    skip(LACKS_COMPILER[page] === true);
+    await expect(await replayed(read(page))).toMatchFileSnapshot(join(packageFolder, page));
+  },
+);

@@ -1,0 +1,28 @@
+/** The `prove()` function, which proves a model for all sizes from a test or a program. */
+
+import type { Model } from "../../modelling/model/model.ts";
+import type { ProveOptions } from "../runner/plan/request.ts";
+import { runOf } from "./check.ts";
+import type { ProofResult } from "./check-result.ts";
+import { requireOptions } from "./require-options.ts";
+
+export type { ProveOptions };
+
+/**
+ * Proves a model by induction, as `muchado prove` does. It takes a model object, the URL of a model file, or a target. The
+ * solver works in the background.
+ * @throws as `check` does; Error if there is no solver
+ */
+export async function prove<const B extends string>(
+  model: Model<B>,
+  options?: Omit<ProveOptions<B>, "signal">,
+): Promise<ProofResult>;
+export async function prove(model: URL | string, options?: ProveOptions): Promise<ProofResult>;
+export async function prove(model: Model | URL | string, options: ProveOptions = {}): Promise<ProofResult> {
+  requireOptions("prove", options, model);
+  const { solver, infer, seed, assumeInRange, fresh = false, ...rest } = options;
+  const { proofResult } = await import("./check-result.ts");
+  return proofResult(
+    await runOf(model, { ...rest, proving: { solver, infer, seed, assumeInRange }, isFresh: fresh }),
+  );
+}

@@ -1,0 +1,91 @@
+/**
+ * `runner` is the library below every entry point: it loads targets, plans and carries out their runs, and reads and writes their files.
+ * This file checks named targets in this process. `plan/plan.ts` loads each target (`targets/`) and makes a *plan* of it: the instance,
+ * its properties and its reductions. `run/run-jobs.ts` has `run/scheduler.ts` share the cores among the plans, and collects the results.
+ * `run/carry-out.ts` takes each plan through its stages to a verdict.
+ *
+ * All targets are planned before the first is searched, so a wrong name or bound costs no time. Results arrive in the order of the
+ * plans, whichever run ends first. If a search breaks, that becomes the failure of its own run, and the other runs go on.
+ */
+
+import type { LoadCatalog } from "../../modelling/model/catalog.ts";
+import { planCheckpoints, withResumedTheorems } from "./checkpoints/checkpoints.ts";
+import { MACHINES } from "./plan/defaults.ts";
+import type { PlannedRun } from "./plan/plan.ts";
+import { planRuns } from "./plan/plan.ts";
+import type { CheckSettings } from "./plan/settings.ts";
+import { carryOut } from "./run/carry-out.ts";
+import type { Results, RunListener } from "./run/run-jobs.ts";
+import { runJobs } from "./run/run-jobs.ts";
+import type { Job } from "./run/scheduler.ts";
+import { checkOrSweep } from "./sweep/check-or-sweep.ts";
+
+/** A Redis server that shares each search among several processes. */
+export interface Queue {
+  readonly url: string;
+  /** How many there are. A sweep takes all that come. */
+  readonly machines?: number | undefined;
+}
+
+/**
+ * Plans and carries out a run for each model of the targets.
+ * @throws UsageError for a target, a bound or a file that is wrong; no search has begun then
+ */
+export function checkTargets(
+  settings: CheckSettings & { readonly queue?: Queue },
+  loadCatalog: LoadCatalog,
+  listener: RunListener,
+): Promise<Results> {
+  const { queue } = settings;
+  const planJobs = async (): Promise<Job[]> => {
+    const plans = await planRuns(
+      {
+        ...settings,
+        hasMachines: queue !== undefined && settings.sweeping === undefined,
+        mayStayPlain: true,
+      },
+      loadCatalog,
+    );
+    if (queue === undefined) return localJobs(plans, settings);
+    return settings.sweeping ? sharedSweeps(plans, settings, queue.url) : queueJobs(plans, settings, queue);
+  };
+  return runJobs(planJobs, settings, listener);
+}
+
+async function localJobs(asked: readonly PlannedRun[], settings: CheckSettings): Promise<Job[]> {
+  const plans = await withResumedTheorems(asked, settings.resume);
+  const checkpointsByRun = await planCheckpoints(plans, settings);
+  return plans.map((planned, i) => {
+    const checkpoints = checkpointsByRun[i];
+    const plan = checkpoints?.planToResume(planned) ?? planned;
+    return { plan, carryOut: (resources) => checkOrSweep(plan, { ...settings, checkpoints }, resources) };
+  });
+}
+
+async function queueJobs(
+  plans: readonly PlannedRun[],
+  settings: CheckSettings,
+  queue: Queue,
+): Promise<Job[]> {
+  const { planSharedSearches } = await import("./queue/lead-search.ts");
+  const searches = await planSharedSearches(plans, settings, queue.url, queue.machines ?? MACHINES);
+  return plans.map((plan, i) => ({
+    plan,
+    carryOut: (resources) => carryOut(plan, { ...settings, machines: searches[i]! }, resources),
+  }));
+}
+
+async function sharedSweeps(
+  plans: readonly PlannedRun[],
+  settings: CheckSettings,
+  url: string,
+): Promise<Job[]> {
+  const { Server } = await import("./queue/server.ts");
+  const { planToShareSweep } = await import("./queue/lead-sweep.ts");
+  const server = await Server.connect("--queue", url);
+  const shares = await Promise.all(plans.map((plan) => planToShareSweep(plan, settings.stepSeconds, server)));
+  return plans.map((plan, i) => ({
+    plan,
+    carryOut: (resources) => checkOrSweep(plan, { ...settings, shareScouts: shares[i] }, resources),
+  }));
+}

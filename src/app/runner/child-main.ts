@@ -1,0 +1,61 @@
+/** The child process of `checkInChild`: it checks one request, writes the reply, and ends. */
+
+import { writeFileSync } from "node:fs";
+import type { LoadCatalog } from "../../modelling/model/catalog.ts";
+import { inPassages, jsonPieces } from "../../modelling/schema/plain/json-text.ts";
+import { plural } from "../../reports/text/figures.ts";
+import { documentToJson } from "../../verdicts/judge/document.ts";
+import { INTERRUPTED } from "../../verdicts/judge/exit-codes.ts";
+import { checkTargets } from "./check.ts";
+import { KnownFile } from "./files/known-file.ts";
+import type { CheckRequest } from "./plan/request.ts";
+import { settingsOf } from "./plan/request.ts";
+import { joinSupervisor } from "./process/command-thread.ts";
+import { end, reportUnexpectedExit } from "./process/exit.ts";
+import { interrupt } from "./process/interrupts.ts";
+import { PROGRESS_PIPE, REPLY_PIPE } from "./process/launch.ts";
+import { explain, sendNoticesTo } from "./process/notices.ts";
+import type { ProgressDisplay } from "./run/progress.ts";
+
+export async function main(
+  [, json, wholeSeconds]: readonly string[],
+  loadCatalog: LoadCatalog,
+): Promise<never> {
+  const request = JSON.parse(json!) as CheckRequest;
+  joinSupervisor();
+  reportUnexpectedExit();
+  sendNoticesTo({ noAnswer: (_, error) => reply({ error }) });
+  // An interrupt is lost while the model still loads, so it is repeated.
+  if (wholeSeconds) setInterval(() => process.uptime() > Number(wholeSeconds) && interrupt(), 250);
+  end(await answer(request, loadCatalog).catch(explain));
+}
+
+async function answer(request: CheckRequest, loadCatalog: LoadCatalog): Promise<number> {
+  const known = request.known === undefined ? undefined : await KnownFile.open({ path: request.known });
+  const results = await checkTargets({ ...settingsOf(request), known }, loadCatalog, { display, onRun() {} });
+  reply({ ...results, document: documentToJson(results.document) });
+  return results.document.exitCode;
+}
+
+const display: ProgressDisplay = {
+  begin: (title) => ({
+    show: ({ states, depth }) => report(`${title}: ${plural(states, "state")}, depth ${depth}`),
+    tell: (text) => report(`${title}: ${text}`),
+    showCount: (number, noun) => report(`${title}: ${plural(number, noun)}`),
+    showStage: (text) => report(`${title}: ${text}`),
+    end() {},
+  }),
+};
+
+function report(progress: string): void {
+  try {
+    writeFileSync(PROGRESS_PIPE, `${progress}\n`);
+  } catch (error) {
+    // The parent was killed, and nobody waits for the answer.
+    if ((error as NodeJS.ErrnoException).code === "EPIPE") end(INTERRUPTED);
+  }
+}
+
+function reply(value: object): void {
+  for (const passage of inPassages(jsonPieces(value))) writeFileSync(REPLY_PIPE, passage);
+}

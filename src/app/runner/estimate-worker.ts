@@ -1,0 +1,35 @@
+/** A worker thread that estimates one check, so that the main one can be interrupted. */
+
+import type { Instance } from "../../modelling/model/instance.ts";
+import { buildModel, type ModelTask } from "../../search/explore/threads/model-task.ts";
+import { type CostEstimate, estimateCost, FaultyModel } from "../../verdicts/estimate/estimate.ts";
+import type { Reduction } from "../../verdicts/judge/run.ts";
+import type { Reducers } from "./plan/reductions.ts";
+import { allowedReducers } from "./plan/reductions.ts";
+import { serveTask } from "./process/task-thread.ts";
+
+export interface EstimateTask extends ModelTask {
+  readonly properties: readonly string[];
+  readonly reductions: readonly Reduction[];
+  readonly maxSeconds: number;
+}
+
+/** The result of a task: an estimate, or a fault of the model. */
+export type EstimateReply =
+  | { readonly kind: "estimated"; readonly cost: CostEstimate }
+  | { readonly kind: "faulty"; readonly message: string };
+
+async function* work(task: EstimateTask): AsyncGenerator<EstimateReply> {
+  const { properties, reductions, maxSeconds } = task;
+  // Smaller bounds may refuse a reduction: with no two nodes left, for instance.
+  const reductionAt = (instance: Instance): Reducers => allowedReducers(instance, properties, reductions);
+  try {
+    const cost = estimateCost(await buildModel(task), { properties, maxSeconds, reductionAt });
+    yield { kind: "estimated", cost };
+  } catch (error) {
+    if (!(error instanceof FaultyModel)) throw error;
+    yield { kind: "faulty", message: error.message };
+  }
+}
+
+void serveTask(work);

@@ -1,0 +1,46 @@
+/** Turns the results of a mutant's trials into its fate. A result is `undefined` if a limit or an interrupt came first. */
+
+import type { Catch, GeneratedMutant } from "../../../verdicts/gate/generated-mutants.ts";
+import type { TrialResult, TrialSearch } from "./trial.ts";
+
+/** A search, the index of its plan, and what its failure would be reported as. */
+export interface Attempt {
+  readonly search: TrialSearch;
+  readonly plan: number;
+  readonly caught: Omit<Catch, "by">;
+}
+
+export type Judgement = Pick<GeneratedMutant, "fate" | "caught" | "cutOff">;
+
+/** A mutant that survives here is still to be tried at larger bounds. */
+export function judgeAtOwnBounds(attempts: readonly Attempt[], result: TrialResult | undefined): Judgement {
+  if (attempts.length === 0) return { fate: "not called", caught: null };
+  if (result === undefined) return { fate: "not tried", caught: null };
+  if (result.kind === "caught") return { fate: "caught", caught: catchOf(attempts, result) };
+  return judgeUncaught(attempts, result);
+}
+
+export function judgeBeyond(
+  attempts: readonly Attempt[],
+  result: TrialResult | undefined,
+  { isDormant }: { readonly isDormant: boolean },
+): Judgement {
+  if (result?.kind === "caught") return { fate: "caught beyond", caught: catchOf(attempts, result) };
+  return isDormant ? { fate: "not called", caught: null } : judgeUncaught(attempts, result);
+}
+
+export function catchOf(
+  attempts: readonly Attempt[],
+  { search, by }: TrialResult & { kind: "caught" },
+): Catch {
+  return { ...attempts[search]!.caught, by };
+}
+
+function judgeUncaught(attempts: readonly Attempt[], result: TrialResult | undefined): Judgement {
+  const unanswered = result?.kind === "passed" ? result.cutOff : attempts.map((_, search) => ({ search }));
+  const cutOff = unanswered.map(({ search, ...counts }) => {
+    const { target, raised } = attempts[search]!.caught;
+    return { target, raised, ...counts };
+  });
+  return cutOff.length > 0 ? { fate: "undecided", caught: null, cutOff } : { fate: "survives", caught: null };
+}

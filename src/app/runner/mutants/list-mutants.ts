@@ -1,0 +1,85 @@
+/** Lists the mutants of a file, and builds none of them yet. The file itself is only read. */
+
+import { nearest } from "../../../modelling/model/stack.ts";
+import type { TheoremSource } from "../../../systems/language/theorem/load-theorem.ts";
+import type { UnchangedCode } from "../../../verdicts/gate/generated-mutants.ts";
+import {
+  type Mutation,
+  mutatedText,
+  placeOf,
+  type ShownMutation,
+  showMutation,
+} from "../../../verdicts/mutate/mutation.ts";
+import { programMutations } from "../../../verdicts/mutate/program-mutations.ts";
+import {
+  idleFunctions,
+  scriptMutations,
+  unchangedFunctions,
+} from "../../../verdicts/mutate/script-mutations.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import type { Coverage } from "./measure-coverage.ts";
+import type { ModelScripts } from "./model-scripts.ts";
+import type { Variant } from "./mutant-models.ts";
+
+export interface ListedMutant {
+  readonly shown: ShownMutation;
+  /** Whether the run of the plan with this index can reach the change. */
+  isReachedBy(plan: number): boolean;
+  /** Whether no step at the target's own bounds and budgets runs the changed code. Larger ones may still catch it. */
+  readonly isDormant: boolean;
+  build(): Promise<Variant>;
+}
+
+export interface MutantList {
+  /** In the order of the source. */
+  readonly mutants: readonly ListedMutant[];
+  readonly unchanged: readonly UnchangedCode[];
+}
+
+/** @param sources the theorem of each plan */
+export function listProgramMutants(sources: readonly TheoremSource[]): MutantList {
+  const { program } = sources[0]!;
+  const theorems = program.declarations.flatMap((one) =>
+    one.kind === "theorem" && sources.some(({ name }) => name === one.name.text) ? one : [],
+  );
+  const mutants = programMutations(program, theorems).map(
+    (mutation): ListedMutant => ({
+      shown: showMutation(mutation),
+      isReachedBy: (plan) => mutation.theorems.includes(sources[plan]!.name),
+      isDormant: false,
+      build: async () => ({ kind: "program", program, mutation }),
+    }),
+  );
+  return { mutants, unchanged: [] };
+}
+
+export function listScriptMutants(
+  plans: readonly PlannedRun[],
+  files: ModelScripts,
+  { built, stepped, steppedBeyond, isComplete }: Coverage,
+): MutantList {
+  const { scripts, unparsed } = files;
+  const enabled = plans.flatMap(({ instance }) => instance.transitions.map(({ name }) => name));
+  const faults = plans.flatMap(({ instance }) => Object.keys(instance.budgets));
+  const steps = { names: [...enabled, ...faults], functions: new Set([...stepped, ...steppedBeyond]) };
+  const run = new Set([...built, ...stepped]);
+  const idle = isComplete ? scripts.flatMap(({ tree }) => idleFunctions(tree, run)) : [];
+  const keyOf = ({ source, start }: Mutation): string => `${source.file}:${start}`;
+  const active = new Set(scriptMutations(scripts, { names: enabled, functions: stepped }, idle).map(keyOf));
+  const mutants = scriptMutations(scripts, steps).map(
+    (mutation): ListedMutant => ({
+      shown: { ...showMutation(mutation), file: nearest(mutation.source.file) },
+      isReachedBy: () => true,
+      isDormant: !active.has(keyOf(mutation)),
+      build: async () => ({
+        kind: "script",
+        module: await files.bundle(new Map([[mutation.source.file, mutatedText(mutation)]])),
+      }),
+    }),
+  );
+  const unchanged = [
+    ...unparsed.map((source) => ({ ...placeOf(source, 0), why: "not parsed" as const })),
+    ...unchangedFunctions(scripts, steps, built).map((place) => ({ ...place, why: "not run" as const })),
+  ];
+  return { mutants, unchanged: unchanged.map((one) => ({ ...one, file: nearest(one.file) })) };
+}

@@ -1,0 +1,217 @@
+/**
+ * Carries out `muchado mutants --generate` for one target. It checks the target, finds the code that its steps run, and then checks each
+ * mutant at the same bounds, and each that passes briefly at larger ones. Searches are limited by their states, so the result does not
+ * depend on the machine.
+ */
+
+import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
+import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
+import type { Catch, GeneratedMutants } from "../../../verdicts/gate/generated-mutants.ts";
+import { holdsFully, type Run } from "../../../verdicts/judge/run.ts";
+import { MUTANT_STEP_SECONDS } from "../plan/defaults.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import type { CheckSettings } from "../plan/settings.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { carryOut } from "../run/carry-out.ts";
+import { startClock } from "../run/clock.ts";
+import type { ProgressDisplay } from "../run/progress.ts";
+import { wholeMachine } from "../run/run-context.ts";
+import { isTheorem } from "../targets/model-digest.ts";
+import { type Attempt, catchOf, type Judgement, judgeAtOwnBounds, judgeBeyond } from "./fates.ts";
+import { largerBounds } from "./larger-bounds.ts";
+import { type ListedMutant, listProgramMutants, listScriptMutants, type MutantList } from "./list-mutants.ts";
+import { type Coverage, measureCoverage, NO_COVERAGE } from "./measure-coverage.ts";
+import { type ModelScripts, readScripts } from "./model-scripts.ts";
+import type { Generation } from "./plan-generation.ts";
+import type { TrialSearch } from "./trial.ts";
+import { type PlannedTrial, type RunTrials, runTrials } from "./trial-pool.ts";
+
+export interface GenerationSettings extends Pick<CheckSettings, "workers" | "limits" | "stepSeconds"> {
+  readonly mutantStepSeconds?: number | undefined;
+  readonly display: ProgressDisplay;
+  /** Aborted by an interrupt, or with the reason `"time"`. */
+  readonly signal: AbortSignal;
+}
+
+/** A mutant may have many more states than its target, for instance without a guard. */
+const ownStates = (states: number): number => Math.max(200_000, 10 * states);
+
+/** One step beyond, most targets have a few times their states. The upper limit keeps the search brief. */
+const statesBeyond = (states: number): number => Math.min(250_000, Math.max(20_000, 4 * states));
+
+/** Far more than a search within those limits takes, and little enough for many threads to reserve. */
+const MAX_BYTES_PER_WORKER = 2 ** 30;
+
+/** @throws UsageError if the target has no code to change */
+export async function tryGenerated(
+  { target, plans, repeat }: Generation,
+  settings: GenerationSettings,
+): Promise<GeneratedMutants> {
+  const start = performance.now();
+  const clock = startClock(settings.limits);
+  const signal = AbortSignal.any([settings.signal, clock.signal]);
+  const line = settings.display.begin(target);
+  const seconds = (): number => (performance.now() - start) / 1000;
+  try {
+    const theorems = plans.map(({ reference }) => reference.argument).filter(isTheorem);
+    const files = theorems.length > 0 ? undefined : readScripts(plans[0]!.file!);
+    const list = (coverage: Coverage): MutantList =>
+      requireMutants(
+        target,
+        files ? listScriptMutants(plans, files, coverage) : listProgramMutants(theorems),
+      );
+    // The steps of a library run none of the model's code, and its check may take long. So it is refused before that.
+    const needsCoverage = files !== undefined && !plans.every(({ instance }) => hasBlackBoxes(instance));
+    let listed = needsCoverage ? undefined : list(NO_COVERAGE);
+    const runs: Run[] = [];
+    for (const plan of plans) runs.push(await carryOut(plan, settings, wholeMachine(signal, line)));
+    const result = (
+      found: Pick<GeneratedMutants, "mutants" | "failingBeyond" | "unchanged" | "hasForeignCode">,
+    ): GeneratedMutants => {
+      const limit = signal.aborted ? (signal.reason === "time" ? "time" : "interrupted") : null;
+      return { target, runs, ...found, limit, seconds: seconds(), repeat };
+    };
+    if (!runs.every(holdsFully)) return result({ mutants: [] });
+    const trials = new Trials(plans, runs, { ...settings, signal }, (text) =>
+      line.showStage(text, seconds()),
+    );
+    if (files !== undefined) await trials.requireCopyToPass(files);
+    const coverage = needsCoverage ? await trials.measureCoverage(files) : NO_COVERAGE;
+    if (signal.aborted) return result({ mutants: [] });
+    listed ??= list(coverage);
+    const { mutants, unchanged } = listed;
+    const hasForeignCode = plans.some(({ instance }) => foreignCodeIn(instance.root).length > 0);
+    return result({
+      ...(await trials.judge(mutants)),
+      ...(unchanged.length > 0 && { unchanged }),
+      ...(hasForeignCode && { hasForeignCode }),
+    });
+  } finally {
+    clock.stop();
+    line.end();
+  }
+}
+
+/** @throws UsageError */
+function requireMutants(target: string, list: MutantList): MutantList {
+  if (list.mutants.length > 0 || list.unchanged.some(({ why }) => why === "not parsed")) return list;
+  throw new UsageError(
+    `${target}: there is nothing to change; mutants are made of actions and faults, or of procedures and methods`,
+  );
+}
+
+/** The trials of the mutants of checks that have passed. */
+class Trials {
+  /** The cheapest first, each with its index among the plans. */
+  readonly #checks: readonly { readonly index: number; readonly plan: PlannedRun; readonly run: Run }[];
+  readonly #settings: GenerationSettings;
+  readonly #show: (text: string) => void;
+
+  constructor(
+    plans: readonly PlannedRun[],
+    runs: readonly Run[],
+    settings: GenerationSettings,
+    show: (text: string) => void,
+  ) {
+    this.#checks = plans
+      .map((plan, index) => ({ index, plan, run: runs[index]! }))
+      .sort((a, b) => a.run.states - b.run.states);
+    this.#settings = settings;
+    this.#show = show;
+  }
+
+  /** If a copy of a script without a change failed, every mutant would count as caught.  @throws UsageError */
+  async requireCopyToPass(files: ModelScripts): Promise<void> {
+    const attempts = this.#atOwnBounds(statesBeyond(0));
+    const copy: PlannedTrial = async () => ({
+      variant: { kind: "script", module: await files.bundle(new Map()) },
+      searches: searchesOf(attempts),
+    });
+    const [result] = await this.#run([copy], "copy tried");
+    if (result?.kind === "caught")
+      throw new UsageError(
+        `${attempts[result.search]!.caught.target}: a second copy of its steps fails its properties (${result.by}); do they share a variable, a symbol or a class?`,
+      );
+  }
+
+  measureCoverage(files: ModelScripts): Promise<Coverage> {
+    const searches = { own: searchesOf(this.#atOwnBounds()), beyond: searchesOf(this.#beyond()) };
+    return measureCoverage(files, searches, this.#run);
+  }
+
+  /** The fates of those mutants that compile. */
+  async judge(listed: readonly ListedMutant[]): Promise<Pick<GeneratedMutants, "mutants" | "failingBeyond">> {
+    const own = this.#atOwnBounds();
+    const results = await this.#try(listed, own, "mutants tried");
+    const judged = new Map<ListedMutant, Judgement>();
+    for (const [i, mutant] of listed.entries())
+      if (results[i]?.kind !== "invalid")
+        judged.set(mutant, judgeAtOwnBounds(reaching(mutant, own), results[i]));
+    const passing = listed.filter((mutant) => judged.get(mutant)?.fate === "survives");
+    const { beyond, failingBeyond } = await this.#tryTarget(passing.length > 0 ? this.#beyond() : []);
+    const further = await this.#try(passing, beyond, "mutants tried at larger bounds");
+    for (const [i, mutant] of passing.entries())
+      judged.set(mutant, judgeBeyond(reaching(mutant, beyond), further[i], mutant));
+    const mutants = [...judged].map(([{ shown }, judgement]) => ({ ...shown, ...judgement }));
+    return { mutants, ...(failingBeyond.length > 0 && { failingBeyond }) };
+  }
+
+  /** Sorts out the larger bounds at which the target itself fails, since they tell nothing about a mutant. */
+  async #tryTarget(attempts: readonly Attempt[]): Promise<{ beyond: Attempt[]; failingBeyond: Catch[] }> {
+    const trials = attempts.map(
+      ({ search }): PlannedTrial =>
+        async () => ({ variant: { kind: "unchanged" }, searches: [{ ...search, isBeyond: false }] }),
+    );
+    const results = await this.#run(trials, "larger bounds tried on the target");
+    return {
+      beyond: attempts.filter((_, i) => results[i]?.kind !== "caught"),
+      failingBeyond: results.flatMap((result, i) =>
+        result?.kind === "caught" ? catchOf([attempts[i]!], result) : [],
+      ),
+    };
+  }
+
+  #try(mutants: readonly ListedMutant[], attempts: readonly Attempt[], what: string): ReturnType<RunTrials> {
+    const trials = mutants.map(
+      (mutant): PlannedTrial =>
+        async () => ({ variant: await mutant.build(), searches: searchesOf(reaching(mutant, attempts)) }),
+    );
+    return this.#run(trials, what);
+  }
+
+  #atOwnBounds(maxStates = this.#settings.limits.maxStates): Attempt[] {
+    return this.#checks.map(({ index, plan: { target, instance, properties, reference }, run }) => {
+      const { bounds, budgets: faults } = instance;
+      const search = { reference, bounds, faults, properties, isBeyond: false };
+      return {
+        search: { ...search, maxStates: maxStates ?? ownStates(run.states) },
+        plan: index,
+        caught: { target, bounds, faults, raised: null },
+      };
+    });
+  }
+
+  #beyond(): Attempt[] {
+    return this.#checks.flatMap(({ index, plan, run }) => {
+      const { target, properties, reference } = plan;
+      const maxStates = this.#settings.limits.maxStates ?? statesBeyond(run.states);
+      return largerBounds(plan, run).map(({ bounds, faults, raised }) => ({
+        search: { reference, bounds, faults, properties, maxStates, isBeyond: true },
+        plan: index,
+        caught: { target, bounds, faults, raised },
+      }));
+    });
+  }
+
+  readonly #run: RunTrials = (trials, what) => {
+    const { workers, signal, mutantStepSeconds: stepSeconds = MUTANT_STEP_SECONDS, limits } = this.#settings;
+    const maxBytes = Math.min(limits.maxBytes, workers * MAX_BYTES_PER_WORKER);
+    const onProgress = (done: number): void => this.#show(`${done} of ${trials.length} ${what}`);
+    return runTrials(trials, { workers, signal, stepSeconds, maxBytes, onProgress });
+  };
+}
+
+const searchesOf = (attempts: readonly Attempt[]): TrialSearch[] => attempts.map(({ search }) => search);
+
+const reaching = (mutant: ListedMutant, attempts: readonly Attempt[]): Attempt[] =>
+  attempts.filter(({ plan }) => mutant.isReachedBy(plan));

@@ -1,0 +1,77 @@
+/**
+ * Recognizes the digests of earlier versions. Those of compiled code come from its host. Version 0.1.0 also hashed the bundler's
+ * output, and its digests of built-in models are frozen in `old-digests.json`, which never changes:
+ *
+ * - `released` has them by `name@revision`, and `firstRelease` has those that were different at b0b7cbb;
+ * - `firstTheorems` maps the digests of bundled theorems to those of b0b7cbb, whose programs had fewer declarations;
+ * - `restatedTheorems` does the same for theorems that have gained a budget of faults since.
+ */
+
+import { foreignCodeIn, formerDigestsOf } from "../../../modelling/model/foreign-code.ts";
+import type { ModelReference } from "../../../modelling/model/load.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { canonicalScheme, type DigestScheme, joinDigests, moduleDigest } from "../targets/model-digest.ts";
+import { codeOf } from "../targets/module-code.ts";
+import frozen from "./old-digests.json" with { type: "json" };
+
+/** The version that b0b7cbb, 25724b7 and a9bfe7f all wrote into their files. */
+export const OLD_VERSION = "0.1.0";
+/** The bundler of those releases. */
+const OLD_ESBUILD = "0.28.2";
+
+const tables: { readonly [table in keyof typeof frozen]: { readonly [key: string]: string } } = frozen;
+
+/** The scheme of 25724b7 and a9bfe7f. */
+export const RELEASED: DigestScheme = {
+  textOf: async (module) => (await codeOf(module)).text,
+  ofBuiltIn: (identity) => tables.released[identity] ?? "",
+  coversRules: true,
+};
+
+const FIRST_RELEASE: DigestScheme = {
+  textOf: async (module) => (await codeOf(module, false)).text,
+  ofBuiltIn: (identity) => tables.firstRelease[identity] ?? RELEASED.ofBuiltIn(identity),
+  coversRules: false,
+};
+
+/** The digests that 25724b7 and a9bfe7f may have given to the model of a run. */
+export const oldDigests = (plan: PlannedRun): Promise<string[]> => formerDigests(plan, RELEASED);
+
+/** The digests of a run's model, with each digest that its compiled code has or has had. The default scheme is that of 0.2.0. */
+export async function formerDigests(
+  { origin, instance }: PlannedRun,
+  scheme = canonicalScheme({ isPortable: false }),
+  formerOf = formerDigestsOf,
+): Promise<string[]> {
+  const own = await moduleDigest(origin, scheme);
+  let choices: string[][] = [[]];
+  for (const code of foreignCodeIn(instance.root)) {
+    const digests = [...new Set([code, ...formerOf(code)])];
+    choices = choices.flatMap((chosen) => digests.map((digest) => [...chosen, digest]));
+  }
+  return choices.map((foreign) => joinDigests(own, foreign));
+}
+
+/** Whether b0b7cbb gave `digest` to this model. */
+export async function isFirstDigest(origin: ModelReference, digest: string): Promise<boolean> {
+  const own = await moduleDigest(origin, FIRST_RELEASE);
+  return digest === own || digest === tables.firstTheorems[own];
+}
+
+/** Whether b0b7cbb gave `digest` to this bundled theorem, and stated the theorem differently. */
+export async function isRestatedDigest(origin: ModelReference, digest: string): Promise<boolean> {
+  return digest === tables.restatedTheorems[await moduleDigest(origin, FIRST_RELEASE)];
+}
+
+/** Whether an old digest of this model may be one that cannot be computed here, since the bundler has been replaced. */
+export async function hasOtherBundler({ identity, module }: ModelReference): Promise<boolean> {
+  if (identity !== undefined || (await codeOf(module)).files.size === 0) return false;
+  return (await import("esbuild")).version !== OLD_ESBUILD;
+}
+
+/** The files of a model that the digest of b0b7cbb left out. */
+export async function filesBeyondFirstDigest({ identity, module }: ModelReference): Promise<string[]> {
+  if (identity !== undefined) return [];
+  const [all, covered] = [await codeOf(module), await codeOf(module, false)];
+  return [...all.files.keys()].filter((file) => !covered.files.has(file));
+}

@@ -1,0 +1,51 @@
+/** Rebuilds runs with the steps that the first release took, so that its checkpoints, certificates and counts stay valid. */
+
+import { instantiate } from "../../../modelling/model/instance.ts";
+import type { Model } from "../../../modelling/model/model.ts";
+import { restoreOmittedSteps } from "../../../systems/language/compile/compile-theorem.ts";
+import { compileNamed, type TheoremSource } from "../../../systems/language/theorem/load-theorem.ts";
+import { theoremModel } from "../../../systems/language/theorem/theorem-model.ts";
+import { checkProgram } from "../../../systems/language/types/check.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { isTheorem } from "../targets/model-digest.ts";
+import { differsFromRelease } from "./release-1-code.ts";
+import { withDeadLocals } from "./release-1-loops.ts";
+
+/** The run as the first release searched it, if its model now omits steps or locals that no client can observe. */
+export function releasedPlan(plan: PlannedRun): PlannedRun | undefined {
+  const { model, bounds, budgets } = plan.instance;
+  const { argument } = plan.reference;
+  if (!isTheorem(argument) || argument.over !== undefined) return undefined;
+  if (model.whole === undefined && !keptDeadLocals(argument)) return undefined;
+  return {
+    ...plan,
+    instance: instantiate({ ...releasedModel(argument), name: model.name }, bounds, budgets),
+    reference: { module: import.meta.url, export: "releasedModel", argument },
+  };
+}
+
+/** Whether the release kept locals of this theorem's clients that are forgotten now. */
+export const keptDeadLocals = ({ program, name }: TheoremSource): boolean =>
+  withDeadLocals(compileNamed(checkProgram(program).typed, name)) !== undefined;
+
+/** The release took all steps, except that no pull skipped a time. Here pulls skip times only if a client can observe that. */
+export function releasedModel({ program, name }: TheoremSource): Model {
+  const theorem = compileNamed(checkProgram(program).typed, name);
+  return theoremModel({
+    ...restoreOmittedSteps(withDeadLocals(theorem) ?? theorem),
+    skipsTimes: theorem.skipsTimes,
+  });
+}
+
+/** Why this version cannot repeat the search that the release made of this run. */
+export function changeSinceRelease({ origin: { argument }, instance }: PlannedRun): string | undefined {
+  if (!isTheorem(argument)) return undefined;
+  const { typed } = checkProgram(argument.program);
+  if (differsFromRelease(typed, argument.name) || (argument.over !== undefined && keptDeadLocals(argument)))
+    return "an earlier version compiled the program differently";
+  // A pull that skips needs a second time, and counts as a failure.
+  const canSkip = instance.bounds.times !== 1 && instance.budgets.fails !== 0;
+  return canSkip && compileNamed(typed, argument.name).skipsTimes
+    ? "an earlier version missed the runs in which a pull skips a time"
+    : undefined;
+}

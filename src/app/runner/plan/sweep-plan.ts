@@ -1,0 +1,110 @@
+/** Plans a sweep: finds the axes of a model, within the ranges that the user has set. */
+
+import type { Assignments } from "../../../modelling/model/assignments.ts";
+import { blackBoxOf } from "../../../modelling/model/black-box.ts";
+import { MAX_BUDGET } from "../../../modelling/model/chosen-bounds.ts";
+import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
+import type { Instance } from "../../../modelling/model/instance.ts";
+import type { Model } from "../../../modelling/model/model.ts";
+import { unnamedFaultsOf } from "../../../modelling/model/unnamed-faults.ts";
+import { isFreeBound } from "../../../proofs/prove/stages/scope.ts";
+import { shellWord } from "../../../reports/text/shell-word.ts";
+import { type Axis, assignmentsOf } from "../../../verdicts/sweep/axes.ts";
+import type { Range, Ranges } from "../../../verdicts/sweep/summary.ts";
+import { UsageError } from "../process/usage-error.ts";
+import type { Sweeping } from "./settings.ts";
+
+type Values = { readonly bounds: Assignments; readonly faults: Assignments };
+
+const limitsOf = (range: Range = {}): Exclude<Range, number> =>
+  typeof range === "number" ? { min: range, max: range } : range;
+
+/** The values at which the model is built to find its axes: within each range the nearest to the default.  @throws UsageError */
+export function firstValues({ bounds }: Model, sweeping: Sweeping): Values {
+  const nearest = (ranges: Ranges, usualOf: (name: string) => number): Assignments => {
+    const values = Object.entries(ranges).map(([name, range]) => {
+      const { min = 0, max = Infinity } = limitsOf(range);
+      if (!(min <= max)) throw new UsageError(`${name}=${rangeText(range)} leaves no value`);
+      return [name, Math.min(max, Math.max(min, usualOf(name)))];
+    });
+    return Object.fromEntries(values);
+  };
+  return {
+    bounds: nearest(sweeping.bounds, (name) => bounds[name]?.default ?? 0),
+    faults: nearest(sweeping.faults, () => 1),
+  };
+}
+
+/** Those of the {@link firstValues} that may not be the defaults. Only a built model knows the default of a fault. */
+export function movedDefaults(model: Model, sweeping: Sweeping): Assignments {
+  const { bounds, faults } = firstValues(model, sweeping);
+  const moved = Object.entries(bounds).filter(([name, value]) => value !== model.bounds[name]?.default);
+  return { ...Object.fromEntries(moved), ...faults };
+}
+
+/** @param instance the model at its {@link firstValues} */
+export function axesOf(instance: Instance, sweeping: Sweeping): Axis[] {
+  const ofBounds = Object.entries(instance.model.bounds).map(([name, { min, max }]): Axis => {
+    const kind = kindOf(instance, name);
+    const isTotal = kind === "restriction" && name === "inputs" && blackBoxOf(instance) !== undefined;
+    return { name, isFault: false, kind, isTotal, min, max, usual: instance.bounds[name] ?? 0 };
+  });
+  const unnamed = blackBoxOf(instance)?.unnamedFaults ?? addedFaults(instance, sweeping);
+  const budgets = { ...unnamed, ...instance.budgets };
+  const ofFaults = Object.entries(budgets).map(([name, usual]): Axis => {
+    return { name, isFault: true, kind: "budget", min: 0, max: MAX_BUDGET, usual };
+  });
+  return [...ofBounds, ...ofFaults].map((axis) => {
+    const { min = 0, max = Infinity } = limitsOf(
+      (axis.isFault ? sweeping.faults : sweeping.bounds)[axis.name],
+    );
+    return { ...axis, min: Math.max(min, axis.min), max: Math.min(max, axis.max) };
+  });
+}
+
+/** With 0, the faults that a program could name. A user who has limited all others wants a sweep that ends, and gets none of them. */
+function addedFaults(instance: Instance, { faults }: Sweeping): Assignments {
+  const isLimited = Object.keys(instance.budgets).every((name) => limitsOf(faults[name]).max !== undefined);
+  return isLimited ? {} : Object.fromEntries(unnamedFaultsOf(instance).map((name) => [name, 0]));
+}
+
+function kindOf(instance: Instance, name: string): Axis["kind"] {
+  const { runsOut, isOptional, isRestriction, min, max } = instance.model.bounds[name]!;
+  if (isRestriction) return "restriction";
+  if (runsOut) return isOptional ? "feature" : "budget";
+  if (min === max || isOptional) return "variant";
+  return isSize(instance, name) ? "size" : "variant";
+}
+
+/** A model is built at many bounds to find out. That would start a harness or a compiler for each, so those get a guess. */
+function isSize(instance: Instance, name: string): boolean {
+  if (blackBoxOf(instance)) return name === "nodes";
+  if (foreignCodeIn(instance.root).length === 0) return isFreeBound(instance, name);
+  const { isFree, min } = instance.model.bounds[name]!;
+  return isFree ?? min > 0;
+}
+
+/** The values of the axes that have only one. */
+export function fixedValues(axes: readonly Axis[]): Values {
+  const fixed = axes.filter(({ min, max }) => min === max);
+  return assignmentsOf(
+    fixed,
+    fixed.map(({ min }) => min),
+  );
+}
+
+/** The ranges, the folder and the seed as options, for the command that repeats a sweep. */
+export function sweepWords({ bounds, faults, folder, seed }: Sweeping): string[] {
+  const words = (option: string, ranges: Ranges): string[] =>
+    Object.entries(ranges).map(([name, range]) => `--${option} ${name}=${rangeText(range)}`);
+  const results = folder === undefined ? [] : [`--results ${shellWord(folder)}`];
+  return [
+    ...words("bound", bounds),
+    ...words("faults", faults),
+    ...results,
+    ...(seed === undefined ? [] : [`--seed ${seed}`]),
+  ];
+}
+
+const rangeText = (range: Range): string =>
+  typeof range === "number" ? `${range}` : `${range.min ?? ""}..${range.max ?? ""}`;

@@ -1,0 +1,246 @@
+/**
+ * Announces a simulation, a search or a sweep to workers, and lets them verify that they have the same model. Models are named
+ * and never sent, so a worker runs only the code in its own folder.
+ */
+
+import { createHash } from "node:crypto";
+import { isAbsolute, resolve, sep } from "node:path";
+import { Ajv2020 } from "ajv/dist/2020.js";
+import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
+import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
+import type { Instance } from "../../../modelling/model/instance.ts";
+import { nearest } from "../../../modelling/model/stack.ts";
+import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced.ts";
+import { printable } from "../../../reports/text/printable.ts";
+import type { IdGroup } from "../../../search/explore/reduce/symmetry.ts";
+import type { SimulationOptions } from "../../../search/simulate/simulation.ts";
+import { STRATEGIES } from "../../../search/simulate/strategy.ts";
+import { MAX_MACHINES } from "../plan/defaults.ts";
+import { type PlannedRun, planRun } from "../plan/plan.ts";
+import { remark } from "../process/notices.ts";
+import { readTool } from "../process/tool.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { moduleDigest } from "../targets/model-digest.ts";
+import { forgetCode } from "../targets/module-code.ts";
+import { findTargets, modelFileOf } from "../targets/targets.ts";
+import type { Server } from "./server.ts";
+
+/** Describes a run so that another machine can plan the same one. */
+export interface NamedRun {
+  readonly version: string;
+  /** A name of the catalog, or a file by its path from the folder in which the run was started. */
+  readonly target: string;
+  readonly digest: string;
+  /** Digests of the compiled code that the model runs, which are known only once it is built. */
+  readonly foreignCode?: readonly string[];
+  readonly bounds: { readonly [name: string]: number };
+  readonly faults: { readonly [name: string]: number };
+  readonly properties: readonly string[];
+  readonly stepSeconds: number;
+}
+
+export interface SimulationAnnouncement
+  extends NamedRun,
+    Pick<SimulationOptions, "seed" | "strategy" | "steps"> {
+  readonly id: string;
+  /** The database that has its batches. All databases of a server share its channels. */
+  readonly database?: number;
+}
+
+/** One attempt at a search. */
+export interface SearchAnnouncement extends NamedRun {
+  readonly id: string;
+  readonly partitions: number;
+  readonly shape: string;
+  readonly groups: readonly IdGroup[];
+  readonly habits: AccessPatterns;
+  /** The path prefixes of the checkpoints to write and to resume; see `partition-files.ts`. */
+  readonly saveTo?: string | undefined;
+  readonly resumeFrom?: string | undefined;
+}
+
+/** Its bounds are the usual ones. Each task of the sweep has its own. */
+export interface SweepAnnouncement extends NamedRun {
+  readonly id: string;
+  readonly isSweep: true;
+}
+
+export type Announcement = SimulationAnnouncement | SearchAnnouncement | SweepAnnouncement;
+
+export function kindOf(announcement: Announcement): "search" | "simulation" | "sweep" {
+  if ("isSweep" in announcement) return "sweep";
+  return "partitions" in announcement ? "search" : "simulation";
+}
+
+const ANNOUNCEMENT_MILLISECONDS = 1000;
+
+/** The channel on which runs are announced repeatedly while they last, and once when they end. */
+export const ANNOUNCEMENTS = "simulations";
+/** The channel on which workers say why they refuse a run. */
+export const refusalsOf = (id: string): string => `refusals:${id}`;
+
+export const OTHER_DATABASE = "the worker uses another database of the server: give both the same --queue";
+
+interface Refusal {
+  readonly worker: string;
+  readonly why: string;
+}
+
+/** Announces a run until `over` is aborted, and passes on to the user why workers refuse it. */
+export async function keepAnnouncing(
+  server: Server,
+  announcement: Announcement,
+  over: AbortSignal,
+): Promise<void> {
+  const refusals = refusalsOf(announcement.id);
+  await server.listen(refusals, (message) => {
+    const { worker, why } = message as Refusal;
+    remark(printable(`${worker} takes no part in this: ${why}`));
+  });
+  server.say(ANNOUNCEMENTS, announcement);
+  const again = setInterval(() => server.say(ANNOUNCEMENTS, announcement), ANNOUNCEMENT_MILLISECONDS);
+  over.addEventListener("abort", () => {
+    clearInterval(again);
+    server.say(ANNOUNCEMENTS, { over: announcement.id });
+    server.leave(refusals);
+  });
+}
+
+/** @throws UsageError for a model that others would not find by its path */
+export async function nameRun(
+  { target, file, origin, instance, properties }: PlannedRun,
+  stepSeconds: number,
+): Promise<NamedRun> {
+  return {
+    version: readTool().version,
+    target: file === undefined ? target : pathFromHere(file) + target.slice(file.length),
+    digest: await moduleDigest(origin),
+    foreignCode: foreignCodeIn(instance.root),
+    bounds: instance.bounds,
+    faults: instance.budgets,
+    properties,
+    stepSeconds,
+  };
+}
+
+/** A digest of the layout of states and the names of actions. The same code builds others if it reads files or the environment. */
+export function shapeOf({ root, address, words, transitions }: Instance): string {
+  const used = new Int32Array(words);
+  root.mark(used, address);
+  const shape = JSON.stringify([address, [...used], transitions.map(({ name }) => name)]);
+  return createHash("sha256").update(shape).digest("hex");
+}
+
+/** @throws UsageError for a path outside of the working folder */
+export function pathFromHere(file: string): string {
+  const path = nearest(resolve(file));
+  if (isAbsolute(path))
+    throw new UsageError(
+      `--queue: ${file} is outside of this folder, and workers look for it by its path from theirs: start in a folder that has it`,
+    );
+  return path.replaceAll(sep, "/");
+}
+
+const counts = { type: "object", additionalProperties: { type: "integer" } };
+const texts = { type: "array", items: { type: "string" } };
+const ajv = new Ajv2020({ strictRequired: false });
+/** Validates the fields that announcements of all versions have. */
+const isAnnouncement = ajv.compile<Announcement>({
+  type: "object",
+  required: ["id", "version", "target"],
+  properties: {
+    id: { type: "string", pattern: "^[0-9a-f-]+$" },
+    version: { type: "string" },
+    target: { type: "string" },
+  },
+});
+const isWhole = ajv.compile<Announcement>({
+  type: "object",
+  required: ["digest", "bounds", "faults", "properties", "stepSeconds"],
+  anyOf: [
+    { required: ["seed", "strategy", "steps"] },
+    { required: ["partitions", "shape", "groups", "habits"] },
+    { required: ["isSweep"] },
+  ],
+  properties: {
+    digest: { type: "string" },
+    foreignCode: texts,
+    bounds: counts,
+    faults: counts,
+    properties: texts,
+    seed: { type: "integer", minimum: 0 },
+    strategy: { enum: STRATEGIES },
+    database: { type: "integer" },
+    steps: { type: "integer", minimum: 1 },
+    stepSeconds: { type: "number", exclusiveMinimum: 0 },
+    partitions: { type: "integer", minimum: 1, maximum: MAX_MACHINES },
+    isSweep: { const: true },
+    shape: { type: "string" },
+    groups: {
+      type: "array",
+      items: {
+        type: "object",
+        required: ["sort", "first", "size"],
+        properties: {
+          sort: { type: "string" },
+          first: { type: "integer" },
+          size: { type: "integer" },
+          sites: { type: "array", items: { type: "string" } },
+        },
+      },
+    },
+    habits: { type: "object", additionalProperties: { type: "boolean" } },
+    saveTo: { type: "string" },
+    resumeFrom: { type: "string" },
+  },
+});
+
+/** Parses a message on the channel {@link ANNOUNCEMENTS}; `undefined` for an unknown one. */
+export function readAnnouncement(message: unknown): Announcement | { readonly over: string } | undefined {
+  if (isAnnouncement(message)) return message;
+  const { over } = Object(message) as { readonly over?: unknown };
+  return typeof over === "string" ? { over } : undefined;
+}
+
+/** Plans an announced run from this machine's files.  @throws UsageError if the model is missing or differs */
+export async function planAnnounced(
+  announcement: Announcement,
+  loadCatalog: LoadCatalog,
+): Promise<PlannedRun> {
+  const { version, target: name, digest, bounds, faults, properties, stepSeconds } = announcement;
+  const kind = kindOf(announcement);
+  const own = readTool().version;
+  if (version !== own)
+    throw new UsageError(`the worker has version ${own} of Muchado, and the ${kind} ${version}`);
+  if (!isWhole(announcement)) throw new UsageError(`the announcement of the ${kind} is incomplete`);
+  const checkpoints = "partitions" in announcement ? [announcement.saveTo, announcement.resumeFrom] : [];
+  if (checkpoints.some((path) => path !== undefined && !isBelow(`${path}.checkpoint`)))
+    throw new UsageError("its checkpoints are outside of the worker's folder");
+  const file = modelFileOf(name);
+  if (file !== undefined && !isBelow(file))
+    throw new UsageError(`${name} is outside of the worker's folder, and only models in there are loaded`);
+  const targets = await findTargets(name, loadCatalog, { stepSeconds });
+  const target = targets.find((one) => one.name === name) ?? targets[0]!;
+  forgetCode();
+  if ((await moduleDigest(target.origin)) !== digest)
+    throw new UsageError(
+      `the worker's ${name} is not the model of the ${kind}: bring both folders to the same state`,
+    );
+  const options = { bounds, faults, properties, reductions: [], limits: { typed: [] }, stepSeconds };
+  const plan = planRun(target, options);
+  if (foreignCodeIn(plan.instance.root).join() !== (announcement.foreignCode ?? []).join())
+    throw new UsageError(
+      `the worker's ${name} runs other compiled code than the ${kind}: bring both folders to the same state`,
+    );
+  if ("shape" in announcement && announcement.shape !== shapeOf(plan.instance))
+    throw new UsageError(
+      `the worker's ${name} builds other states or actions from the same code: does it read a file or the environment?`,
+    );
+  return plan;
+}
+
+/** Whether a path leads to a file of the working folder's own, and not to an installed package. */
+function isBelow(file: string): boolean {
+  const path = nearest(resolve(file));
+  return !isAbsolute(file) && !isAbsolute(path) && !path.split(sep).includes("node_modules");
+}

@@ -1,0 +1,46 @@
+/** Joins a sweep: offers this process's threads, and scouts the choices that it is sent. */
+
+import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { LocalScouts } from "../sweep/scouts.ts";
+import type { SweepAnnouncement } from "./announcement.ts";
+import type { Participant } from "./batch-list.ts";
+import type { Server } from "./server.ts";
+import { BEAT_MILLISECONDS, reportsOf, type SentTask, tasksOf, type WorkerReport } from "./sweep-messages.ts";
+
+/** Works until the signal is aborted.  @returns how many tasks it has done */
+export async function joinSweep(
+  server: Server,
+  { id, stepSeconds }: SweepAnnouncement,
+  { reference }: PlannedRun,
+  {
+    by,
+    maxBytes,
+    signal,
+  }: { readonly by: Participant; readonly maxBytes: number; readonly signal: AbortSignal },
+): Promise<number> {
+  const { name, threads } = by;
+  const scouts = new LocalScouts(threads, stepSeconds);
+  const working = new Set<number>();
+  const say = (report: WorkerReport): void => void server.say(reportsOf(id), report);
+  let done = 0;
+  const scout = async ({ number, task }: SentTask): Promise<void> => {
+    working.add(number);
+    const own = { reference, maxBytes: Math.min(task.maxBytes, Math.floor(maxBytes / threads)) };
+    const answer = await scouts.ask({ ...task, ...own }, signal);
+    working.delete(number);
+    // A task that this worker has broken off must go to another.
+    if (signal.aborted) return;
+    done++;
+    say({ kind: "done", name, number, answer });
+  };
+  await server.listen(tasksOf(id, name), (sent) => void (Object(sent).task && scout(sent as SentTask)));
+  const beat = (): void => say({ kind: "here", name, threads, working: [...working] });
+  const beating = setInterval(beat, BEAT_MILLISECONDS);
+  beat();
+  await waitForAbort(signal);
+  clearInterval(beating);
+  server.leave(tasksOf(id, name));
+  await scouts.close();
+  return done;
+}

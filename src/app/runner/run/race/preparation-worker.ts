@@ -1,0 +1,14 @@
+/** A thread that prepares the reductions of `--reduce all`. See `reduced-plan.ts`. */
+
+import { guarded } from "../../../../modelling/model/audit/audit.ts";
+import { buildModel } from "../../../../search/explore/threads/model-task.ts";
+import { payingReducers } from "../../plan/paying-reductions.ts";
+import { serveTask } from "../../process/task-thread.ts";
+import type { PreparationReply, PreparationTask } from "./reduced-plan.ts";
+
+void serveTask(async function* (task: PreparationTask): AsyncGenerator<PreparationReply> {
+  const instance = await buildModel(task);
+  yield { kind: "loaded" };
+  const reducers = guarded(() => payingReducers(instance, task.properties));
+  yield { kind: "prepared", reducers, accessPatterns: instance.accessPatterns };
+});

@@ -1,0 +1,61 @@
+/** Prepares the reductions of `--reduce all` on a thread of its own, so that a search can be watched meanwhile, and can end it. */
+
+import { type Instance, instantiate } from "../../../../modelling/model/instance.ts";
+import { type ModelTask, modelTask } from "../../../../search/explore/threads/model-task.ts";
+import { reductionsOf } from "../../../../verdicts/judge/reductions.ts";
+import type { Plan } from "../../plan/plan-model.ts";
+import type { Reducers } from "../../plan/reductions.ts";
+import { runTask } from "../../process/task-thread.ts";
+
+export interface PreparationTask extends ModelTask, Pick<Plan, "properties"> {}
+
+export type PreparationReply =
+  | { readonly kind: "loaded" }
+  | ({ readonly kind: "prepared"; readonly reducers: Reducers } & Pick<Instance, "accessPatterns">);
+
+const WORKER = new URL("./preparation-worker.js", import.meta.url);
+
+/**
+ * `plan` with the reductions that pay; `undefined` if there are none, or if `signal` ends the preparation.
+ * @throws Error if the model's code ends the thread, or never returns
+ */
+export async function reducedPlan(plan: Plan, signal: AbortSignal): Promise<Plan | undefined> {
+  const { model, bounds, budgets } = plan.instance;
+  // A search notes in its instance what it learns, so two searches cannot share one.
+  const instance = instantiate(model, bounds, budgets);
+  const task = { ...modelTask(instance, plan.reference!), properties: plan.properties };
+  const prepared = await prepare(task, signal);
+  if (prepared?.kind !== "prepared" || signal.aborted) return undefined;
+  Object.assign(instance.accessPatterns, prepared.accessPatterns);
+  const reductions = reductionsOf(prepared.reducers);
+  return reductions.length === 0 ? undefined : { ...plan, instance, ...prepared.reducers, reductions };
+}
+
+/** @returns the last reply of the thread */
+async function prepare(task: PreparationTask, signal: AbortSignal): Promise<PreparationReply | undefined> {
+  const cancelled = new AbortController();
+  let hasLoaded = false;
+  // Node 20 cannot end a thread that loads modules without ending the process.
+  const cancelIfDue = (): void => {
+    if (hasLoaded && signal.aborted) cancelled.abort();
+  };
+  signal.addEventListener("abort", cancelIfDue);
+  try {
+    const { replies, fault } = await runTask<PreparationReply>(WORKER, task, {
+      // The model has printed once already.
+      stdout: true,
+      stderr: true,
+      interrupt: signal,
+      cancel: cancelled.signal,
+      hear() {
+        hasLoaded = true;
+        cancelIfDue();
+      },
+    });
+    if (fault !== undefined && !signal.aborted) throw new Error(fault);
+    return replies.at(-1);
+  } finally {
+    signal.removeEventListener("abort", cancelIfDue);
+    cancelled.abort();
+  }
+}

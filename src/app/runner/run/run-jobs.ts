@@ -1,0 +1,107 @@
+/** Runs the jobs of a check or a simulation, writes their files, and sums up their results. */
+
+import { composedTheorems, partOf } from "../../../verdicts/judge/compose.ts";
+import type { Document } from "../../../verdicts/judge/document.ts";
+import { FAULT, INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import type { Run } from "../../../verdicts/judge/run.ts";
+import { exitCodeOf, verdictOf } from "../../../verdicts/judge/run.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import type { CheckSettings } from "../plan/settings.ts";
+import { wasSignalled } from "../process/command-thread.ts";
+import { runPreparation, watchForInterrupts } from "../process/interrupts.ts";
+import { readTool } from "../process/tool.ts";
+import { typeErrorsIn } from "../targets/type-errors.ts";
+import { notBegun } from "./carry-out.ts";
+import { keepViolation } from "./last-violation.ts";
+import type { ProgressDisplay } from "./progress.ts";
+import type { TraceFiles } from "./result-files.ts";
+import { ResultFiles } from "./result-files.ts";
+import type { Job } from "./scheduler.ts";
+import { schedule } from "./scheduler.ts";
+
+/** How a caller follows the runs. */
+export interface RunListener {
+  readonly display: ProgressDisplay;
+  /** Whether to keep the first unexpected violation, or any of a single run, for `show` and `replay`. */
+  readonly keepsViolation?: boolean;
+  /**
+   * Called for each run in order, once it and all earlier runs are done. `isKept` says whether its violation was kept for `show` and
+   * `replay`.
+   */
+  onRun(run: Run, traceFiles: TraceFiles, plannedRuns: number, isKept: boolean): void;
+}
+
+/** The results of all runs. */
+export interface Results {
+  /** The JSON result. It also lists the runs that an interrupt kept from beginning. */
+  readonly document: Document;
+  /** One entry for each run that began. */
+  readonly traceFiles: readonly TraceFiles[];
+  readonly seconds: number;
+  /** Why a file could not be written. The document is complete all the same. */
+  readonly unwritten?: string | undefined;
+}
+
+/** Plans and runs jobs until they are done or the process is interrupted.  @throws UsageError */
+export async function runJobs(
+  planJobs: () => Promise<readonly Job[]>,
+  settings: CheckSettings,
+  { display, onRun, keepsViolation = false }: RunListener,
+): Promise<Results> {
+  const jobs = await runPreparation(planJobs);
+  const start = performance.now();
+  const { signal } = watchForInterrupts();
+  const files = new ResultFiles(settings);
+  const { workers, isSequential, limits } = settings;
+  const addTypeErrors = startTypeChecks(settings.checksTypes ? jobs : [], signal);
+  const runs: Run[] = [];
+  const traceFiles: TraceFiles[] = [];
+  const results = schedule(jobs, { workers, isSequential, signal, display, maxBytes: limits.maxBytes });
+  let mayKeep = keepsViolation;
+  for await (const result of results) {
+    const { plan } = jobs[runs.length]!;
+    const run = await addTypeErrors(plan, result);
+    runs.push(run);
+    const document = documentOf([run], settings, run.limit === "interrupted");
+    traceFiles.push(await files.add(plan, document, signal));
+    const isWanted: boolean = mayKeep && (jobs.length === 1 || run.expected === "holds");
+    const isKept: boolean = isWanted && (await keepViolation(plan.instance, run, signal));
+    mayKeep &&= !isKept;
+    onRun(run, traceFiles.at(-1)!, jobs.length, isKept);
+  }
+  const unbegun = jobs.slice(runs.length).map(({ plan }) => notBegun(plan, "interrupted", workers));
+  const unwritten = await files.close();
+  const isCut = unbegun.length > 0 || runs.some(({ limit }) => limit === "interrupted");
+  const seconds = (performance.now() - start) / 1000;
+  const composed = composedTheorems(runs.map((run, i) => partOf(jobs[i]!.plan.instance, run)));
+  const document = {
+    ...documentOf([...runs, ...unbegun], settings, signal.aborted && isCut),
+    ...(composed.length > 0 && { composed }),
+    ...(unwritten !== undefined && { exitCode: FAULT }),
+    ...((await wasSignalled()) && { exitCode: INTERRUPTED }),
+  };
+  return { document, traceFiles, seconds, unwritten };
+}
+
+function documentOf(runs: readonly Run[], settings: CheckSettings, isInterrupted: boolean): Document {
+  return {
+    tool: readTool(),
+    verdict: isInterrupted && verdictOf(runs) === "holds" ? "inconclusive" : verdictOf(runs),
+    exitCode: isInterrupted ? INTERRUPTED : exitCodeOf(runs, settings),
+    runs,
+  };
+}
+
+/** Starts to type-check the model files.  @returns a function that adds a file's errors to its first run, as warnings */
+function startTypeChecks(
+  jobs: readonly Job[],
+  signal: AbortSignal,
+): (plan: PlannedRun, run: Run) => Promise<Run> {
+  const files = new Set(jobs.flatMap(({ plan }) => plan.file ?? []));
+  const pending = new Map([...files].map((file) => [file, typeErrorsIn(file, signal)]));
+  return async ({ file = "" }, run) => {
+    const errors = (await pending.get(file)) ?? [];
+    pending.delete(file);
+    return errors.length === 0 ? run : { ...run, warnings: [...(run.warnings ?? []), ...errors] };
+  };
+}

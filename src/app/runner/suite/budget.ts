@@ -1,0 +1,59 @@
+/** Tracks what is left of a suite's budget, and derives the limits of the next run from it. */
+
+import { allowedBytes } from "../../../base/machine.ts";
+import type { Budget } from "../../../verdicts/gate/config.ts";
+import type { Limit, Run } from "../../../verdicts/judge/run.ts";
+import { byteCount } from "../plan/amounts.ts";
+import type { CheckLimits } from "../plan/settings.ts";
+import { defaultBytes, MIN_BYTES } from "../plan/settings.ts";
+
+export class BudgetTracker {
+  readonly #whole: Budget;
+  readonly #start = performance.now();
+  #states = 0;
+
+  constructor(whole: Budget) {
+    this.#whole = whole;
+  }
+
+  add({ states }: Run): void {
+    this.#states += states;
+  }
+
+  /** The limit that is used up, if any. */
+  get exhausted(): Limit | undefined {
+    if (this.#secondsLeft <= 0) return "time";
+    return this.#statesLeft <= 0 ? "states" : undefined;
+  }
+
+  /** The limits of the next run, whose own budget is `budget`. */
+  limits({ seconds = Infinity, states = Infinity, memory }: Budget): CheckLimits {
+    const maxSeconds = Math.min(seconds, this.#secondsLeft);
+    const maxStates = Math.min(states, this.#statesLeft);
+    const maxBytes = Math.min(bytesOf(memory), bytesOf(this.#whole.memory));
+    return {
+      maxSeconds: Number.isFinite(maxSeconds) ? Math.max(0.001, maxSeconds) : undefined,
+      maxStates: Number.isFinite(maxStates) ? maxStates : undefined,
+      maxDepth: undefined,
+      maxBytes: Number.isFinite(maxBytes) ? maxBytes : defaultBytes(),
+      typed: [],
+    };
+  }
+
+  get #secondsLeft(): number {
+    return (this.#whole.seconds ?? Infinity) - (performance.now() - this.#start) / 1000;
+  }
+
+  get #statesLeft(): number {
+    return (this.#whole.states ?? Infinity) - this.#states;
+  }
+}
+
+/** The memory of a budget in bytes, capped at the memory of this machine or container.  @throws UsageError */
+export function bytesOf(memory: Budget["memory"]): number {
+  if (memory === undefined) return Infinity;
+  return Math.min(
+    allowedBytes(),
+    byteCount("memory", String(memory), { min: MIN_BYTES, max: Number.MAX_SAFE_INTEGER }),
+  );
+}

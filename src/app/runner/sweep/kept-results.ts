@@ -1,0 +1,163 @@
+/** The results of earlier sweeps of the same model, in a file of JSON lines to which each search adds one. */
+
+import { appendFileSync, existsSync, readFileSync, realpathSync } from "node:fs";
+import { join, relative, sep } from "node:path";
+import { writeAtomically } from "../../../base/atomic-write.ts";
+import { throwIfDiskFull, writeFailureOf } from "../../../base/write-error.ts";
+import type { Assignments } from "../../../modelling/model/assignments.ts";
+import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
+import { foreignCodeIn, foreignExecutables } from "../../../modelling/model/foreign-code.ts";
+import type { Instance } from "../../../modelling/model/instance.ts";
+import { theoremOf } from "../../../systems/language/theorem/theorem-of.ts";
+import type { Report } from "../../../verdicts/sweep/turn.ts";
+import { idOf, type Signature } from "../../../verdicts/triage/signature.ts";
+import { identityOf } from "../checkpoints/identity.ts";
+import { inputsOf } from "../checkpoints/model-inputs.ts";
+import { makeFolder } from "../files/make-folder.ts";
+import { safeName } from "../files/run-name.ts";
+import { tryToKeep } from "../files/try-to-keep.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { remark } from "../process/notices.ts";
+import { UsageError } from "../process/usage-error.ts";
+import { sha256 } from "../targets/model-digest.ts";
+import { reachOf } from "../targets/model-reach.ts";
+import { KeptViolations } from "./kept-violations.ts";
+import type { Row } from "./table.ts";
+
+/** What is known of one choice. */
+export interface Result extends Report {
+  /** Whether a check gave it, and not a scout. */
+  readonly isChecked: boolean;
+  /** Set if it holds. */
+  readonly row?: Row;
+}
+
+/** The place of one choice in the file. */
+export interface Entry {
+  readonly result: Result | undefined;
+  keep(result: Result): void;
+}
+
+const FORMAT = 1;
+const HEAD_START = '{"format":';
+const MAX_NAME_BYTES = 160;
+
+export class KeptResults {
+  readonly violations: KeptViolations;
+  readonly #file: string;
+  /** Each key depends on this digest too, since a sweep of an older model may still be adding to the file. */
+  readonly #model: string;
+  readonly #mayHaveChanged: boolean;
+  readonly #results = new Map<string, Result>();
+  /** After a failed write, the file may lack its head or end within a line. So this sweep adds nothing more to it. */
+  #canAppend = true;
+
+  /** Results of another model or another version of Muchado are dropped.  @throws UsageError */
+  static async open(folder: string, plan: PlannedRun): Promise<KeptResults> {
+    const { version, code, inputs } = await identityOf(plan);
+    const model = sha256(JSON.stringify([version, code, inputs]));
+    const mayHaveChanged = await canChangeUnseen(plan);
+    try {
+      makeFolder(folder);
+      const target = targetFrom(folder, plan);
+      const stem = join(folder, safeName(target, MAX_NAME_BYTES));
+      const violations = new KeptViolations(`${stem}.violations.json`, target, plan.sweep!);
+      violations.dropKnown(plan.known?.source?.entries ?? []);
+      violations.forget(plan.sweep?.forgets ?? []);
+      return new KeptResults(`${stem}.sweep.jsonl`, model, { violations, mayHaveChanged });
+    } catch (error) {
+      throwIfDiskFull(error);
+      throw new UsageError(`--results: ${folder} cannot be used: ${(error as Error).message}`);
+    }
+  }
+
+  private constructor(
+    file: string,
+    model: string,
+    known: { violations: KeptViolations; mayHaveChanged: boolean },
+  ) {
+    this.#file = file;
+    this.#model = model;
+    this.violations = known.violations;
+    this.#mayHaveChanged = known.mayHaveChanged;
+    const head = JSON.stringify({ format: FORMAT, model });
+    // The last line may end within a character, which `readText` would refuse.
+    const text = existsSync(file) ? new TextDecoder().decode(readFileSync(file)) : undefined;
+    const [first = "", ...lines] = (text ?? head).split(/\r?\n/);
+    if (!HEAD_START.startsWith(first.slice(0, HEAD_START.length)))
+      throw new Error(`${file} was not written by a sweep: move it away`);
+    if (first !== head) remark(`${file} is of another model or version: the sweep begins anew`);
+    for (const line of first === head ? lines : []) {
+      try {
+        const [key, given] = JSON.parse(line) as [string, Result & { readonly seconds?: number }];
+        // Version 0.2.0 has timed its searches.
+        const { seconds, work = seconds!, ...result } = given;
+        if (work >= 0) this.#results.set(key, { ...result, work });
+      } catch {
+        // A sweep that was killed may have left half a line.
+      }
+    }
+    const tidied = [head, ...Array.from(this.#results, (one) => JSON.stringify(one)), ""].join("\n");
+    if (tidied === text) return;
+    try {
+      writeAtomically(file, tidied);
+    } catch (error) {
+      if (!writeFailureOf(error).isDiskFull) throw error;
+      remark((error as Error).message);
+      this.#canAppend = false;
+    }
+  }
+
+  /**
+   * `undefined` if nothing can be kept for these bounds. A novelty search has an entry apart from that of the full search, and so has a search
+   * that has `passed` some violations.
+   */
+  async entryFor(
+    plan: PlannedRun,
+    isNovelty = false,
+    passed: readonly Signature[] = [],
+  ): Promise<Entry | undefined> {
+    const ofChoice = await keyOf(this.#model, plan);
+    if (ofChoice === undefined) return undefined;
+    const ofSearch = passed.length === 0 ? ofChoice : sha256([ofChoice, ...passed.map(idOf).sort()].join());
+    const key = isNovelty ? `${ofSearch} novelty` : ofSearch;
+    const keep = (result: Result): void => {
+      this.#results.set(key, result);
+      const line = `${JSON.stringify([key, result])}\n`;
+      this.#canAppend &&= tryToKeep(this.#file, () => appendFileSync(this.#file, line));
+    };
+    const result = this.#results.get(key);
+    return { result: result && this.#mayHaveChanged ? asScouted(result) : result, keep };
+  }
+}
+
+/** A name that depends neither on the working directory nor on the other models of a file. */
+function targetFrom(folder: string, { target, file, sweep }: PlannedRun): string {
+  if (file === undefined) return target;
+  const path = relative(realpathSync(folder), realpathSync(file)).replaceAll(sep, "/");
+  return sweep!.export === "default" ? path : `${path}:${sweep!.export}`;
+}
+
+/** A library, or a model that reads files, can depend on what no digest covers. So its rows need a check in each sweep. */
+const canChangeUnseen = async ({ instance, file, origin }: PlannedRun): Promise<boolean> =>
+  hasBlackBoxes(instance) || (file !== undefined && (await reachOf(origin)).isOpen);
+
+const asScouted = ({ row: _row, ...result }: Result): Result => ({ ...result, isChecked: false });
+
+/** At other bounds, a model may read other files, and a library may run other code. */
+async function keyOf(model: string, plan: PlannedRun): Promise<string | undefined> {
+  const { instance, properties, reductions } = plan;
+  // To watch a library load would start its harness for each choice.
+  const inputs = hasBlackBoxes(instance) ? [] : await inputsOf(plan);
+  const code = foreignCodeIn(instance.root).map((one) => [one, foreignExecutables.get(one)]);
+  const budgets = budgetsThatMatter(instance);
+  return (
+    inputs && sha256(JSON.stringify([model, instance.bounds, budgets, properties, reductions, inputs, code]))
+  );
+}
+
+/** A program with `late=0` is the same search as one that does not name that fault. */
+function budgetsThatMatter(instance: Instance): Assignments {
+  const { late, ...others } = instance.budgets;
+  return late === 0 && theoremOf(instance) !== undefined ? others : instance.budgets;
+}

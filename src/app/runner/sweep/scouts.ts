@@ -1,0 +1,62 @@
+/** The threads that scout for a sweep. */
+
+import type { Piscina } from "piscina";
+import { workerPool } from "../../../search/explore/threads/worker-pool.ts";
+import type { ScoutAnswer, ScoutTask } from "./scout-worker.ts";
+
+export interface Scouts {
+  /** How many tasks they can work on at once. */
+  readonly threads: number;
+  /** `undefined` if the scout has broken, hung or been stopped. */
+  ask(task: ScoutTask, signal: AbortSignal): Promise<ScoutAnswer | undefined>;
+  close(): Promise<void>;
+}
+
+export interface Sharing {
+  /** Adds the threads of other machines to a sweep's own. */
+  readonly shareScouts?: ((local: Scouts) => Promise<Scouts>) | undefined;
+}
+
+/** A scout counts as hung if it makes no progress for the time of a step, and this time in which it may build its model. */
+const LOADING_SECONDS = 2;
+
+/** Threads of this process. They start on first use. */
+export class LocalScouts implements Scouts {
+  readonly threads: number;
+  readonly #stepSeconds: number;
+  #pool: Promise<Piscina> | undefined;
+
+  constructor(threads: number, stepSeconds: number) {
+    this.threads = threads;
+    this.#stepSeconds = stepSeconds;
+  }
+
+  async ask(task: ScoutTask, signal: AbortSignal): Promise<ScoutAnswer | undefined> {
+    const module = new URL("./scout-worker.js", import.meta.url);
+    this.#pool ??= workerPool({ module, threads: this.threads, keepsIdle: true });
+    const pulse = new Int32Array(new SharedArrayBuffer(4));
+    const stuck = new AbortController();
+    let lastPulse = 0;
+    const watch = setInterval(
+      () => {
+        if (pulse[0] === lastPulse) stuck.abort();
+        lastPulse = pulse[0]!;
+      },
+      1000 * (LOADING_SECONDS + this.#stepSeconds),
+    );
+    try {
+      return await (await this.#pool).run(
+        { ...task, pulse },
+        { signal: AbortSignal.any([signal, stuck.signal]) },
+      );
+    } catch {
+      return undefined;
+    } finally {
+      clearInterval(watch);
+    }
+  }
+
+  async close(): Promise<void> {
+    await (await this.#pool)?.destroy();
+  }
+}

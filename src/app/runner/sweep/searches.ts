@@ -1,0 +1,143 @@
+/**
+ * The two ways in which a sweep searches a choice. A *check* is an ordinary run. Most of a small check goes into starting threads
+ * and a harness, and into testing the model and the harness. A *scout* does none of that, so only checks give verdicts.
+ */
+
+import type { Run } from "../../../verdicts/judge/run.ts";
+import type { Report, Turn } from "../../../verdicts/sweep/turn.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+import { releaseMemory, releaseReservations } from "../process/release-memory.ts";
+import { carryOut } from "../run/carry-out.ts";
+import { NO_PROGRESS } from "../run/progress.ts";
+import { type Resources, type RunSettings, wholeMachine } from "../run/run-context.ts";
+import { simulateOne } from "../run/simulate-one.ts";
+import type { Findings } from "./findings.ts";
+import {
+  RANDOM_STEPS,
+  type RandomReport,
+  type RandomRun,
+  type ScoutAnswer,
+  type ScoutTask,
+  type Suspect,
+} from "./scout-worker.ts";
+import type { Scouts } from "./scouts.ts";
+
+/** No search fills more memory in a second. */
+const BYTES_PER_SECOND = 2 ** 27;
+/** The states of finished checks that may wait for the collector. */
+const MAX_LEFT_BYTES = 2 ** 28;
+const SHRINKING_SECONDS = 30;
+
+/** The limits of a check; by default it has none. */
+export interface Share {
+  readonly seconds?: number;
+  readonly depth?: number;
+  readonly states?: number;
+}
+
+/** What a sweep runs with. */
+export interface Means {
+  readonly settings: RunSettings;
+  readonly resources: Resources;
+  readonly scouts: Scouts;
+}
+
+type Asked = Omit<Turn, "choice">;
+
+const silently = (signal: AbortSignal): Resources => wholeMachine(signal, NO_PROGRESS.begin(""));
+
+/** Each search has one thread, and its part of the memory. */
+export class Searches {
+  checksUnderWay = 0;
+  readonly #settings: RunSettings;
+  readonly #maxBytes: number;
+  readonly #findings: Findings;
+  readonly #scouts: Scouts;
+  #leftBytes = 0;
+
+  constructor({ settings, resources: { maxBytes }, scouts }: Means, findings: Findings) {
+    this.#scouts = scouts;
+    this.#findings = findings;
+    this.#settings = settings;
+    this.#maxBytes = Math.floor(Math.min(maxBytes, settings.limits.maxBytes) / settings.workers);
+  }
+
+  check(plan: PlannedRun, share: Share, signal: AbortSignal): Promise<Run> {
+    this.checksUnderWay++;
+    return this.#check(plan, share, signal).finally(() => this.checksUnderWay--);
+  }
+
+  async #check(plan: PlannedRun, share: Share, signal: AbortSignal): Promise<Run> {
+    if (this.#leftBytes > MAX_LEFT_BYTES) {
+      this.#leftBytes = 0;
+      await releaseMemory();
+    }
+    await releaseReservations();
+    const known = this.#findings.passing;
+    const limit = share.depth === undefined ? "" : ` --max-depth ${share.depth}`;
+    // Without `--all`, the command would end at a violation that this sweep has found before.
+    const repeat = `${plan.repeat}${limit}${this.#findings.hasNew ? " --all" : ""}`;
+    const run = await carryOut({ ...plan, known, repeat }, this.#settingsFor(share), silently(signal));
+    this.#findings.noteCheck(plan, run);
+    this.#leftBytes += run.bytes;
+    return run;
+  }
+
+  /** A choice needs a check if it is suspect, or if the scout has broken or hung. */
+  async scout(
+    plan: PlannedRun,
+    asked: Asked,
+    signal: AbortSignal,
+  ): Promise<Report | Suspect | { readonly ending: "broken" }> {
+    const report = await this.#ask<Report | Suspect>(plan, asked, signal);
+    return report ?? (signal.aborted ? { ending: "cut", states: 0, work: 0 } : { ending: "broken" });
+  }
+
+  /** Has a scout make random runs, until one violates a property. */
+  async runAtRandom(plan: PlannedRun, asked: Asked, signal: AbortSignal): Promise<RandomReport> {
+    return (await this.#ask<RandomReport>(plan, asked, signal)) ?? { runs: 0, work: asked.work };
+  }
+
+  /** Judges and shrinks a random run, as `simulate` does. */
+  async repeat(plan: PlannedRun, { seed, number }: RandomRun, signal: AbortSignal): Promise<Run> {
+    const seeded = { ...plan, repeat: `${plan.repeat} --seed ${seed} --steps ${RANDOM_STEPS}` };
+    const one = { from: number, to: number + 1, budget: `--path ${number}`, hasDefaultRuns: false };
+    const asked = { seed, steps: RANDOM_STEPS, ...one, strategy: undefined, awaitsTrace: true };
+    const simulate = (share: Share, isRaw: boolean): Promise<Run> =>
+      simulateOne(seeded, { ...this.#settingsFor(share), ...asked, isRaw }, silently(signal));
+    const run = await simulate({ seconds: SHRINKING_SECONDS }, false);
+    // The run itself may take longer than its shrinking may.
+    return run.limit === "time" && run.verdict !== "violated" ? simulate({}, true) : run;
+  }
+
+  /** `undefined` if the scout has broken, hung or been stopped. */
+  #ask<Answer extends ScoutAnswer>(
+    { reference, properties, instance }: PlannedRun,
+    { method, work, seed }: Asked,
+    signal: AbortSignal,
+  ): Promise<Answer | undefined> {
+    const task: ScoutTask = {
+      method,
+      work,
+      ...(seed !== undefined && { seed }),
+      reference,
+      bounds: instance.bounds,
+      faults: instance.budgets,
+      properties,
+      known: this.#findings.unsuspected,
+      maxBytes: this.#bytesFor(work),
+    };
+    return this.#scouts.ask(task, signal) as Promise<Answer | undefined>;
+  }
+
+  #settingsFor({ seconds = Infinity, depth, states }: Share): RunSettings {
+    const maxBytes = this.#bytesFor(seconds);
+    const maxSeconds = seconds === Infinity ? undefined : seconds;
+    const limits = { maxStates: states, maxDepth: depth, maxSeconds, maxBytes, typed: [] };
+    return { workers: 1, limits, seeksViolations: true, stepSeconds: this.#settings.stepSeconds };
+  }
+
+  #bytesFor(seconds: number): number {
+    return Math.min(this.#maxBytes, Math.ceil(seconds) * BYTES_PER_SECOND);
+  }
+}

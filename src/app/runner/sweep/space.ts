@@ -1,0 +1,54 @@
+/** Tells the scheduler of a sweep what kind of target it has. It finds out what each feature changes by building the target with that alone. */
+
+import { blackBoxOf } from "../../../modelling/model/black-box.ts";
+import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
+import { propertiesNamed } from "../../../modelling/model/instance.ts";
+import { isOfProgress } from "../../../modelling/model/property.ts";
+import { type Axis, type Choice, hasFeature, type Space } from "../../../verdicts/sweep/axes.ts";
+import type { PlannedRun } from "../plan/plan.ts";
+
+type Built = Pick<PlannedRun, "instance" | "properties">;
+/** It gives `undefined` for a choice that the model refuses. */
+type Build = (choice: Choice) => Built | undefined;
+
+export function spaceOf(
+  { instance, properties, reductions, isChosen }: Built & Pick<PlannedRun, "reductions" | "isChosen">,
+  axes: readonly Axis[],
+  build: Build,
+): Space {
+  const isLibrary = blackBoxOf(instance) !== undefined;
+  const features = axes.filter((axis) => axis.kind !== "budget" && hasFeature(axis));
+  return {
+    axes,
+    isLibrary,
+    isMonotone: !propertiesNamed(instance, properties).some(([, one]) => isOfProgress(one)),
+    // The user's choice of reductions stands, and foreign code keeps the ids.
+    mayBeSymmetric:
+      reductions.length === 0 && !isChosen && !isLibrary && foreignCodeIn(instance.root).length === 0,
+    ...(isLibrary ? sorted(features, axes, build) : { options: features, roles: [], properties: [] }),
+  };
+}
+
+function sorted(
+  features: Axis[],
+  axes: readonly Axis[],
+  build: Build,
+): Pick<Space, "options" | "roles" | "properties"> {
+  const withOnly = (axis?: Axis) => {
+    const plan = build(axes.map((one) => one.usual + Number(one === axis)));
+    return { properties: plan?.properties.length ?? 0, setup: plan && blackBoxOf(plan.instance)?.setup };
+  };
+  const [usual, built] = [withOnly(), features.map(withOnly)];
+  const setups = [usual, ...built].map(({ setup }) => setup);
+  const properties = features.filter((_, i) => built[i]!.properties > usual.properties);
+  // If another choice has the same setup, the nodes are not told of this feature.
+  const isInput = (setup?: string) =>
+    setup !== undefined && setups.indexOf(setup) !== setups.lastIndexOf(setup);
+  const settings = features.filter((axis, i) => !properties.includes(axis) && !isInput(built[i]!.setup));
+  // A harness refuses to give a role to all of its nodes.
+  const nodes = axes.find(({ kind }) => kind === "size")?.usual ?? Infinity;
+  const roles = settings.filter(
+    (axis) => axis.max >= nodes && !build(axes.map((one) => (one === axis ? nodes : one.usual))),
+  );
+  return { options: settings.filter((axis) => !roles.includes(axis)), roles, properties };
+}

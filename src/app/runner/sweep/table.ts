@@ -1,0 +1,126 @@
+/** The table of a sweep: the largest choices that hold, and those that a scout has finished and that still need their check. */
+
+import { type Axis, type Choice, isAtLeast } from "../../../verdicts/sweep/axes.ts";
+import type { HeldChoice } from "../../../verdicts/sweep/summary.ts";
+import type { Report } from "../../../verdicts/sweep/turn.ts";
+
+/** A choice that holds, and what its check has assumed. */
+export interface Row extends HeldChoice {
+  readonly assumptions: readonly string[];
+}
+
+/** The work of a choice's check: a fixed part, and a multiple of its scout's. */
+export interface CheckCost {
+  readonly fixed: number;
+  readonly timesScout: number;
+}
+
+export interface Scouted {
+  readonly choice: Choice;
+  readonly states: number;
+  /** A guess of the work of its check. */
+  readonly work: number;
+}
+
+/** How far a sweep has got. */
+export interface Progress {
+  readonly work: number;
+  readonly seconds: number;
+  readonly secondsLeft: number;
+  readonly threads: number;
+}
+
+/** Checks get the last part of a sweep's time, since a violation makes the table needless. */
+const LAST_PART = 0.15;
+/** Before that, they get these parts of the work: until there is a row, and from then on. */
+const [FIRST_ROW_PART, EARLY_PART] = [0.2, 0.05];
+/** A check begins at the latest when so many times its guess is left. */
+const MARGIN = 1.5;
+/** While other searches wait, a check must be worth this part of the largest row of its size. */
+const MIN_WORTH = 1 / 20;
+const NEW_VALUE_WORTH = 10;
+/** A system that is smaller than usual has room for more features, but says less: of two nodes, every majority has both. */
+const SMALL_WORTH = 1 / 100;
+
+export class SweepTable {
+  readonly #axes: readonly Axis[];
+  readonly #checkCost: CheckCost;
+  #rows: { readonly choice: Choice; readonly row: Row }[] = [];
+  #scouted: Scouted[] = [];
+  /** The guesses for the checks that have begun. */
+  #checkedWork = 0;
+
+  constructor(axes: readonly Axis[], checkCost: CheckCost) {
+    this.#checkCost = checkCost;
+    this.#axes = axes;
+  }
+
+  get isEmpty(): boolean {
+    return this.#rows.length === 0;
+  }
+
+  /** With the most states first. */
+  get rows(): Row[] {
+    return this.#rows.map(({ row }) => row).sort((a, b) => b.states - a.states);
+  }
+
+  add(choice: Choice, row: Row): void {
+    if (this.#hasAtLeast(choice)) return;
+    const isLeft = (other: { readonly choice: Choice }): boolean =>
+      !isAtLeast(this.#axes, choice, other.choice);
+    this.#rows = [...this.#rows.filter(isLeft), { choice, row }];
+    this.#scouted = this.#scouted.filter(isLeft);
+  }
+
+  addScouted(choice: Choice, { states, work }: Pick<Report, "states" | "work">): void {
+    const cost = this.#checkCost;
+    if (!this.#hasAtLeast(choice))
+      this.#scouted.push({ choice, states, work: cost.fixed + cost.timesScout * work });
+  }
+
+  /** The scouted choice whose check should begin now. The clock only leaves out checks that would take too long, and starts the last ones. */
+  due({ work, seconds, secondsLeft, threads }: Progress): Scouted | undefined {
+    // A slow machine or library takes more than a second for a unit of work.
+    const pace = Math.max(1, (threads * seconds) / Math.max(1, work + this.#checkedWork));
+    const [left, last] = [secondsLeft / pace, (LAST_PART * (seconds + secondsLeft)) / pace];
+    const best = this.isEmpty
+      ? (this.bestScouted(Math.min(left, 2 * last)) ?? this.bestScouted(left))
+      : this.bestScouted(Math.min(left, last), MIN_WORTH);
+    if (best === undefined) return undefined;
+    const saved = (this.isEmpty ? FIRST_ROW_PART : EARLY_PART) * work - this.#checkedWork;
+    return best.work <= saved || left < Math.max(last, MARGIN * best.work) ? best : undefined;
+  }
+
+  /** The scouted choice that would add most to the table, among those whose check takes at most so much work. */
+  bestScouted(work: number, minWorth = 0): Scouted | undefined {
+    let [best, most]: [Scouted | undefined, number] = [undefined, 0];
+    for (const one of this.#scouted) {
+      const worth = one.work <= work ? this.#worthOf(one, minWorth) : undefined;
+      if (worth !== undefined && (best === undefined || worth > most)) [best, most] = [one, worth];
+    }
+    return best;
+  }
+
+  /**
+   * Its states, and more for each value that is above those of all its rivals: the rows whose system is at least as large.
+   * @returns `undefined` if that is less than the part `minWorth` of a rival's states
+   */
+  #worthOf({ choice, states }: Scouted, minWorth: number): number | undefined {
+    const sizes = [...this.#axes.keys()].filter((i) => this.#axes[i]!.kind === "size");
+    const rivals = this.#rows.filter((other) => sizes.every((i) => other.choice[i]! >= choice[i]!));
+    const newValues = choice.filter((value, i) => value > 0 && rivals.every((one) => value > one.choice[i]!));
+    const worth = states * Math.max(1, NEW_VALUE_WORTH * newValues.length);
+    if (rivals.some(({ row }) => worth < minWorth * row.states)) return undefined;
+    return sizes.some((i) => choice[i]! < this.#axes[i]!.usual) ? SMALL_WORTH * worth : worth;
+  }
+
+  /** Its check has begun. */
+  dropScouted(scouted: Scouted): void {
+    this.#checkedWork += scouted.work;
+    this.#scouted = this.#scouted.filter((other) => other !== scouted);
+  }
+
+  #hasAtLeast(choice: Choice): boolean {
+    return this.#rows.some((other) => isAtLeast(this.#axes, other.choice, choice));
+  }
+}

@@ -1,0 +1,41 @@
+/** Finds out whether a model can read files or the environment, which its digest does not cover. */
+
+import { transform } from "../../../modelling/model/bundling/bundler.ts";
+import type { ModelReference } from "../../../modelling/model/load.ts";
+import { codeOf } from "./module-code.ts";
+
+/** What a model can read that its digest does not cover. */
+export interface Reach {
+  /** The environment variables that its code names. */
+  readonly variables: readonly string[];
+  /** Whether it may read anything else: files, other variables, or whatever an installed package reads. */
+  readonly isOpen: boolean;
+}
+
+/** Modules that bring nothing in from outside. Compiled code has a digest of its own; a program may import files. */
+const SETTLED_IMPORT = /^muchado(\/compiled)?$|^(node:)?(assert|buffer|crypto|events|path|url|util)(\/|$)/;
+/** New names tell the global objects from properties, locals and strings that are spelt like them. */
+const MARKS = { process: "$$process", globalThis: "$$global", global: "$$global" };
+const NAMED_VARIABLE = /\$\$process\??\.env\??\.([\w$]+)(?![\w$(])/g;
+const READS_SURROUNDINGS =
+  /\$\$process(?!\??\.std(out|err)\b)|\$\$global(?!\.(?!process\b|fetch\b))|\bfetch\(|\bimport\(|\btypeof require\b|\bparseArgs\b/;
+
+export async function reachOf({ module }: ModelReference): Promise<Reach> {
+  const { text, externals } = await codeOf(module);
+  const mayUseGlobals = /\b(process|global|globalThis)\b/.test(text);
+  const marked = mayUseGlobals
+    ? (await transform(text, { define: MARKS, minifyWhitespace: true })).code
+    : text;
+  return {
+    variables: [...new Set([...marked.matchAll(NAMED_VARIABLE)].map(([, name]) => name!))].sort(),
+    isOpen:
+      READS_SURROUNDINGS.test(marked.replace(NAMED_VARIABLE, "")) ||
+      externals.some((name) => !SETTLED_IMPORT.test(name)),
+  };
+}
+
+/** Whether a model can change while its digest stays, because it may read files or the environment. */
+export async function reachesBeyondDigest(origin: ModelReference): Promise<boolean> {
+  const { variables, isOpen } = await reachOf(origin);
+  return isOpen || variables.length > 0;
+}

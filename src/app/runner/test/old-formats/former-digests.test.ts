@@ -1,0 +1,42 @@
+import { expect, test, vi } from "vitest";
+import { noteForeignCode, offerFormerDigests } from "../../../../modelling/model/foreign-code.ts";
+import { instantiate } from "../../../../modelling/model/instance.ts";
+import { loadModel } from "../../../../modelling/model/load.ts";
+import { theoremsOf } from "../../../../systems/language/load.ts";
+import type { Certificate } from "../../../../verdicts/gate/certificate.ts";
+import type { Identity } from "../../files/checkpoint-format.ts";
+import { recognizeFormat4 } from "../../old-formats/checkpoint-4.ts";
+import { oldFormatsOf } from "../../old-formats/old-formats.ts";
+import type { PlannedRun } from "../../plan/plan.ts";
+import { modelDigest } from "../../targets/model-digest.ts";
+
+const PROGRAM = `ADO R { shared v : int := 0; method set(n) { this.v := n; } }
+theorem few: never R v == 2 given clients = 1, each set(1), times = 2;`;
+
+test("stored files with a host's former digest are of the model, and those with any other are not", async () => {
+  const read = theoremsOf("a.ado", PROGRAM);
+  if ("errors" in read) throw new Error("the program has errors");
+  const { origin } = read.entries[0]!;
+  const instance = instantiate(await loadModel(origin));
+  const digestWith = (code: string): Promise<string> => {
+    noteForeignCode(instance.root, code);
+    return modelDigest(origin, instance);
+  };
+  const stored = [await digestWith("former"), await digestWith("other")];
+  const compute = vi.fn(() => ["former"]);
+  offerFormerDigests("today", compute);
+  const now = { code: await digestWith("today"), version: "0.2.0" } as Identity;
+  const plan = { origin, instance } as PlannedRun;
+  await recognizeFormat4(plan, now, now);
+  expect(compute).not.toHaveBeenCalled();
+
+  const judged = stored.map(async (digest) => [
+    await oldFormatsOf(plan).ownsCertificate({ digest: `sha256:${digest}` } as Certificate),
+    (await recognizeFormat4(plan, { ...now, code: digest }, now)).identity.code === now.code,
+    (await oldFormatsOf(plan).partKeys()).some((key) => key.digest === digest),
+  ]);
+  expect(await Promise.all(judged)).toEqual([
+    [true, true, true],
+    [false, false, false],
+  ]);
+});

@@ -1,0 +1,66 @@
+import { describe, expect, test } from "vitest";
+import { loadCatalog } from "../../../../../models/catalog.ts";
+import { noAccessPatterns } from "../../../../modelling/schema/drafts/replaced.ts";
+import { counting, expectRefused, folder } from "../../../cli/test/fixtures/command.ts";
+import { readTool } from "../../process/tool.ts";
+import { type Announcement, planAnnounced, readAnnouncement } from "../../queue/announcement.ts";
+import { stranger } from "../fixtures/stranger.ts";
+
+const cwd = folder({ "model.ts": counting() });
+
+const placeOfStranger = stranger();
+
+describe.concurrent("a queue", () => {
+  test("needs a server that answers; a password is not shown", async () => {
+    const message = new RegExp(
+      `^--queue: no Redis server answers at redis://${placeOfStranger()} \\(.+\\); \`redis-server\` starts one$`,
+    );
+    const words = ["--queue", `redis://:sesame@${placeOfStranger()}`];
+    const commands = [["worker"], ["simulate", "model.ts"]];
+    await Promise.all(commands.map((command) => expectRefused([...command, ...words], message, { cwd })));
+  });
+
+  test("has an address", async () => {
+    const message = `--queue: it takes the address of a Redis server, such as redis://127.0.0.1:6379, and not "${placeOfStranger()}"`;
+    await expectRefused(["worker", "--queue", placeOfStranger()], message, { cwd });
+  });
+});
+
+describe("a worker", () => {
+  const announcement: Announcement = {
+    id: "0-1",
+    version: readTool().version,
+    target: "two-phase-commit",
+    digest: "that of another model",
+    bounds: {},
+    faults: {},
+    properties: [],
+    seed: 1,
+    strategy: "mixed",
+    steps: 100,
+    stepSeconds: 30,
+  };
+
+  test.each([
+    ["another model", {}, /two-phase-commit is not the model of the simulation/],
+    ["another version", { version: "0.0.1" }, /has version .*, and the simulation 0\.0\.1/],
+    ["a strategy that there is not", { strategy: "none" as never }, /announcement .* is incomplete/],
+    ["a file above its folder", { target: "../model.ts" }, /outside of the worker's folder/],
+    [
+      "checkpoints above its folder",
+      { partitions: 2, shape: "", groups: [], habits: noAccessPatterns(), saveTo: "../run" },
+      /checkpoints are outside/,
+    ],
+    ["a file anywhere", { target: "/model.ts" }, /outside of the worker's folder/],
+    ["an installed package", { target: "node_modules/vitest/index.js" }, /outside of the worker's folder/],
+  ])("takes no part with %s", async (_, change, message) => {
+    await expect(planAnnounced({ ...announcement, ...change }, loadCatalog)).rejects.toThrow(message);
+  });
+
+  test("passes over what is no announcement", () => {
+    expect(readAnnouncement(announcement)).toBe(announcement);
+    expect(readAnnouncement({ over: "0-1" })).toEqual({ over: "0-1" });
+    for (const other of [null, 1, "over", {}, { over: 1 }, { ...announcement, id: "a:b" }])
+      expect(readAnnouncement(other)).toBeUndefined();
+  });
+});

@@ -1,0 +1,44 @@
+import { expect, test } from "vitest";
+import type { BlackBox } from "../../../../modelling/model/black-box.ts";
+import { instantiate } from "../../../../modelling/model/instance.ts";
+import { explore } from "../../../../search/explore/explore.ts";
+import { finish, type Interruptible } from "../../../../search/explore/paths/interruptible.ts";
+import { counters } from "../../../../search/explore/test/fixtures/counters.ts";
+import { judge } from "../../../../verdicts/judge/judge.ts";
+import { NO_PROGRESS } from "../../run/progress.ts";
+import type { RunContext } from "../../run/run-context.ts";
+import { searchNodes } from "../../run/search-nodes.ts";
+
+test("A repeated search that a limit stops says how far the first one came", async () => {
+  const instance = instantiate(counters());
+  const context = {
+    plan: { instance },
+    resources: { line: NO_PROGRESS.begin("") },
+    finish: async (work: Interruptible<unknown>) => finish(work),
+  };
+  const refuting = {
+    *verify(): Interruptible<boolean> {
+      yield;
+      return false;
+    },
+  };
+  const { exploration } = await searchNodes(
+    context as unknown as RunContext,
+    [refuting as unknown as BlackBox],
+    async (isRepeated) => ({
+      instance,
+      exploration: explore(instance, { maxBytes: 2 ** 24, ...(isRepeated && { maxStates: 100 }) }),
+    }),
+  );
+  const run = judge(instance, exploration, {
+    target: "",
+    repeat: "",
+    properties: [],
+    workers: 1,
+    seconds: 0,
+  });
+  expect(run.states).toBeLessThan(1000);
+  expect(run.warnings).toEqual([
+    expect.stringContaining("had reached 90,000 states when it had to begin again"),
+  ]);
+});

@@ -1,0 +1,62 @@
+import { expect, test } from "vitest";
+import type { Axis, Choice } from "../../../../verdicts/sweep/axes.ts";
+import { SweepTable } from "../../sweep/table.ts";
+
+const AXES: Axis[] = [
+  { name: "nodes", kind: "size", isFault: false, min: 1, max: 5, usual: 3 },
+  { name: "election", kind: "budget", isFault: false, min: 0, max: 9, usual: 2 },
+  { name: "transfer", kind: "feature", isFault: false, min: 0, max: 9, usual: 0 },
+];
+
+type Entries = readonly (readonly [choice: Choice, states: number])[];
+
+/** A check takes a second for each thousand states. */
+function tableOf(rows: Entries, scouted: Entries): SweepTable {
+  const table = new SweepTable(AXES, { fixed: 0, timesScout: 1 });
+  for (const [choice, states] of rows)
+    table.add(choice, { bounds: {}, faults: {}, states, seconds: 0, repeat: "", assumptions: [] });
+  for (const [choice, states] of scouted) table.addScouted(choice, { states, work: states / 1000 });
+  return table;
+}
+
+test("the usual size is checked before a smaller one with more states, if the time allows", () => {
+  const table = tableOf(
+    [],
+    [
+      [[2, 3, 3], 50_000],
+      [[3, 2, 0], 5000],
+      [[2, 1, 0], 100],
+    ],
+  );
+  expect([100, 1].map((seconds) => table.bestScouted(seconds)?.choice)).toEqual([
+    [3, 2, 0],
+    [2, 1, 0],
+  ]);
+});
+
+test("a large row makes a small check needless only for systems up to its size", () => {
+  const bestAfter = (row: Choice) => tableOf([[row, 10 ** 6]], [[[3, 2, 0], 100]]).bestScouted(100, 1 / 20);
+  expect([bestAfter([2, 3, 3])?.choice, bestAfter([3, 3, 3])]).toEqual([[3, 2, 0], undefined]);
+});
+
+test("a value that no row has outweighs a few more states", () => {
+  const table = tableOf(
+    [[[3, 3, 1], 100]],
+    [
+      [[3, 2, 0], 3000],
+      [[3, 1, 2], 1000],
+    ],
+  );
+  expect(table.bestScouted(100)?.choice).toEqual([3, 1, 2]);
+});
+
+test("a check waits until work is saved up for it, or the time is nearly up", () => {
+  const isDue = (seconds: number, { limit = 300, pace = 1 } = {}): boolean => {
+    const progress = { work: seconds / pace, seconds, secondsLeft: limit - seconds, threads: 1 };
+    return tableOf([[[3, 1, 0], 100]], [[[3, 2, 0], 5000]]).due(progress) !== undefined;
+  };
+  expect([50, 150].map((seconds) => isDue(seconds))).toEqual([false, true]);
+  expect([70, 90, 99].map((seconds) => isDue(seconds, { limit: 100 }))).toEqual([false, true, false]);
+  // It would not fit into the last part of the time.
+  expect(isDue(90, { limit: 100, pace: 4 })).toBe(false);
+});

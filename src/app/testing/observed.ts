@@ -1,0 +1,60 @@
+/** Compares the observed state of a real system with that of a model. */
+
+import { isDeepStrictEqual } from "node:util";
+import { join, kindOf, noField, show } from "../../modelling/schema/drafts/errors.ts";
+import type { AnyType } from "../../modelling/schema/drafts/type.ts";
+import { CellsPlace, elementPath, RowsPlace } from "../../modelling/schema/types/array.ts";
+import { RecordPlace } from "../../modelling/schema/types/record.ts";
+import { SetPlace } from "../../modelling/schema/types/set.ts";
+
+/**
+ * The first difference between a state and what is seen of it, which may be some of its fields only; a set may be seen as an array in
+ * any order, or a `Set`.
+ * @throws TypeError if something is seen that the state does not have
+ */
+export function differenceOf(type: AnyType, expected: unknown, seen: unknown): string | undefined {
+  const [first] = differencesOf(type, expected, seen, "");
+  return first;
+}
+
+function* differencesOf(type: AnyType, expected: unknown, seen: unknown, path: string): Generator<string> {
+  const where = path || "what is observed";
+  if (type instanceof RecordPlace) {
+    if (typeof seen !== "object" || seen === null) {
+      const fields = `an object with some of ${type.names.join(", ")}`;
+      throw new TypeError(`${where} is ${kindOf(seen)}: the model's state has ${fields}`);
+    }
+    for (const [name, value] of Object.entries(seen)) {
+      const field = type.fields.find(([known]) => known === name)?.[1];
+      if (field === undefined)
+        throw noField(path, name, path ? "the record" : "the model's state", type.names);
+      yield* differencesOf(field, Reflect.get(expected as object, name), value, join(path, name));
+    }
+  } else if (type instanceof RowsPlace || type instanceof CellsPlace) {
+    const element = type instanceof RowsPlace ? type.row : type.item;
+    const elements = expected as readonly unknown[];
+    if (!Array.isArray(seen) || seen.length !== elements.length)
+      return yield differ(where, `${elements.length} elements`, seen);
+    for (const [i, value] of seen.entries())
+      yield* differencesOf(element, elements[i], value, elementPath(path, type.index, i));
+  } else if (type instanceof SetPlace && (seen instanceof Set || Array.isArray(seen))) {
+    if (!isDeepStrictEqual(sortedTexts(expected as unknown[]), sortedTexts(seen)))
+      yield differ(where, type.print(expected as never), [...seen]);
+  } else if (!isDeepStrictEqual(expected, seen ?? null)) yield differ(where, type.print(expected), seen);
+}
+
+const sortedTexts = (elements: Iterable<unknown>): string[] =>
+  Array.from(elements, (element) => JSON.stringify(element)).sort();
+
+/** Whether something is seen that {@link differenceOf} compares, and not only records without fields. */
+export function hasValues(type: AnyType, seen: unknown): boolean {
+  if (!(type instanceof RecordPlace)) return true;
+  return type.fields.some(
+    ([name, field]) =>
+      Object.hasOwn(seen as object, name) &&
+      hasValues(field, (seen as { readonly [field: string]: unknown })[name]),
+  );
+}
+
+const differ = (where: string, expected: string, seen: unknown): string =>
+  `${where} is ${expected} in the model, and ${show(seen)} in the system`;

@@ -1,0 +1,40 @@
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { folder } from "../../../app/cli/test/fixtures/command.ts";
+import { isStrayFile, portableDigest } from "../source-digest.ts";
+
+function digestOf(files: { readonly [name: string]: string }, embedded: readonly string[] = []): string {
+  const root = folder(files);
+  const pathsOf = (names: readonly string[]): string[] => names.map((name) => join(root, name));
+  return portableDigest(root, pathsOf(Object.keys(files)), null, { embedded: new Set(pathsOf(embedded)) });
+}
+
+test("a digest covers the names and texts of files, and neither their order nor their folder", () => {
+  const digests = [
+    { "a/b.go": "1", "a0.go": "2" },
+    { "a0.go": "2", "a/b.go": "1" },
+    { "a/b.go": "2", "a0.go": "1" },
+    { "a/c.go": "1", "a0.go": "2" },
+  ].map((files) => digestOf(files));
+  expect(digests.map((one) => digests.indexOf(one))).toEqual([0, 0, 2, 3]);
+});
+
+test("an accent in a name counts the same, however it is stored", () => {
+  expect(digestOf({ "e\u0301.go": "" })).toBe(digestOf({ "\u00e9.go": "" }));
+});
+
+test.each([
+  ["a.go", [], true],
+  ["Cargo.lock", [], true],
+  ["a.json", [], true],
+  ["a.json", ["a.json"], false],
+  ["a.sh", [], false],
+  ["a.bin", [], false],
+])("whether CRLF is LF in %s, with %j embedded: %s", (name, embedded, isSame) => {
+  expect(digestOf({ [name]: "a\r\n" }, embedded) === digestOf({ [name]: "a\n" }, embedded)).toBe(isSame);
+});
+
+test("the files of editors and file managers are stray, and what may be data is not", () => {
+  const stray = ["src/.DS_Store", "._a.go", "Thumbs.db", "a.rs~", "#a.rs#", ".#a.rs", ".a.rs.swp"];
+  expect([...stray, "a.rs", ".env", "state.bak"].filter(isStrayFile)).toEqual(stray);
+});

@@ -1,8 +1,0 @@
-import { expect, test } from "vitest";
-import { scaled } from "../../test/fixtures/tiers.ts";
-import { compareRandomModels } from "./fixtures/agreement.ts";
-
-test("many random models have the verdicts of a plain search, and every loop replays", () => {
-  const { held, forward, loops, rests } = compareRandomModels(scaled(100), 26);
-  expect(Math.min(held, forward, loops, rests)).toBeGreaterThan(scaled(50));
-});

@@ -1,0 +1,63 @@
+/**
+ * Detects results that JavaScript drops silently. `forEach` ignores what its callback returns, so a guard in there always
+ * passes. `flat` and `flatMap` open only arrays, and keep a whole list or set as one element.
+ */
+
+import { entry } from "../../../../base/entry.ts";
+import { hasBlockBody } from "../../../../base/javascript/function-source.ts";
+import { flatteningError } from "../../../schema/drafts/collection.ts";
+import { Misread } from "../../../schema/drafts/errors.ts";
+import { type AnyFunction, type Patch, watch } from "./patch.ts";
+
+const FOR_EACH =
+  "forEach does nothing with what its function returns: write every(…) or some(…), or a loop, for (const … of …)";
+
+export const lostResults = (): Patch[] => [
+  ...[Array, Set, Map].map(({ prototype }): Patch => [prototype, "forEach", heedingAnswers]),
+  [Array.prototype, "flat", refusingCollections],
+  [Array.prototype, "flatMap", refusingMappedCollections],
+];
+
+function heedingAnswers(forEach: AnyFunction): AnyFunction {
+  return function (call: AnyFunction, self: unknown) {
+    if (!watch.isOn || typeof call !== "function") return forEach.call(this, call, self);
+    return forEach.call(this, (value: unknown, key: unknown, all: unknown) => {
+      const answer: unknown = call.call(self, value, key, all);
+      if ((typeof answer === "boolean" || typeof answer === "string") && hasStatements(call))
+        throw new Misread(FOR_EACH);
+    });
+  };
+}
+
+const withStatements = new Map<string, boolean>();
+
+/** Whether a function's returns are explicit. `(x) => (all &&= x)` returns a value only by accident. */
+function hasStatements(call: AnyFunction): boolean {
+  const text = Function.prototype.toString.call(call);
+  return entry(withStatements, text, () => text.endsWith("}") && hasBlockBody(call));
+}
+
+function refusingCollections(flat: AnyFunction): AnyFunction {
+  return function (depth = 1) {
+    if (watch.isOn) requireOpens(this, depth + 1);
+    return flat.call(this, depth);
+  };
+}
+
+function refusingMappedCollections(flatMap: AnyFunction): AnyFunction {
+  return function (map: AnyFunction, self: unknown) {
+    if (!watch.isOn || typeof map !== "function") return flatMap.call(this, map, self);
+    return flatMap.call(this, (value: unknown, index: number, all: unknown) => {
+      const mapped: unknown = map.call(self, value, index, all);
+      requireOpens(mapped, 1);
+      return mapped;
+    });
+  };
+}
+
+function requireOpens(value: unknown, depth: number): void {
+  if (depth < 1 || typeof value !== "object" || value === null) return;
+  if (Array.isArray(value))
+    for (let i = 0; depth > 1 && i < value.length; i++) requireOpens(value[i], depth - 1);
+  else if ("$path" in value && Symbol.iterator in value) throw flatteningError(value.$path as string);
+}

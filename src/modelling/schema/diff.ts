@@ -1,0 +1,113 @@
+/** Lists the differences between two values of a type, as a trace shows them for each step. */
+
+import { startsWithRest, without, withoutCommonEnds } from "../../base/without.ts";
+import { join } from "./drafts/errors.ts";
+import type { AnyType } from "./drafts/type.ts";
+import { CellsPlace, elementPath, RowsPlace } from "./types/array.ts";
+import { InternedType } from "./types/interned.ts";
+import { ListPlace } from "./types/list.ts";
+import { RecordPlace } from "./types/record.ts";
+import { RecordValueType, VariantType } from "./types/record-values.ts";
+import { SetPlace } from "./types/set.ts";
+import { SubsetType } from "./types/subset.ts";
+import { OptionType, SequenceType } from "./types/values.ts";
+import { WideType } from "./types/wide.ts";
+
+/**
+ * One line for each changed part, also inside immutable values: `acceptors[n1].promised: 0 → 1`, `sent.promise: +
+ * promise{from: n1, ballot: 1}`, `log[0].ballot: 1 → 2`. Each line gives the path and then the change.
+ */
+export function diff(type: AnyType, before: unknown, after: unknown, path = ""): string[] {
+  // The states of a trace share their unchanged parts, so the cost depends only on what a step changed.
+  if (before === after) return [];
+  if (type instanceof RecordPlace || type instanceof RecordValueType)
+    return diffFields(type.fields, before, after, path);
+  if (type instanceof RowsPlace || type instanceof CellsPlace) {
+    const element: AnyType = type instanceof RowsPlace ? type.row : type.item;
+    const [was, is] = [before, after] as [unknown[], unknown[]];
+    return was.flatMap((value, i) => diff(element, value, is[i], elementPath(path, type.index, i)));
+  }
+  if (type instanceof SetPlace || type instanceof SubsetType) {
+    const item: AnyType = type instanceof SetPlace ? type.item : type.of;
+    const [was, is] = withoutCommonEnds(before as unknown[], after as unknown[]).map((elements) =>
+      elements.map((element) => item.print(element)),
+    );
+    return membershipChanges(path, without(was!, is!), without(is!, was!));
+  }
+  if (JSON.stringify(before) === JSON.stringify(after)) return [];
+  const whole = [`${path}: ${type.print(before)} → ${type.print(after)}`];
+  if (type instanceof ListPlace || type instanceof SequenceType)
+    return diffItems(type.item, before as unknown[], after as unknown[], path) ?? whole;
+  if (type instanceof OptionType && before !== null && after !== null)
+    return diff(type.some, before, after, path);
+  if (type instanceof WideType) return diff(type.of, before, after, path);
+  if (type instanceof InternedType) {
+    const [was, is] = [before, after].map((value) => type.print(value).split(PART));
+    // A custom printer may omit the part that changed.
+    if (was!.join(PART) === is!.join(PART)) return [];
+    return diffTexts(was!, is!, path) ?? whole;
+  }
+  if (type instanceof VariantType) {
+    const [was, is] = [before, after].map((value) => (value as { readonly type: string }).type);
+    if (was === is) return diff(type.variants.get(is!)!.record, before, after, path);
+  }
+  return whole;
+}
+
+function diffFields(
+  fields: readonly (readonly [string, AnyType])[],
+  before: unknown,
+  after: unknown,
+  path: string,
+): string[] {
+  return fields.flatMap(([name, field]) => {
+    const [was, is] = [before, after].map((value) => (value as { [field: string]: unknown })[name]);
+    return diff(field, was, is, join(path, name));
+  });
+}
+
+/**
+ * Describes a list's change as removals at the front and additions at the end, or as changes in place; else
+ * `undefined`.
+ */
+function diffItems(
+  item: AnyType,
+  was: readonly unknown[],
+  is: readonly unknown[],
+  path: string,
+): string[] | undefined {
+  const [before, after] = [was, is].map((items) => items.map((value) => item.print(value)));
+  for (let gone = 0; gone <= was.length; gone++) {
+    const kept = was.length - gone;
+    if (kept === 0 && gone > 0 && is.length > 0) break;
+    if (startsWithRest(before!, after!, gone))
+      return membershipChanges(path, before!.slice(0, gone), after!.slice(kept));
+  }
+  if (was.length !== is.length) return undefined;
+  return was.flatMap((value, i) => diff(item, value, is[i], `${path}[${i}]`));
+}
+
+/** The separator between the parts of a printed interned value. */
+const PART = "; ";
+
+/** Parts that begin with the same word are taken for one part that has changed. */
+const firstWordOf = (part: string): string => /[a-z_]\w*/i.exec(part)?.[0] ?? part;
+
+/** Describes which printed parts were changed, removed and added; `undefined` if only their order differs. */
+function diffTexts(was: readonly string[], is: readonly string[], path: string): string[] | undefined {
+  const [gone, come] = [[] as string[], without(is, was)];
+  const changes: string[] = [];
+  for (const part of without(was, is)) {
+    const at = come.findIndex((other) => firstWordOf(other) === firstWordOf(part));
+    if (at < 0) gone.push(part);
+    else changes.push(`${part} → ${come.splice(at, 1)}`);
+  }
+  const [removed, added] = [gone.join(PART), come.join(PART)];
+  if (removed !== "") changes.push(added === "" ? `− ${removed}` : `${removed} → ${added}`);
+  else if (added !== "") changes.push(`+ ${added}`);
+  return changes.length === 0 ? undefined : changes.map((change) => `${path}: ${change}`);
+}
+
+function membershipChanges(path: string, gone: readonly string[], come: readonly string[]): string[] {
+  return [...gone.map((text) => `${path}: − ${text}`), ...come.map((text) => `${path}: + ${text}`)];
+}

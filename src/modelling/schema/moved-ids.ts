@@ -1,0 +1,116 @@
+/**
+ * Finds the *sites* of a sort: the places in a state where its ids occur, as an index or in a value. Symmetry moves the
+ * ids at all sites. A symmetry of one role, such as the acceptors of Paxos, moves them at some sites only.
+ */
+
+import { entry } from "../../base/entry.ts";
+import type { Scalar } from "./drafts/type.ts";
+import { type Leaf, valuesIn } from "./leaves.ts";
+import { mentions, rename, type Sort, sortOf } from "./renaming.ts";
+import { RecordValueType } from "./types/record-values.ts";
+import { unwrapWide } from "./types/wide.ts";
+
+/** A permutation: the id with code `c` becomes the id with code `image[c]`. */
+export type Image = readonly number[];
+
+/** The ids within the values of a leaf that a permutation moves. */
+export interface ValueIds {
+  readonly type: Scalar<unknown>;
+  rename(value: unknown, image: Image): unknown;
+}
+
+/** The sites of a sort, in declaration order: `nodes[*].promised`, `sent.promise.from`, `leader (value)`. */
+export function sitesOf(leaves: readonly Leaf[], sort: Sort): string[] {
+  const sites = leaves.flatMap((leaf) => [
+    ...leaf.indices.flatMap(({ type }, i) => (sortOf(type)?.name === sort.name ? indexSite(leaf, i) : [])),
+    ...valueSites(leaf, sort).map(({ site }) => site),
+  ]);
+  return [...new Set(sites)];
+}
+
+/** The pattern up to the field that follows an index, since a nested record belongs to one role. */
+export function indexSite({ pattern }: Leaf, index: number): string {
+  const parts = pattern.split("[*]");
+  const [field] = /^(\.\w+)?/.exec(parts[index + 1]!)!;
+  return `${parts.slice(0, index + 1).join("[*]")}[*]${field}`;
+}
+
+/** The site of the ids in a leaf that holds no record. */
+export const valueSite = ({ pattern }: Leaf): string => `${pattern} (value)`;
+
+/** A record has one site for each of its fields that holds ids. */
+function valueSites(leaf: Leaf, sort: Sort): { readonly site: string; readonly field?: string }[] {
+  const type = unwrapWide(valuesIn(leaf));
+  if (!(type instanceof RecordValueType)) return mentions(type, sort) ? [{ site: valueSite(leaf) }] : [];
+  return type.fields.flatMap(([field, inner]) =>
+    mentions(inner, sort) ? [{ site: `${leaf.pattern}.${field}`, field }] : [],
+  );
+}
+
+/** Tells how permutations of one sort move the leaves of a state, and the ids in their values. */
+export class MovedIds {
+  readonly leaves: readonly Leaf[];
+  readonly sort: Sort;
+  readonly #sites: readonly string[] | undefined;
+  readonly #byPlace: ReadonlyMap<string, Leaf>;
+  readonly #values = new Map<string, ValueIds | null>();
+
+  /** @param sites where the ids move; everywhere unless given */
+  constructor(leaves: readonly Leaf[], sort: Sort, sites?: readonly string[]) {
+    this.leaves = leaves;
+    this.sort = sort;
+    this.#sites = sites;
+    this.#byPlace = new Map(leaves.map((leaf) => [placeOf(leaf, codesOf(leaf)), leaf]));
+  }
+
+  /** The positions of the leaf's indices that move. */
+  indicesOf(leaf: Leaf): number[] {
+    return leaf.indices.flatMap(({ type }, i) =>
+      sortOf(type)?.name === this.sort.name && this.#moves(indexSite(leaf, i)) ? i : [],
+    );
+  }
+
+  /** The leaf that receives the value of `leaf`. */
+  targetOf(leaf: Leaf, image: Image): Leaf {
+    const moved = this.indicesOf(leaf);
+    const codes = codesOf(leaf).map((code, i) => (moved.includes(i) ? image[code]! : code));
+    return this.leafAt(leaf, codes);
+  }
+
+  /** The leaf that has the pattern of `leaf`, and these codes as its indices. */
+  leafAt(leaf: Leaf, codes: readonly number[]): Leaf {
+    return this.#byPlace.get(placeOf(leaf, codes))!;
+  }
+
+  /** The ids that move in a leaf's values, if any do. All leaves of one pattern get the same object. */
+  valuesOf(leaf: Leaf): ValueIds | undefined {
+    return entry(this.#values, leaf.pattern, () => this.#valuesOf(leaf)) ?? undefined;
+  }
+
+  #valuesOf(leaf: Leaf): ValueIds | null {
+    const { sort } = this;
+    const type = valuesIn(leaf);
+    const all = valueSites(leaf, sort);
+    const fixed = all.filter(({ site }) => !this.#moves(site));
+    if (fixed.length === all.length) return null;
+    if (fixed.length === 0) return { type, rename: (value, image) => rename(type, value, sort, image) };
+    return {
+      type,
+      rename: (value, image) => ({
+        ...(rename(type, value, sort, image) as object),
+        ...Object.fromEntries(fixed.map(({ field }) => [field, (value as never)[field!]])),
+      }),
+    };
+  }
+
+  #moves(site: string): boolean {
+    return this.#sites?.includes(site) ?? true;
+  }
+}
+
+const codesOf = ({ indices }: Leaf): number[] => indices.map(({ code }) => code);
+const placeOf = ({ pattern }: Leaf, codes: readonly number[]): string => `${pattern} ${codes}`;
+
+/** The code of a value after a permutation. */
+export const renamedCode = ({ type, rename }: ValueIds, code: number, image: Image): number =>
+  type.encode(rename(type.decode(code), image), "");

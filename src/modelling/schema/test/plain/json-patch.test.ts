@@ -1,0 +1,36 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { testForAll } from "../../../../test/fixtures/for-all.ts";
+import { applyPatch, patchOf } from "../../plain/json-patch.ts";
+
+const name = fc.constantFrom("a", "b", "a/b", "~1", "__proto__", "0");
+const { value } = fc.letrec((tie) => ({
+  value: fc.oneof(
+    { depthSize: "small" },
+    fc.integer({ min: 0, max: 3 }),
+    fc.constantFrom(null, true, "x"),
+    fc.array(tie("value"), { maxLength: 5 }),
+    fc.dictionary(name, tie("value"), { maxKeys: 3, noNullPrototype: true }),
+  ),
+}));
+
+describe("a patch", () => {
+  testForAll([value, value])("makes one value of another, and leaves that as it was", (before, after) => {
+    const text = JSON.stringify(before);
+    expect(JSON.stringify(applyPatch(before, patchOf(before, after)))).toBe(JSON.stringify(after));
+    expect(JSON.stringify(before)).toBe(text);
+  });
+
+  test("is as small as what changed", () => {
+    const before = { sent: [1, 2, 4], at: { n1: "idle", n2: "idle" } };
+    const after = { sent: [1, 2, 3, 4], at: { n1: "idle", n2: "busy" } };
+    expect(patchOf(before, after)).toEqual([
+      { op: "add", path: "/sent/2", value: 3 },
+      { op: "replace", path: "/at/n2", value: "busy" },
+    ]);
+  });
+
+  test.each(["/b", "/a/7", "/a/x", "/a/0/b"])("with a path that is not there is refused: %s", (path) => {
+    expect(() => applyPatch({ a: [1] }, [{ op: "replace", path, value: 0 }])).toThrow(`there is no ${path}`);
+  });
+});

@@ -1,0 +1,41 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { testForAll } from "../../../../test/fixtures/for-all.ts";
+import { equal } from "../../equal.ts";
+import { isSame, isSameData } from "../../plain/same.ts";
+
+const values = fc.oneof(
+  fc.anything({ maxDepth: 3, maxKeys: 2, withDate: true, withMap: true }),
+  fc.constantFrom([undefined], [null], { a: undefined }, {}, [], -0, 0, Number.NaN, new Date(0), new Date(1)),
+);
+
+describe("two values are the same", () => {
+  testForAll([values, values])("if their JSON is", (a, b) => {
+    expect(isSame(a, b)).toBe(JSON.stringify([a]) === JSON.stringify([b]));
+    expect(isSame(a, structuredClone(a))).toBe(true);
+  });
+});
+
+test("Values are the same data if they have the same JSON text once their fields are sorted", () => {
+  const small = fc.letrec((tie) => ({
+    value: fc.oneof(
+      { maxDepth: 2 },
+      fc.constantFrom(null, 0, "0"),
+      fc.array(tie("value"), { maxLength: 1 }),
+      fc.dictionary(fc.constantFrom("a", "b"), fc.option(tie("value"), { nil: undefined })),
+    ),
+  })).value;
+  const textOf = (value: unknown): string => JSON.stringify(value, ["b", "a"]);
+  const property = fc.property(small, small, (a, b) => {
+    expect(isSameData(a, b)).toBe(textOf(a) === textOf(b));
+    expect(isSameData(a, JSON.parse(textOf(a)))).toBe(true);
+    expect(isSameData({ toJSON: () => a }, JSON.parse(textOf(a)))).toBe(true);
+  });
+  fc.assert(property, { numRuns: 500 });
+});
+
+test.for([isSameData, equal])("a field that is no key stands in for no other (%#)", (compare) => {
+  const state = Object.defineProperty({ up: true, x: 0 }, "spent", { value: 1 });
+  expect(compare({ up: true, spent: 1 }, state)).toBe(false);
+  expect(compare({ x: 0, up: true }, state)).toBe(true);
+});

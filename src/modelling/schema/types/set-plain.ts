@@ -1,0 +1,108 @@
+/** The methods of a set or bag over plain data, which is a sorted array. They are the reference for the generated ones. */
+
+import { LongList, partitionPoint, spliceList } from "../../../base/long-list.ts";
+import { requireTest } from "../drafts/callbacks.ts";
+import { requireOneElement } from "../drafts/collection.ts";
+import { withoutSurplus } from "../drafts/surplus.ts";
+import type { Scalar, Slot } from "../drafts/type.ts";
+import { missing, overflow } from "../drafts/unit.ts";
+import { isSameData } from "../plain/same.ts";
+import type { Elements } from "./set-drafts.ts";
+import { elementMatcher } from "./set-match.ts";
+
+/** What the methods need of the set's type; `SetPlace` documents the members. */
+interface SetType<V> {
+  readonly item: Scalar<V>;
+  readonly isBag: boolean;
+  readonly hasJson: boolean;
+  readonly capacity: number;
+  isLookedInto: boolean;
+}
+
+/** The first of `elements` that equals `value` as data; else `value` itself. */
+export const heldIn = <V>(elements: readonly V[], value: V): V =>
+  elements.find((element) => isSameData(element, value)) ?? value;
+
+/** The methods of the draft.  @param whole gives the draft itself, which `add` returns */
+export function plainSet<V>(
+  type: SetType<V>,
+  slot: Slot<readonly V[]>,
+  path: string,
+  whole: () => object,
+): object {
+  const { item } = type;
+  const splice = (all: readonly V[], at: number, gone: number, ...come: V[]): readonly V[] =>
+    item.isBoundless ? spliceList(all, at, gone, ...come) : all.toSpliced(at, gone, ...come);
+  const look = (): readonly V[] => {
+    type.isLookedInto = true;
+    return slot.get();
+  };
+  const held = (value: V): V =>
+    type.hasJson && typeof value === "object" ? heldIn(slot.get(), value) : value;
+  const position = (value: V): number => {
+    const { at, isThere } = placeOf(
+      item,
+      slot.get(),
+      held(item.isTaken(value) ? value : item.taken(value, path)),
+    );
+    return isThere ? at : -1;
+  };
+  const insert = (value: V): void => {
+    const element = held(item.taken(value, path));
+    const { at, isThere } = placeOf(item, slot.get(), element);
+    if (isThere && !type.isBag) return;
+    const elements = splice(slot.get(), at, 0, element);
+    if (elements.length > type.capacity) overflow(path, type.capacity);
+    slot.set(elements);
+  };
+  const remove = (value: V): boolean => {
+    const i = position(value);
+    if (i < 0 && type.isBag) missing(path, item, value);
+    if (i >= 0) slot.set(splice(slot.get(), i, 1));
+    return i >= 0;
+  };
+  const one =
+    <A, R>(method: string, call: (value: A) => R) =>
+    (...given: [A]): R => {
+      requireOneElement(path, method, given);
+      return call(given[0]);
+    };
+  const add = (value: V): object => {
+    insert(value);
+    return whole();
+  };
+  const send = one("send", insert);
+  const changes = type.isBag
+    ? { send, take: one("take", (value: V) => void remove(value)) }
+    : { add: one("add", add), send, delete: one("delete", remove) };
+  const asked = (test: (value: V) => unknown): typeof test => {
+    requireTest(test, path);
+    return (value) => test(value);
+  };
+  const queries: Omit<Elements<V>, typeof Symbol.iterator> = {
+    get size() {
+      return look().length;
+    },
+    has: one("has", (value: V) => {
+      look();
+      return position(value) >= 0;
+    }),
+    some: withoutSurplus(path, "some", (test) => look().some(asked(test))),
+    every: withoutSurplus(path, "every", (test) => look().every(asked(test))),
+    find: withoutSurplus(path, "find", (test) => look().find(asked(test))),
+    count: withoutSurplus(path, "count", (test) => look().filter(asked(test)).length),
+    match: one("match", (fields: Partial<V>) => look().find(elementMatcher(item, fields, path))),
+    values: withoutSurplus(path, "values", () => [...look()]),
+  };
+  return Object.assign(queries, changes, { clear: withoutSurplus(path, "clear", () => slot.set([])) });
+}
+
+/** The position of the first element that is not less than `sought`, and whether it equals `sought`. */
+function placeOf<V>(item: Scalar<V>, elements: readonly V[], sought: V): { at: number; isThere: boolean } {
+  const isBefore = (element: V): boolean => item.compareValues(element, sought) < 0;
+  const at =
+    elements instanceof LongList
+      ? elements.count(isBefore)
+      : partitionPoint(elements.length, (i) => isBefore(elements[i]!));
+  return { at, isThere: at < elements.length && item.compareValues(elements.at(at)!, sought) === 0 };
+}

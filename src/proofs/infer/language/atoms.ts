@@ -1,0 +1,202 @@
+/** The plain atoms of some terms: comparisons, flags, and whether a set has an element. */
+
+import { product } from "../../../base/product.ts";
+import {
+  compare,
+  constant,
+  type Expression,
+  type Formula,
+  joined,
+  type QuantifiedVariable,
+} from "./expression.ts";
+import type { NumberForm } from "./forms.ts";
+import { positionAtoms } from "./positions.ts";
+import type { Signature } from "./signature.ts";
+import {
+  binderOver,
+  type CollectionTerm,
+  fits,
+  type Term,
+  type Terms,
+  type Test,
+  termsOfBinders,
+} from "./terms.ts";
+
+export interface Atom extends Test {
+  /** Whether it compares two numbers, for which a stricter comparison may hold too. */
+  readonly isOrdered?: boolean;
+}
+
+/** The variable of a quantifier over the elements of a set. */
+export const ELEMENT: QuantifiedVariable = { kind: "variable", id: "element", noun: "x" };
+
+/** A fixed range is compared with so many of its values. */
+const MAX_CONSTANTS = 6;
+const MAX_LOOKUPS = 30;
+
+export const limitOf = (formula: Formula): Expression => ({ kind: "formula", formula });
+
+export function atomsOf(signature: Signature, { terms, tests, collections, records }: Terms): Atom[] {
+  // In a refinement, that a message was sent is a last resort; see `quantified.ts`.
+  const sets = collections.filter(
+    ({ form, item }) => form.kind === "set" && !(signature.refinement && item.kind === "record"),
+  );
+  return [
+    ...positionAtoms(signature, records),
+    ...tests,
+    ...terms.flatMap((term, i) => [
+      ...comparisonsWithConstants(signature, term),
+      ...terms.slice(0, i).flatMap((other) => comparisonsOf(signature, other, term)),
+    ]),
+    ...sets.flatMap((set) => [...sizeAtoms(signature, set, terms), ...lookupsIn(set, terms)]),
+  ];
+}
+
+const areComparable = ({ form: a }: Term, { form: b }: Term): boolean =>
+  a.sort === b.sort ||
+  (a.kind === "name" &&
+    b.kind === "name" &&
+    (a.names?.filter((name) => b.names?.includes(name)).length ?? 0) > 1);
+
+/** Two values have no order worth asking for. */
+export const hasOrder = (signature: Signature, { form }: Term): boolean =>
+  form.kind === "number" &&
+  signature.isOrdered(form) &&
+  (form.bounds.length > 0 || form.highs[0]! - form.low > 1);
+
+/** A number, in which `null` counts as less than all others. */
+const numberOf = ({ expression, form, isNullable }: Term): Expression =>
+  isNullable ? { kind: "default", of: expression, value: (form as NumberForm).low - 1 } : expression;
+
+function equality(a: Term, b: Term): Expression {
+  const mayMeet = (none: Term, other: Term): boolean =>
+    none.isNullable === true &&
+    (other.isNullable === true || (other.form as NumberForm).low < (none.form as NumberForm).low);
+  const isNumeric =
+    a.form.kind === "number" && a.form.prefix === undefined && (mayMeet(a, b) || mayMeet(b, a));
+  return isNumeric ? compare(numberOf(a), "===", numberOf(b)) : compare(a.expression, "===", b.expression);
+}
+
+/** The names of a term, or the numbers of a small fixed range. */
+function constantsOf({ form }: Term): (string | number)[] {
+  if (form.kind === "name") return [...(form.names ?? [])];
+  const count = form.bounds.length > 0 || form.prefix !== undefined ? 0 : form.highs[0]! - form.low + 1;
+  return Array.from({ length: Math.min(count, MAX_CONSTANTS) }, (_, i) => form.low + i);
+}
+
+function comparisonsWithConstants(signature: Signature, term: Term): Atom[] {
+  const { expression, form, name, isFar, isNullable } = term;
+  const equals = (value: string | number): Atom => ({
+    test: compare(expression, "===", constant(value)),
+    isFar,
+  });
+  const all = constantsOf(term);
+  const atoms = all.slice(all.length === 2 && !isNullable ? 1 : 0).map(equals);
+  if (form.kind === "name") return atoms;
+  if (signature.isNode(form)) return [...atoms, { ...equals(0), isFar: true }];
+  if (form.bounds.length > 0 && form.low <= 0) atoms.push(...[...new Set([form.low, 0])].map(equals));
+  // A clause about the last ballot is seldom of use, but one about the last vote is.
+  const isCount = signature.domains.some(({ quorums, counts }) => quorums && form.sort === counts);
+  for (const limit of signature.limitsOf(form, name))
+    atoms.push({ test: compare(numberOf(term), ">=", limitOf(limit)), isFar: isFar || !isCount });
+  for (const limit of signature.ceilingsOf(form, name))
+    atoms.push({ test: compare(numberOf(term), "<=", limitOf(limit)), isFar: true });
+  return atoms;
+}
+
+function comparisonsOf(signature: Signature, a: Term, b: Term): Atom[] {
+  if (!areComparable(a, b)) return [];
+  const isFar = a.isFar || b.isFar;
+  if (!hasOrder(signature, a) && !hasOrder(signature, b)) return [{ test: equality(a, b), isFar }];
+  const [left, right] = [numberOf(a), numberOf(b)];
+  const near = [
+    { test: equality(a, b), isFar, isOrdered: !a.isNullable && !b.isNullable },
+    ...(["<", ">"] as const).map((by) => ({ test: compare(left, by, right), isFar, isOrdered: true })),
+  ];
+  const apart = (one: Expression, other: Expression): Atom[] =>
+    signature.offsets.flatMap((formula) =>
+      (["===", "<="] as const).map((by) => ({
+        test: compare(one, by, { kind: "formula", formula, of: other, isLink: true }),
+        isFar: true,
+      })),
+    );
+  const mayBeApart = !isFar && ![a, b].some(({ form }) => signature.isNode(form as NumberForm));
+  return mayBeApart ? [...near, ...apart(left, right), ...apart(right, left)] : near;
+}
+
+function sizeAtoms(
+  signature: Signature,
+  { expression, form, name, isFar }: CollectionTerm,
+  terms: readonly Term[],
+): Atom[] {
+  if (form.item.kind !== "number") return [];
+  const size: Expression = { kind: "size", of: expression, name: form.isValue ? "length" : "size" };
+  const own: Term = { expression: size, name, form: form.size, isFar: isFar === true };
+  return [
+    { test: compare(size, "===", constant(0)), isFar: true },
+    ...signature
+      .limitsOf(form.size, name)
+      .map((limit) => ({ test: compare(size, ">=", limitOf(limit)), isFar })),
+    ...terms.flatMap((term) => comparisonsOf(signature, own, term)).map((atom) => ({ ...atom, isFar: true })),
+  ];
+}
+
+/** Whether a set has an element that is made of some terms. */
+function lookupsIn(set: CollectionTerm, terms: readonly Term[]): Atom[] {
+  const fields = fieldsOf(set);
+  const isWide = fields.length > 1;
+  const choices = fields.map((field) =>
+    valuesFor(field, isWide ? terms.filter((term) => !term.isFar && fits(term, field.form)) : terms),
+  );
+  if (isWide && choices.reduce((product, { length }) => product * length, 1) > MAX_LOOKUPS) return [];
+  return product(choices).map((values) => ({
+    test: patternIn(
+      set,
+      values.map((value, i) => ({ field: fields[i]!, by: "===", value })),
+    ),
+    isFar: set.isFar || values.some(({ isFar }) => isFar),
+  }));
+}
+
+/** The numbers, names and flags in an element. */
+export function fieldsOf(collection: CollectionTerm): Term[] {
+  const { terms, tests } = termsOfBinders([binderOver(collection, ELEMENT, true)]);
+  const flags = tests.filter(({ test }) => test.kind !== "compare");
+  return [...terms, ...flags.map(({ test }): Term => ({ expression: test, name: "", form: FLAG }))];
+}
+
+const FLAG = { kind: "name", sort: "flag", names: undefined } as const;
+
+/** The terms and constants that a field of an element can be compared with. */
+export function valuesFor(field: Term, terms: readonly Term[]): Term[] {
+  const constants = field.form === FLAG ? [false, true] : constantsOf(field);
+  return [
+    ...terms.filter(({ form }) => form.sort === field.form.sort),
+    ...constants.map((value) => ({ expression: constant(value), name: "", form: field.form })),
+  ];
+}
+
+/** What a pattern asks of one field. */
+export interface Condition {
+  readonly field: Term;
+  readonly by: "===" | "<" | "<=" | ">" | ">=";
+  readonly value: Term;
+}
+
+export const testOf = ({ field, by, value }: Condition): Expression =>
+  by === "===" ? equality(field, value) : compare(numberOf(field), by, numberOf(value));
+
+/** Whether some element meets all conditions. */
+export function patternIn(collection: CollectionTerm, conditions: readonly Condition[]): Expression {
+  const { form, item } = collection;
+  const parts = item.kind === "record" ? item.fields.map(([, field]) => field) : [item];
+  const isDetermined =
+    form.kind === "set" &&
+    !form.isValue &&
+    conditions.length === parts.length &&
+    parts.every(({ kind }) => kind === "number" || kind === "name" || kind === "flag") &&
+    conditions.every(({ by }) => by === "===");
+  const isLookup = isDetermined && conditions.every(({ field, value }) => fits(value, field.form));
+  const body = joined("and", conditions.map(testOf));
+  return { kind: "some", binder: binderOver(collection, ELEMENT, true), body, isDetermined, isLookup };
+}

@@ -1,0 +1,290 @@
+/** Atoms with a quantifier of their own: that a set has an element like this, or that some node or a quorum passes a test. */
+
+import { isSame } from "../../../modelling/schema/plain/same.ts";
+import {
+  atomsOf,
+  type Condition,
+  ELEMENT,
+  fieldsOf,
+  hasOrder,
+  limitOf,
+  patternIn,
+  testOf,
+  valuesFor,
+} from "./atoms.ts";
+import {
+  type Binder,
+  compare,
+  constant,
+  type Expression,
+  joined,
+  mentions,
+  negated,
+  type QuantifiedVariable,
+} from "./expression.ts";
+import { formulaOf } from "./formulas.ts";
+import { isUpTo, pairsIn } from "./positions.ts";
+import type { NamedDomain, Signature } from "./signature.ts";
+import {
+  binderOver,
+  type CollectionTerm,
+  type Term,
+  type Terms,
+  type TypedBinder,
+  termsOf,
+  termsOfBinders,
+} from "./terms.ts";
+
+/** There are thousands of such atoms. Those of one group share their binder, and are conjunctions of a few tests. */
+export interface Group {
+  readonly binder: Binder;
+  readonly tests: readonly Expression[];
+  /** How many values of the binder must pass. */
+  readonly thresholds: readonly Expression[];
+  readonly members: readonly Member[];
+}
+
+export interface Member {
+  /** Twice the index of each test, and one more if it must fail. */
+  readonly conjuncts: readonly number[];
+  readonly kind: Kind;
+}
+
+export interface Kind {
+  /** The index of its threshold. */
+  readonly threshold: number;
+  readonly cost: number;
+  /** Whether it says more than that a certain message was sent. Many such atoms are true by chance, or true and useless. */
+  readonly isDeep: boolean;
+  /** Whether a clause may have its negation. That of `some` is only one more variable. */
+  readonly mayNegate: boolean;
+  /** Of two that both hold, the lower one says more. */
+  readonly rank: number;
+  testOf(conjuncts: readonly number[]): Expression;
+}
+
+export const MAX_CONJUNCTS = 4;
+const MAX_PATTERNS = 6000;
+const MAX_VOTER_PATTERNS = 60;
+const MAX_PAIRS = 12_000;
+/** The cost of a pattern in a refinement. The tree says where a value comes from, and the prover loses itself among messages. */
+const LAST_RESORT_COST = 6;
+
+const [ONE, TWO] = [constant(1), constant(2)];
+const VOTER: QuantifiedVariable = { kind: "variable", id: "voter", noun: "q" };
+const DOUBLE = formulaOf("2 * $", []);
+
+export function groupsOf(signature: Signature, binders: readonly TypedBinder[], found: Terms): Group[] {
+  const near = found.terms.filter(({ isFar }) => !isFar);
+  return [
+    ...found.collections.filter(hasPatterns).map((collection) => patternGroup(signature, collection, near)),
+    ...signature.domains.flatMap((domain) =>
+      domain.quorums ? nodeGroup(signature, binders, domain, { ...found, terms: near }) : [],
+    ),
+  ];
+}
+
+const hasPatterns = (collection: CollectionTerm): boolean =>
+  !collection.isFar &&
+  (collection.form.kind === "list" || collection.form.isBag || fieldsOf(collection).length > 1);
+
+/** Each field is free or equal to a term, and one may be above or below a term if `isOrdered` says so. */
+function patternsIn(
+  collection: CollectionTerm,
+  terms: readonly Term[],
+  isOrdered: (field: Term) => boolean,
+): Condition[][] {
+  let patterns: Condition[][] = [[]];
+  for (const field of fieldsOf(collection)) {
+    const relations = isOrdered(field) ? (["===", ">=", "<=", ">", "<"] as const) : (["==="] as const);
+    const conditions = valuesFor(field, terms).flatMap((value) =>
+      relations.map((by) => ({ field, by, value })),
+    );
+    const mayFollow = (pattern: readonly Condition[], next: Condition): boolean =>
+      pattern.length < MAX_CONJUNCTS && (next.by === "===" || pattern.every(({ by }) => by === "==="));
+    patterns = patterns.flatMap((pattern) => [
+      pattern,
+      ...conditions.filter((next) => mayFollow(pattern, next)).map((next) => [...pattern, next]),
+    ]);
+    if (patterns.length <= MAX_PATTERNS) continue;
+    const hasOrders = patterns.some((pattern) => pattern.some(({ by }) => by !== "==="));
+    return hasOrders ? patternsIn(collection, terms, () => false) : patterns.slice(0, MAX_PATTERNS);
+  }
+  return patterns;
+}
+
+function patternGroup(signature: Signature, collection: CollectionTerm, terms: readonly Term[]): Group {
+  const binder = binderOver(collection, ELEMENT, true);
+  const patterns = patternsIn(collection, terms, (field) => hasOrder(signature, field));
+  const conditions = [...new Set(patterns.flat())];
+  const places = new Map(conditions.map((condition, i) => [condition, 2 * i]));
+  const patternOf = (conjuncts: readonly number[]): Condition[] =>
+    conjuncts.map((place) => conditions[place / 2]!);
+  const fields = fieldsOf(collection).length;
+  const some = (equalities: number, isDeep: boolean): Kind => ({
+    threshold: 0,
+    cost: signature.refinement ? LAST_RESORT_COST : isDeep ? 4 : equalities < Math.min(3, fields) ? 3 : 2,
+    isDeep,
+    mayNegate: false,
+    rank: -100 * equalities,
+    testOf: (conjuncts) => patternIn(collection, patternOf(conjuncts)),
+  });
+  // Variables cannot tell two copies of a message apart.
+  const several: Kind = {
+    threshold: 1,
+    cost: 2,
+    isDeep: false,
+    mayNegate: true,
+    rank: 0,
+    testOf: (conjuncts) =>
+      compare({ kind: "count", binder, body: joined("and", patternOf(conjuncts).map(testOf)) }, ">", ONE),
+  };
+  const kinds = Array.from({ length: MAX_CONJUNCTS + 1 }, (_, equalities) => ({
+    shallow: [some(equalities, false), ...(collection.form.isBag && equalities === fields ? [several] : [])],
+    deep: [some(equalities, true)],
+  }));
+  const members = patterns.flatMap((pattern) => {
+    const equalities = pattern.filter(({ by }) => by === "===").length;
+    const conjuncts = pattern.map((condition) => places.get(condition)!);
+    return kinds[equalities]![equalities < pattern.length ? "deep" : "shallow"].map((kind) => ({
+      conjuncts,
+      kind,
+    }));
+  });
+  return { binder, tests: conditions.map(testOf), thresholds: [ONE, TWO], members };
+}
+
+function nodeGroup(
+  signature: Signature,
+  binders: readonly TypedBinder[],
+  named: NamedDomain,
+  near: Terms,
+): Group {
+  const { terms } = near;
+  const { domain, form, quorums = [] } = named;
+  const binder: TypedBinder = { variable: VOTER, over: domain, form };
+  const inner = termsOf(signature, [...binders, binder]);
+  const known = [
+    ...termsOfBinders(binders).terms.filter((term) => term.form.sort !== form.sort),
+    ...termsOfBinders([binder]).terms,
+  ];
+  const isAboutVoter = (test: Expression): boolean => mentions(test, VOTER);
+  const plain = atomsOf(signature, inner).flatMap(({ test, isFar }) =>
+    !isFar && isAboutVoter(test) ? test : [],
+  );
+  const patternsWith = (values: readonly Term[]): Expression[] =>
+    inner.collections
+      .filter(hasPatterns)
+      .flatMap((collection) =>
+        patternsIn(collection, values, () => false).map((one) => patternIn(collection, one)),
+      )
+      .filter(isAboutVoter);
+  const wide = patternsWith([...terms, ...termsOfBinders([binder]).terms]);
+  const simple = [...plain, ...(wide.length <= MAX_VOTER_PATTERNS ? wide : patternsWith(known))];
+  const reports = !mayHaveReports(signature, binders)
+    ? []
+    : near.collections.filter(hasPatterns).flatMap((one) => reportsIn(signature, one, known, near));
+  const tests = [...simple, ...reports];
+  // A counter in the state may stand for the number of nodes that pass a test.
+  const counted = terms.flatMap(({ expression, form: own, isNullable }) =>
+    own.kind === "number" &&
+    own.sort === named.counts &&
+    !isNullable &&
+    !signature.isNode(own) &&
+    expression.kind !== "variable"
+      ? expression
+      : [],
+  );
+
+  const passes = (conjuncts: readonly number[]): Expression =>
+    joined(
+      "and",
+      conjuncts.map((i) => (i % 2 === 0 ? tests[i / 2]! : negated(tests[(i - 1) / 2]!))),
+    );
+  const count = (conjuncts: readonly number[]): Expression => ({
+    kind: "count",
+    binder,
+    body: passes(conjuncts),
+  });
+  const thresholds = [...quorums.map(limitOf), ...counted];
+  const [singles, pairs] = [1, 2].map((length): Kind[] => [
+    {
+      threshold: 0,
+      cost: length + 2,
+      isDeep: true,
+      mayNegate: false,
+      rank: 0,
+      testOf: (own) => ({ kind: "some", binder, body: passes(own) }),
+    },
+    ...thresholds.map((threshold, i) => ({
+      threshold: i + 1,
+      cost: length + 1,
+      isDeep: true,
+      mayNegate: length === 1,
+      rank: 0,
+      testOf: (own: readonly number[]) => quorumTest(count(own), threshold, named),
+    })),
+  ]);
+  const members: Member[] = [];
+  const add = (kinds: readonly Kind[], ...conjuncts: number[]): void => {
+    for (const kind of kinds) members.push({ conjuncts, kind });
+  };
+  for (let first = 0; first < 2 * simple.length; first++) add(singles!, first);
+  // A round is elected and commits by such quorums, so they come before the many clauses that are true by the way.
+  const deciding = singles!.slice(1).map((kind) => ({ ...kind, cost: 1, mayNegate: false }));
+  for (let i = simple.length; i < tests.length; i++) add(deciding, 2 * i);
+  for (let first = 0; first < 2 * plain.length && plain.length * simple.length < MAX_PAIRS; first++)
+    for (let second = (first | 1) + 1; second < 2 * simple.length; second++) add(pairs!, first, second);
+  return { binder, tests, thresholds: [ONE, ...thresholds], members };
+}
+
+/** Whether the only variable is a round of the ADO. */
+export const mayHaveReports = (signature: Signature, binders: readonly TypedBinder[]): boolean =>
+  binders.length === 1 && signature.isRound(binders[0]!.form);
+
+/** That the voter has sent a message for a round of the ADO, and perhaps that what it reports is at most, or at least, some term. */
+function reportsIn(
+  signature: Signature,
+  collection: CollectionTerm,
+  known: readonly Term[],
+  near: Terms,
+): Expression[] {
+  const binder = binderOver(collection, ELEMENT, true);
+  const own = termsOfBinders([binder]);
+  const pairs = pairsIn(signature, near.records).filter(({ isFar }) => !isFar);
+  const ordersOf = (field: Term): Expression[] =>
+    valuesFor(field, near.terms).flatMap((value) =>
+      (["<=", ">="] as const).map((by) => testOf({ field, by, value })),
+    );
+  const upTo = pairsIn(signature, own.records).flatMap((pair) => pairs.map((other) => isUpTo(pair, other)));
+  const isVote = (pattern: readonly Condition[]): boolean =>
+    pattern.length === 2 &&
+    pattern.some(({ value }) => value.expression === VOTER) &&
+    pattern.some(({ value }) => signature.isRound(value.form));
+  return patternsIn(collection, known, () => false)
+    .filter(isVote)
+    .flatMap((pattern) => {
+      const free = own.terms.filter(
+        (term) =>
+          hasOrder(signature, term) &&
+          !pattern.some(({ field }) => isSame(field.expression, term.expression)),
+      );
+      const bounded = [...upTo, ...free.flatMap(ordersOf)].map(
+        (order): Expression => ({
+          kind: "some",
+          binder,
+          body: joined("and", [...pattern.map(testOf), order]),
+        }),
+      );
+      return [patternIn(collection, pattern), ...bounded];
+    });
+}
+
+/** `count >= quorum`; a majority is written as people write it. */
+function quorumTest(count: Expression, quorum: Expression, { domain }: NamedDomain): Expression {
+  const isMajority =
+    quorum.kind === "formula" && quorum.formula.text === `Math.floor(${domain.count.text} / 2) + 1`;
+  return isMajority
+    ? compare({ kind: "formula", formula: DOUBLE, of: count }, ">", limitOf(domain.count))
+    : compare(count, ">=", quorum);
+}

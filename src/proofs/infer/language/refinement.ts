@@ -1,0 +1,88 @@
+/** What clauses can take from a refinement of the ADO: its view, and how the model replays the methods of a branch. */
+
+import { isFunction, nodesIn } from "../../../base/javascript/syntax-tree.ts";
+import { type Instance, systemOf } from "../../../modelling/model/instance.ts";
+import type { Refines } from "../../../modelling/model/property.ts";
+import type { AdoView } from "../../../specifications/refine/ado-view.ts";
+import { adoOptionsOf, matchesBranch } from "../../../specifications/refine/refines-ado.ts";
+import type { ProofScope } from "../../../verdicts/judge/proof.ts";
+import { Copies, UNTYPED } from "./copies.ts";
+import { boundCode } from "./formulas.ts";
+import { functionsOf, lastName, type ModelFunction } from "./model-functions.ts";
+
+export type Replay = Parameters<typeof matchesBranch>[2];
+
+export interface Refinement {
+  readonly property: string;
+  /** The names of what the model takes for rounds and indices, as in `{ round: ballot, index }`. */
+  readonly rounds: readonly string[];
+  readonly indices: readonly string[];
+  /** Statements that declare `view` and `replay`, given the bounds and the `system`. */
+  readonly declarations: readonly string[];
+  /** The view and the replay at one size. */
+  at(instance: Instance): { view(state: unknown): AdoView; replay: Replay };
+}
+
+/** The names that the code of a clause about a branch needs. */
+export const BRANCH_NAMES = ["matchesBranch", "view", "replay"];
+
+export function refinementOf(instance: Instance, { free, properties }: ProofScope): Refinement | undefined {
+  const { properties: own = {}, hints = {} } = systemOf.get(instance.transitions)!;
+  const optionsOf = (name: string) =>
+    own[name]?.kind === "refines"
+      ? adoOptionsOf((own[name] as Refines<unknown, AdoView>).specification)
+      : undefined;
+  const property = properties.find(optionsOf);
+  const [needed, taken] = [
+    [...BRANCH_NAMES, "system"],
+    [...free, ...Object.keys(hints)],
+  ];
+  if (property === undefined || needed.some((name) => taken.includes(name))) return undefined;
+  const functions = functionsOf(instance);
+  const copies = new Copies(instance, free, [...needed, ...taken, "node", "range"]);
+  const { result = (methods) => methods } = optionsOf(property)!;
+  const replay = replayIn(functions, copies) ?? copies.codeOfValue(result);
+  const declarations = [
+    `const { view } = system.properties[${JSON.stringify(property)}];`,
+    ...copies.declarations,
+    `const replay${UNTYPED} = ${replay};`,
+  ];
+  const at: Refinement["at"] = ({ transitions, bounds }) => {
+    const code = `${declarations.join("\n")} return { view, replay };`;
+    return new Function("system", ...free.map(boundCode), code)(
+      systemOf.get(transitions),
+      ...free.map((name) => bounds[name]),
+    );
+  };
+  try {
+    at(instance);
+  } catch {
+    // Not all code can be copied.
+    return undefined;
+  }
+  const nodes = functions.flatMap(({ syntax }) => nodesIn(syntax));
+  const namesFor = (key: string): string[] =>
+    nodes.flatMap((node) =>
+      node.type === "Property" && lastName(node.key) === key ? lastName(node.value) : [],
+    );
+  return {
+    property,
+    rounds: namesFor("round"),
+    indices: namesFor("index"),
+    declarations,
+    at,
+  };
+}
+
+/** The code of what the model passes to `matchesBranch`. */
+function replayIn(functions: readonly ModelFunction[], copies: Copies): string | undefined {
+  for (const own of functions)
+    for (const node of nodesIn(own.syntax)) {
+      const replay =
+        node.type === "CallExpression" && own.outerValue(node.callee) === matchesBranch && node.arguments[2];
+      if (!replay) continue;
+      if (isFunction(replay)) return copies.codeOf(replay, own);
+      if (own.outerValue(replay)) return copies.codeOfValue(own.outerValue(replay));
+    }
+  return undefined;
+}

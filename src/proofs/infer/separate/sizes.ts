@@ -1,0 +1,174 @@
+/** The small sizes at which states are sampled and induction is tried. */
+
+import { entry } from "../../../base/entry.ts";
+import type { Assignments } from "../../../modelling/model/assignments.ts";
+import { type Instance, instantiateUnpacked, systemOf } from "../../../modelling/model/instance.ts";
+import { draftOf } from "../../../modelling/model/plain.ts";
+import { show } from "../../../modelling/schema/drafts/errors.ts";
+import { distinct, isSameData } from "../../../modelling/schema/plain/same.ts";
+import { branch, exists } from "../../../specifications/ado/ado-r.ts";
+import type { AdoView } from "../../../specifications/refine/ado-view.ts";
+import { valuesOf } from "../language/expression.ts";
+import { formsIn } from "../language/forms.ts";
+import { boundCode } from "../language/formulas.ts";
+import type { Refinement } from "../language/refinement.ts";
+import type { Signature } from "../language/signature.ts";
+
+export interface Size {
+  /** The model as a proof takes it, but with a few of each fault. */
+  readonly instance: Instance;
+  /** What generated code reads besides the state: the bounds, the values of each domain, the hints, and the test of a branch. */
+  readonly names: { readonly [name: string]: unknown };
+  /** The states that runs have reached so far. */
+  readonly reached: object[];
+}
+
+/** A state, which need not be reachable. */
+export interface Sample {
+  readonly state: object;
+  readonly size: Size;
+}
+
+const FIRST_VALUE = 3;
+const MAX_NODES = 7;
+/** A proof allows any number of faults. */
+const BUDGET = 3;
+
+export const namesIn = ({ free, domains }: Signature): string[] => [
+  ...free.map(boundCode),
+  ...domains.map(({ domain }) => domain.id),
+  "hints",
+  "$matches",
+];
+
+/** `undefined` if the model throws for these bounds. */
+export function sizeAt(
+  { model, budgets }: Instance,
+  signature: Signature,
+  bounds: Assignments,
+): Size | undefined {
+  let instance: Instance;
+  try {
+    const faults = Object.entries(budgets).map(([name, budget]) => [
+      name,
+      budget && Math.max(budget, BUDGET),
+    ]);
+    instance = instantiateUnpacked(model, bounds, Object.fromEntries(faults));
+  } catch {
+    return undefined;
+  }
+  const hints = Object.entries(systemOf.get(instance.transitions)!.hints ?? {}).map(([name, hint]) => [
+    name,
+    (state: object, ...given: unknown[]) => {
+      const value = hint.value(draftOf(instance, { state }), ...given);
+      if (hint.is !== undefined || typeof value === "boolean") return value;
+      throw new TypeError(
+        `hint ${name} answers ${show(value)}: let it answer true or false, or name its type in \`is\``,
+      );
+    },
+  ]);
+  const values = [
+    ...signature.free.map((name) => bounds[name]),
+    ...signature.domains.map(({ domain }) => valuesOf(domain, bounds)),
+    Object.fromEntries(hints),
+    signature.refinement && matcherAt(instance, signature.refinement),
+  ];
+  return {
+    instance,
+    reached: [],
+    names: Object.fromEntries(namesIn(signature).map((name, i) => [name, values[i]])),
+  };
+}
+
+function matcherAt(instance: Instance, refinement: Refinement) {
+  const { view, replay } = refinement.at(instance);
+  const views = new WeakMap<object, AdoView>();
+  return (state: object, round: number, index: number, content: unknown): boolean => {
+    try {
+      const { rounds } = entry(views, state, () => view(draftOf(instance, { state })));
+      const at = { round, index };
+      return exists(rounds, at) && isSameData(content, replay(branch(rounds, at)));
+    } catch {
+      // In a state that no run reaches, the rounds may be no tree.
+      return false;
+    }
+  };
+}
+
+/**
+ * Small sizes mislead: two nodes are each other's neighbours, with three or four all majorities nearly agree, and two ballots have none between them.
+ * @returns sizes to try induction at, the most telling first; and larger ones, which are only sampled unless the prover fails
+ */
+export function sizesFor(instance: Instance, signature: Signature): { tried: Size[]; larger: Size[] } {
+  const { free, domains } = signature;
+  const changed = (
+    from: Assignments,
+    names: readonly string[],
+    change: (value: number) => number,
+  ): Assignments => ({
+    ...from,
+    ...Object.fromEntries(
+      names.map((name) => [name, Math.max(instance.model.bounds[name]!.min, change(from[name]!))]),
+    ),
+  });
+  const ofNodes = domains.flatMap(({ form, quorums }) => (quorums ? form.bounds : []));
+  const indices = formsIn(signature.state).flatMap(([, form]) =>
+    form.kind === "array" ? form.index.bounds : [],
+  );
+  const main = domains.flatMap(({ domain, quorums }) =>
+    quorums ? indices.filter((name) => name === domain.count.text) : [],
+  );
+  const lowered = changed(instance.bounds, ofNodes, (value) => Math.min(value, FIRST_VALUE));
+  const first =
+    [changed(lowered, main, () => FIRST_VALUE), lowered].find((bounds) =>
+      sizeAt(instance, signature, bounds),
+    ) ?? instance.bounds;
+  const unsized = free.filter((name) => !signature.sizing.includes(name));
+  // More nodes may need larger quorums, where those are bounds of their own.
+  const raised = (names: readonly string[], by: number): Assignments[] =>
+    names.map((name) => {
+      const alone = changed(first, [name], (value) => value + by);
+      return sizeAt(instance, signature, alone) ? alone : changed(alone, unsized, (value) => value + 1);
+    });
+  const numbers = formsIn(signature.state).flatMap(([, form]) =>
+    form.kind === "number" && form.prefix === undefined ? form.bounds : [],
+  );
+  const ordered = free.filter((name) => numbers.includes(name) && !ofNodes.includes(name));
+  const voters = domains.flatMap(({ form, quorums }) => (quorums?.length ? form.bounds : []));
+  const tried = distinct([
+    first,
+    ...raised(ordered.slice(0, 1), 1),
+    ...raised(voters, 2),
+    ...raised([...ordered, ...free], 1),
+    ...raised(
+      ordered.filter((name) => first[name]! < FIRST_VALUE),
+      2,
+    ),
+    ...[2, 1].map((value) => changed(first, free, () => value)),
+  ]);
+  const all = distinct([
+    ...tried,
+    ...[1, 2].map((by) => changed(first, free, (value) => value + by)),
+    // Where ballots are dealt out in turn, each node must get several.
+    changed(
+      changed(first, main, () => 2),
+      ordered.slice(0, 1),
+      (value) => value + FIRST_VALUE,
+    ),
+  ]);
+  const isSmall = (bounds: Assignments): boolean =>
+    bounds === first ||
+    domains.every(({ domain, quorums }) => !quorums || (domain.count.at(bounds) as number) <= MAX_NODES);
+  const built = (some: readonly Assignments[]): Size[] =>
+    some.filter(isSmall).flatMap((bounds) => sizeAt(instance, signature, bounds) ?? []);
+  return { tried: built(tried), larger: built(all.slice(tried.length)) };
+}
+
+/** Each bound by itself beyond the sizes of {@link sizesFor}, at an even and an odd value. */
+export const farSizes = (instance: Instance, signature: Signature): Size[] =>
+  [3, 4].flatMap((by) =>
+    signature.free.flatMap(
+      (name) =>
+        sizeAt(instance, signature, { ...instance.bounds, [name]: instance.bounds[name]! + by }) ?? [],
+    ),
+  );

@@ -1,0 +1,124 @@
+/** Boolean circuits of `and` and `not`. A *wire* is twice the number of a gate or an input, and one more for its negation. */
+
+import { entry } from "../../../base/entry.ts";
+import { tick } from "../../prove/logic/work.ts";
+
+export type Wire = number;
+
+export const [ON, OFF] = [0, 1];
+
+export const not = (wire: Wire): Wire => wire ^ 1;
+
+/** The values that something can have, each with the wire that says so. At most one wire is on. */
+export type Cases<T> = ReadonlyMap<T, Wire>;
+
+export const always = <T>(value: T): Cases<T> => new Map([[value, ON]]);
+
+export const truthCases = (wire: Wire): Cases<boolean> =>
+  new Map([[true, wire] as const, [false, not(wire)] as const].filter(([, when]) => when !== OFF));
+
+export class Circuit {
+  /** The operands of each gate; `undefined` for an input. */
+  readonly operands: (readonly Wire[] | undefined)[] = [[]];
+  /** What is true of all inputs. */
+  readonly facts: Wire[] = [];
+  /** The wires that are on where the inputs have their first values. */
+  readonly defaults: Wire[] = [];
+  readonly #gates = new Map<number | string, Wire>();
+
+  /** A new input, which is off by default. */
+  input(): Wire {
+    const wire = this.#add(undefined);
+    this.defaults.push(not(wire));
+    return wire;
+  }
+
+  /** New inputs that choose one of some values, by default the first. */
+  choice<T>(values: readonly T[]): Cases<T> {
+    if (values.length > MAX_FLAGS) return this.#binaryChoice(values);
+    const others = values.slice(1).map(() => this.input());
+    for (const [i, one] of others.entries())
+      for (const other of others.slice(0, i)) this.facts.push(not(this.both(one, other)));
+    const wires = [not(this.or(others)), ...others];
+    return new Map(values.map((value, i) => [value, wires[i]!]));
+  }
+
+  #binaryChoice<T>(values: readonly T[]): Cases<T> {
+    let wires = [ON];
+    while (wires.length < values.length) {
+      const bit = this.input();
+      wires = wires.flatMap((wire) => [this.both(wire, not(bit)), this.both(wire, bit)]);
+    }
+    this.facts.push(not(this.or(wires.slice(values.length))));
+    return new Map(values.map((value, i) => [value, wires[i]!]));
+  }
+
+  both(a: Wire, b: Wire): Wire {
+    if (a > b) return this.both(b, a);
+    if (a === ON || a === b) return b;
+    if (a === OFF || a === not(b)) return OFF;
+    return entry(this.#gates, a * WIRES + b, () => this.#add([a, b]));
+  }
+
+  and(wires: readonly Wire[]): Wire {
+    if (wires.includes(OFF)) return OFF;
+    const open = [...new Set(wires)].filter((wire) => wire !== ON).sort((a, b) => a - b);
+    if (open.length <= 2) return this.both(open[0] ?? ON, open[1] ?? ON);
+    if (open.some((wire, i) => open[i + 1] === not(wire))) return OFF;
+    return entry(this.#gates, open.join(), () => this.#add(open));
+  }
+
+  or(wires: readonly Wire[]): Wire {
+    return not(this.and(wires.map(not)));
+  }
+
+  /** One case for each value among some that exclude each other, and of which one applies. */
+  merged<T>(cases: readonly (readonly [T, Wire])[]): Cases<T> {
+    const wires = new Map<T, Wire[]>();
+    for (const [value, wire] of cases) if (wire !== OFF) entry(wires, value, () => []).push(wire);
+    return new Map([...wires].map(([value, own]) => [value, wires.size === 1 ? ON : this.or(own)]));
+  }
+
+  map<A, B>(cases: Cases<A>, code: (value: A) => B): Cases<B> {
+    return this.merged([...cases].map(([value, wire]) => [code(value), wire]));
+  }
+
+  flatMap<A, B>(cases: Cases<A>, code: (value: A) => Cases<B>): Cases<B> {
+    const all: [B, Wire][] = [];
+    for (const [value, wire] of cases)
+      for (const [result, own] of code(value)) all.push([result, this.both(wire, own)]);
+    return this.merged(all);
+  }
+
+  /** That the values of two things pass a test. */
+  related<A, B>(some: Cases<A>, others: Cases<B>, test: (a: A, b: B) => boolean): Wire {
+    const wires: Wire[] = [];
+    for (const [a, wire] of some) {
+      const passing = [...others].flatMap(([b, own]) => (test(a, b) ? own : []));
+      wires.push(this.both(wire, passing.length === others.size ? ON : this.or(passing)));
+    }
+    return this.or(wires);
+  }
+
+  /** How many of some wires are on. */
+  count(wires: readonly Wire[]): Cases<number> {
+    let atLeast = [ON];
+    for (const wire of wires.filter((one) => one !== OFF)) {
+      const before = atLeast;
+      atLeast = [...before, OFF].map((own, i) =>
+        i === 0 ? ON : this.or([own, this.both(before[i - 1]!, wire)]),
+      );
+    }
+    return this.merged(atLeast.map((own, i) => [i, this.both(own, not(atLeast[i + 1] ?? OFF))]));
+  }
+
+  #add(operands: readonly Wire[] | undefined): Wire {
+    tick();
+    return 2 * (this.operands.push(operands) - 1);
+  }
+}
+
+/** Up to so many values get an input each, which lets the solver infer more than bits do. */
+const MAX_FLAGS = 16;
+/** More than a circuit has. */
+const WIRES = 2 ** 26;

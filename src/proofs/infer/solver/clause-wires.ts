@@ -1,0 +1,212 @@
+/** Evaluates expressions in a state that depends on wires. The prover's interpreter could, but takes a hundred times as long. */
+
+import { entry } from "../../../base/entry.ts";
+import type { Assignments } from "../../../modelling/model/assignments.ts";
+import { taggedBody } from "../language/code.ts";
+import {
+  type Comparison,
+  type Expression,
+  type Primitive,
+  partsOf,
+  type Quantifier,
+  STATE,
+  valuesOf,
+} from "../language/expression.ts";
+import { always, type Circuit, not, OFF, ON, truthCases, type Wire } from "./circuit.ts";
+import type { Data, Items } from "./term-wires.ts";
+
+export interface WiredState {
+  readonly data: Data;
+  hint(name: string, given: readonly Primitive[]): Data;
+  /** The replay of the branch up to a position; `undefined` outside the tree. */
+  replayTo(round: number, index: number): Data;
+}
+
+const COMPARISONS: { readonly [By in Comparison]: (a: unknown, b: unknown) => boolean } = {
+  "===": (a, b) => a === b,
+  "!==": (a, b) => a !== b,
+  "<": (a, b) => (a as number) < (b as number),
+  "<=": (a, b) => (a as number) <= (b as number),
+  ">": (a, b) => (a as number) > (b as number),
+  ">=": (a, b) => (a as number) >= (b as number),
+};
+
+const NOTHING: Data = always(undefined);
+const noMemo = (): Memo => ({});
+
+/** The values of an expression. Each level of branches is for one of its variables. */
+interface Memo {
+  data?: Data;
+  branches?: Map<unknown, Memo>;
+}
+
+export function wireOfClause(
+  clause: Expression,
+  circuit: Circuit,
+  state: WiredState,
+  bounds: Assignments,
+): Wire {
+  return new Evaluation(circuit, state, bounds).wireOf(clause);
+}
+
+class Evaluation {
+  readonly #circuit: Circuit;
+  readonly #state: WiredState;
+  readonly #bounds: Assignments;
+  /** For each variable, its value and what identifies that. */
+  readonly #bindings = new Map<Expression, { readonly data: Data; readonly key: unknown }>();
+  readonly #known = new Map<Expression, { readonly variables: Expression[]; readonly root: Memo }>();
+
+  constructor(circuit: Circuit, state: WiredState, bounds: Assignments) {
+    this.#circuit = circuit;
+    this.#state = state;
+    this.#bounds = bounds;
+  }
+
+  wireOf(test: Expression): Wire {
+    if (test.kind === "not") return not(this.wireOf(test.of));
+    if (test.kind !== "and" && test.kind !== "or") return this.#dataOf(test).get(true) ?? OFF;
+    const [wires, decisive] = [[] as Wire[], test.kind === "and" ? OFF : ON];
+    for (const part of test.parts) {
+      wires.push(this.wireOf(part));
+      if (wires.at(-1) === decisive) return decisive;
+    }
+    return this.#circuit[test.kind](wires);
+  }
+
+  #dataOf(expression: Expression): Data {
+    const { variables, root } = entry(this.#known, expression, () => ({
+      variables: [...new Set(partsOf(expression))].filter((part) => this.#bindings.has(part)),
+      root: {},
+    }));
+    let memo: Memo = root;
+    for (const variable of variables) {
+      memo.branches ??= new Map();
+      memo = entry(memo.branches, this.#bindings.get(variable)!.key, noMemo);
+    }
+    memo.data ??= this.#compute(expression);
+    return memo.data;
+  }
+
+  #compute(expression: Expression): Data {
+    const circuit = this.#circuit;
+    switch (expression.kind) {
+      case "variable":
+        return expression === STATE ? this.#state.data : this.#bindings.get(expression)!.data;
+      case "constant":
+        return always(expression.value);
+      case "field":
+        return circuit.flatMap(
+          this.#dataOf(expression.of),
+          (of) => (of instanceof Map && of.get(expression.name)) || NOTHING,
+        );
+      case "element":
+        return circuit.flatMap(this.#dataOf(expression.index), (index) =>
+          this.#itemAt(this.#itemsOf(expression.of), (index as number) - expression.low),
+        );
+      case "values":
+        return this.#dataOf(expression.of);
+      case "size":
+        return circuit.count(this.#itemsOf(expression.of).map(({ when }) => when));
+      case "default":
+        return circuit.map(this.#dataOf(expression.of), (value) => value ?? expression.value);
+      case "formula":
+        return circuit.map(expression.of ? this.#dataOf(expression.of) : NOTHING, (value) =>
+          expression.formula.at(this.#bounds, value as number),
+        );
+      case "hint":
+        return this.#hint(expression, []);
+      case "matches": {
+        const [rounds, indices, content] = expression.given.map((part) => this.#dataOf(part));
+        return circuit.flatMap(rounds!, (round) =>
+          circuit.flatMap(indices!, (index) =>
+            truthCases(this.#areSame(content!, this.#state.replayTo(round as number, index as number))),
+          ),
+        );
+      }
+      case "compare":
+        return truthCases(
+          circuit.related(
+            this.#dataOf(expression.left),
+            this.#dataOf(expression.right),
+            COMPARISONS[expression.by],
+          ),
+        );
+      case "not":
+      case "and":
+      case "or":
+        return truthCases(this.wireOf(expression));
+      default:
+        return this.#quantified(expression);
+    }
+  }
+
+  #areSame(some: Data, others: Data): Wire {
+    const circuit = this.#circuit;
+    const areSame = (a: unknown, b: unknown): Wire => {
+      if (a instanceof Map && b instanceof Map && a.size === b.size)
+        return circuit.and([...a].map(([name, field]) => this.#areSame(field, b.get(name) ?? NOTHING)));
+      if (!Array.isArray(a) || !Array.isArray(b)) return a === b ? ON : OFF;
+      const longer = a.length > b.length ? a : b;
+      return circuit.and(longer.map((_, i) => this.#areSame(this.#itemAt(a, i), this.#itemAt(b, i))));
+    };
+    return circuit.or(
+      [...some].flatMap(([a, one]) =>
+        [...others].map(([b, other]) => circuit.both(one, circuit.both(other, areSame(a, b)))),
+      ),
+    );
+  }
+
+  #hint(call: Expression & { kind: "hint" }, given: readonly Primitive[]): Data {
+    const next = call.given[given.length];
+    if (next === undefined) return this.#state.hint(call.name, given);
+    return this.#circuit.flatMap(this.#dataOf(next), (value) =>
+      this.#hint(call, [...given, value as Primitive]),
+    );
+  }
+
+  #quantified(quantifier: Quantifier): Data {
+    const [circuit, { kind, binder }, body] = [this.#circuit, quantifier, taggedBody(quantifier)];
+    const { variable, over, position } = binder;
+    const items =
+      over.kind === "domain"
+        ? valuesOf(over, this.#bounds).map((value) => ({ when: ON, item: always(value) }))
+        : this.#itemsOf(over);
+    const wires = items.map(({ when, item }, i) => {
+      this.#bind(variable, item);
+      if (position) this.#bind(position, this.#positionOf(items, i));
+      const passes = this.wireOf(body);
+      return circuit.both(when, kind === "every" ? not(passes) : passes);
+    });
+    this.#bindings.delete(variable);
+    if (kind === "count") return circuit.count(wires);
+    return truthCases(kind === "every" ? not(circuit.or(wires)) : circuit.or(wires));
+  }
+
+  #bind(variable: Expression, data: Data): void {
+    this.#bindings.set(variable, { data, key: data.size === 1 ? data.keys().next().value : data });
+  }
+
+  #itemsOf(expression: Expression): Items {
+    return [...this.#dataOf(expression)].flatMap(([items, wire]) =>
+      Array.isArray(items)
+        ? (items as Items).map(({ when, item }) => ({ when: this.#circuit.both(wire, when), item }))
+        : [],
+    );
+  }
+
+  #positionOf(items: Items, at: number): Data {
+    return this.#circuit.count(items.slice(0, at).map(({ when }) => when));
+  }
+
+  #itemAt(items: Items, position: number): Data {
+    if (items.every(({ when }) => when === ON)) return items[position]?.item ?? NOTHING;
+    const circuit = this.#circuit;
+    const cases = items.map(
+      ({ when, item }, i) =>
+        [item, circuit.both(when, this.#positionOf(items, i).get(position) ?? OFF)] as const,
+    );
+    const none = not(circuit.or(cases.map(([, wire]) => wire)));
+    return circuit.flatMap(circuit.merged([...cases, [NOTHING, none]]), (item) => item);
+  }
+}

@@ -1,0 +1,97 @@
+/** A plain state as the values of the symbols of a symbolic one. */
+
+import { entry } from "../../../base/entry.ts";
+import type { Interpretation } from "../evaluate/interpretation.ts";
+import { type Datum, keyOf } from "../logic/data.ts";
+import { equals, not } from "../logic/formulas.ts";
+import { literal, type Term } from "../logic/term.ts";
+import { tick, withinSteps } from "../logic/work.ts";
+import { arbitraryTerms, type StatePart } from "../state/layout.ts";
+import type { Store } from "../state/store.ts";
+
+/** The terms of a leaf at some indices, or how often a set has an element. */
+interface Cell {
+  readonly keys: readonly Datum[];
+  readonly data: readonly Datum[];
+}
+
+/** For each part without children, its cells by their keys. A set has none for the elements that it lacks. */
+export type Cells = ReadonlyMap<StatePart, ReadonlyMap<string, Cell>>;
+
+const leavesOf = (part: StatePart): StatePart[] =>
+  "scalar" in part.type.form ? [part] : [...part.children.values()].flatMap(leavesOf);
+
+/** The bounds must have their values in `world`. */
+export function cellsOf(world: Interpretation, root: StatePart, state: object): Cells {
+  const all = new Map(leavesOf(root).map((part) => [part, new Map<string, Cell>()]));
+  const visit = (part: StatePart, keys: readonly Datum[], value: unknown): void => {
+    tick();
+    const { form } = part.type;
+    if (form.kind === "record") {
+      for (const [name, child] of part.children) visit(child, keys, Reflect.get(value as object, name));
+    } else if (form.kind === "array") {
+      const low = world.value(form.index.span.low) as number;
+      for (const [i, item] of (value as unknown[]).entries())
+        visit(part.children.get("*")!, [...keys, low + i], item);
+    } else if (form.kind === "set") {
+      for (const element of value as unknown[]) {
+        const own = [...keys, ...form.scalar.encode(element)!];
+        const copies = (all.get(part)!.get(keyOf(own))?.data[0] as number | undefined) ?? 0;
+        all.get(part)!.set(keyOf(own), { keys: own, data: [form.isBag ? copies + 1 : true] });
+      }
+    } else if (form.kind !== "volatile")
+      all.get(part)!.set(keyOf(keys), { keys, data: form.scalar.encode(value)! });
+  };
+  visit(root, [], state);
+  return all;
+}
+
+const initialTerms = new WeakMap<StatePart, readonly Term[]>();
+
+/** Makes the arbitrary state this one. Outside its indices, an array has initial values. */
+export function load(world: Interpretation, cells: Cells): void {
+  for (const [part, own] of cells) {
+    const initial = entry(initialTerms, part, () => part.leaf.initial());
+    const support = part.leaf.isSet ? [...own.values()].map(({ keys }) => [...keys]) : undefined;
+    for (const [i, { details }] of arbitraryTerms(part.leaf).entries()) {
+      const at = (keys: readonly Datum[]): Datum => own.get(keyOf(keys))?.data[i] ?? world.value(initial[i]!);
+      world.assign(details.symbol!, { at, support });
+    }
+  }
+}
+
+/** A cell in which a symbolic state is not a plain one. */
+export interface Mismatch {
+  readonly part: StatePart;
+  readonly keys: readonly Datum[];
+  readonly symbolic: readonly Datum[];
+}
+
+const MAX_STEPS_OF_LISTING = 300_000;
+
+/** @param before the cells of the previous state. Its elements are tried where those of a symbolic set cannot be listed */
+export function mismatchOf(
+  world: Interpretation,
+  store: Store,
+  { before, after }: { readonly before: Cells; readonly after: Cells },
+): Mismatch | undefined {
+  const at = (part: StatePart, keys: readonly Datum[]): Mismatch => ({
+    part,
+    keys,
+    symbolic: world.with(part.leaf.keys, keys, () => store.terms(part.leaf).map((term) => world.value(term))),
+  });
+  for (const [part, own] of after)
+    for (const { keys, data } of own.values())
+      if (keyOf(at(part, keys).symbolic) !== keyOf(data)) return at(part, keys);
+  for (const [part, own] of after) {
+    const [{ leaf, type }, [term]] = [part, store.terms(part.leaf)];
+    if (type.form.kind !== "set") continue;
+    const isHeld = type.form.isBag ? not(equals(term!, literal(0))) : term!;
+    const members =
+      withinSteps(MAX_STEPS_OF_LISTING, () => world.solutions(leaf.keys, isHeld)) ??
+      [...before.get(part)!.values()].map(({ keys }) => keys).filter((keys) => at(part, keys).symbolic[0]);
+    const extra = members.find((keys) => !own.has(keyOf(keys)));
+    if (extra !== undefined) return at(part, extra);
+  }
+  return undefined;
+}

@@ -1,0 +1,215 @@
+/** Compares the formulas for all sizes with the plain implementation, in given states of one size. */
+
+import { inspect } from "node:util";
+import type { Instance } from "../../../modelling/model/instance.ts";
+import type { Domain } from "../../../modelling/schema/domain.ts";
+import { isSame } from "../../../modelling/schema/plain/same.ts";
+import { blankDatum, type Datum, keyOf } from "../logic/data.ts";
+import { exceedsCapacity, isOverflow } from "../system/overflows.ts";
+import type { Parameter, Step } from "../system/symbolic-system.ts";
+import { describes, plainOf } from "../values/concrete.ts";
+import { type Cells, cellsOf, load, mismatchOf } from "./cells.ts";
+import { hasLargePicks, labelWith, type Picks, PlainSteps, positionOf, type Result } from "./plain-steps.ts";
+import { SameClaims } from "./same-claims.ts";
+import { SameOperands } from "./same-operands.ts";
+import { SampleAudit } from "./sample-audit.ts";
+import { type Findings, Scene, type Trouble } from "./scene.ts";
+import { mayBeEndless, startOf, type Translation } from "./translation.ts";
+
+/** A value that the formulas allow for a parameter. */
+interface Offer {
+  /** The values of the parameter's constants that give it. */
+  readonly data: readonly Datum[];
+  readonly value: unknown;
+}
+
+export class Comparison {
+  readonly scene: Scene;
+  readonly plain: PlainSteps;
+  readonly #translation: Translation;
+  readonly #operands: SameOperands;
+  readonly #claims: SameClaims;
+  readonly #audit: SampleAudit;
+  /** The contents of the current state, as values for the symbols of the formulas. */
+  #cells: Cells = new Map();
+
+  /** @throws Difference, as its methods do. They also throw TooMuchWork */
+  constructor(translation: Translation, instance: Instance, findings: Findings) {
+    this.scene = new Scene(translation, instance, findings);
+    this.plain = new PlainSteps(instance);
+    this.#translation = translation;
+    this.#operands = new SameOperands(translation, this.scene);
+    this.#claims = new SameClaims(translation, this.scene, this.#operands);
+    this.#audit = new SampleAudit(instance, translation.scope);
+  }
+
+  /** Compares the claims about a state, from which the next steps start. */
+  enter(state: object): void {
+    const { scene } = this;
+    scene.enter(state);
+    this.#cells = cellsOf(scene.world, this.#translation.system.root, state);
+    load(scene.world, this.#cells);
+    this.#claims.ofState();
+  }
+
+  /**
+   * Compares a step from the state, which for `init` is the initial one, and the claims about it.
+   * @returns the state after it, if there is one
+   */
+  step(action: string | undefined, picks: Picks): object | undefined {
+    const [{ scene, plain }, step] = [this, this.#translation.obligations.step(action)];
+    const transition = plain.transition(action);
+    scene.begin(() => `${transition.name}(…)`, hasLargePicks(transition, picks));
+    const values = this.#choose(action, picks);
+    if (values === undefined) return undefined;
+    scene.stepText = () => labelWith(transition, values).text;
+
+    const trouble = scene.troubleIn(step);
+    const isEndless = trouble.kind === "limit" && mayBeEndless(step);
+    const result = isEndless ? { value: undefined } : plain.run(scene.state, transition, values);
+    if ("error" in result && exceedsCapacity(this.#translation.unlimited, result.error)) return undefined;
+    this.#compareResults(step, trouble, result);
+    // The step's branches count as covered only now that its results have been compared.
+    scene.note(step, trouble);
+    // Comparing operands runs the step again. A function that was chosen as a parameter rules that out, since it closes over the state on
+    // which the step has just run.
+    if (trouble.kind === "none" && !step.doubts.has("chosen function"))
+      this.#operands.compare(step.watchpoints, ({ steps }) =>
+        steps.run(scene.state, steps.transition(action), values),
+      );
+    if ("error" in result && !this.#isAssumedAway(step, result.error))
+      this.#claims.breach(action, "the step throws");
+    const after = "error" in result ? undefined : result.value;
+    if (trouble.kind !== "none") return after;
+    if (after !== undefined) this.#claims.ofStep(action, after);
+    if (action === undefined) this.#audit.start(labelWith(transition, values), scene);
+    else if (this.#claims.isAssumed) {
+      if (after !== undefined) scene.findings.enabled.add(action);
+      this.#audit.step(scene.state, labelWith(transition, values), scene);
+    }
+    return after;
+  }
+
+  #compareResults(step: Step, trouble: Trouble, result: Result<object | undefined>): void {
+    const { scene } = this;
+    if ("error" in result) {
+      if (trouble.kind === "none") scene.unforeseen(startOf(step), "the step", result.error);
+      return;
+    }
+    const after = result.value;
+    if (trouble.kind === "throws")
+      scene.differ(
+        trouble.hazard.place,
+        `the step has no error, and the formulas say: ${trouble.hazard.message}`,
+      );
+    if (trouble.kind === "limit") return;
+    if (scene.world.holds(step.term) !== (after !== undefined))
+      scene.differ(
+        startOf(step),
+        `the step is ${after ? "" : "not "}enabled, and the formulas say the opposite`,
+      );
+    if (after !== undefined) this.#compareStates(step, after);
+  }
+
+  /** Gives the constants of a step their values.  @returns the real values, unless some parameter has none */
+  #choose(action: string | undefined, picks: Picks): unknown[] | undefined {
+    const [{ scene }, step] = [this, this.#translation.obligations.step(action)];
+    const differ = (what: string): never => scene.differ(startOf(step), what);
+    const all = step.parameters.flatMap(({ constants }) => constants);
+    scene.world.choose(
+      all,
+      all.map(({ sort }) => blankDatum(sort)),
+    );
+    const chosen: unknown[] = [];
+    for (const [i, [name, domain]] of this.plain.transition(action).parameters.entries()) {
+      const parameter = step.parameters[i] ?? differ(`the formulas have no parameter ${name}`);
+      const offers = this.#offers(parameter, domain, picks[i]);
+      if ("kind" in offers && offers.kind === "limit") return undefined;
+      const real = this.plain.offered(scene.state, domain, picks[i]);
+      if ("kind" in offers)
+        return "error" in real
+          ? undefined
+          : differ(`choosing ${name} has no error, and the formulas have one`);
+      if ("error" in real) return scene.unforeseen(startOf(step), `choosing ${name}`, real.error);
+      this.#operands.compare(
+        parameter.watchpoints,
+        ({ steps }) => steps.offered(scene.state, steps.transition(action).parameters[i]![1], picks[i]),
+        (evaluate) => this.#withEachChoice(parameter, evaluate),
+      );
+      const values = offers.map(({ value }) => value);
+      if (!describes(values, real.value))
+        differ(
+          `the choices of ${name} are ${inspectOnOneLine(real.value)}, and in the formulas ${inspectOnOneLine(values)}`,
+        );
+      if (offers.length === 0 && scene.world.holds(step.term) && !scene.world.holds(parameter.when))
+        differ(`${name} has no choice, and the formulas say that the step is enabled`);
+      if (offers.length === 0) return undefined;
+      const position = positionOf(domain, picks[i], offers.length);
+      scene.world.choose(parameter.constants, offers[position]!.data);
+      chosen.push(real.value[position]);
+    }
+    return chosen;
+  }
+
+  /** Runs `code` with the current values of a parameter's constants, and again for each value that the real test of `where` gets. */
+  #withEachChoice({ source, constants }: Parameter, code: () => void): void {
+    const { world } = this.scene;
+    code();
+    for (const data of typeof source === "function" ? source(world) : []) {
+      world.choose(constants, data);
+      code();
+    }
+  }
+
+  /** The values that the formulas allow for a parameter. If it ranges over a whole type, only `pick` is tried. */
+  #offers(parameter: Parameter, { within }: Domain<unknown>, pick: unknown): Offer[] | Trouble {
+    const [{ scene }, { source, constants, when, value }] = [this, parameter];
+    const troubleNow = (): Trouble | undefined => {
+      const trouble = scene.troubleIn(parameter);
+      scene.note(parameter, trouble);
+      return trouble.kind === "none" ? undefined : trouble;
+    };
+    const early = typeof source === "function" ? troubleNow() : undefined;
+    if (early !== undefined) return early;
+    const offers: Offer[] = [];
+    for (const data of typeof source === "function" ? source(scene.world) : [source.encode(pick)!]) {
+      scene.world.choose(constants, data);
+      const trouble = troubleNow();
+      if (trouble !== undefined) return trouble;
+      if (!scene.world.holds(when)) continue;
+      const own = plainOf(scene.world, value);
+      // The copies in a bag are one choice.
+      const isCopy = within !== undefined && offers.length > 0 && isSame(own, offers.at(-1)!.value);
+      if (!isCopy) offers.push({ data, value: own });
+    }
+    return offers;
+  }
+
+  /** Whether the step overflows, in the code and in the formulas, and the proof assumes that none does. */
+  #isAssumedAway({ hazards }: Step, error: unknown): boolean {
+    const { instance, world } = this.scene;
+    return (
+      this.#translation.scope.assumeInRange === true &&
+      isOverflow(instance.root, error) &&
+      hazards.find(({ happens }) => world.holds(happens))?.overflows !== undefined
+    );
+  }
+
+  #compareStates(step: Step, after: object): void {
+    const { scene } = this;
+    const cells = cellsOf(scene.world, this.#translation.system.root, after);
+    const mismatch = mismatchOf(scene.world, step.after, { before: this.#cells, after: cells });
+    if (mismatch === undefined) return;
+    const { part, keys, symbolic } = mismatch;
+    const real = cells.get(part)!.get(keyOf(keys))?.data ?? [false];
+    const what = keys.length === 0 ? part.path : `${part.path} at ${keyOf(keys)}`;
+    const place = step.after.written.get(part.leaf)?.place;
+    scene.differ(
+      place?.isOfModel() ? place : startOf(step),
+      `after the step, ${what} is ${keyOf(real)}, and in the formulas ${keyOf(symbolic)}`,
+    );
+  }
+}
+
+const inspectOnOneLine = (value: unknown): string =>
+  inspect(value, { depth: null, breakLength: Infinity, compact: true, getters: true });

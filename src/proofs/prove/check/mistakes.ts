@@ -1,0 +1,94 @@
+/**
+ * Mistakes that are no errors in JavaScript, but that a search reports. The audit of samples can miss them. So the translation notes
+ * all code that may make one, and that code is refused or named in the verdict.
+ */
+
+import { type AssumptionId, assume, assumeOf } from "../../../base/explanations/assumptions.ts";
+import { type Instance, typesOf } from "../../../modelling/model/instance.ts";
+import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
+import { isAskedByLibraries } from "../../../modelling/schema/drafts/unknown-names.ts";
+import { typesIn } from "../../../modelling/schema/parts.ts";
+import { RecordValueType } from "../../../modelling/schema/types/record-values.ts";
+import { type Absence, type Doubt, type ExecutionNotes, Unprovable } from "../values/execution.ts";
+import type { Translation } from "./translation.ts";
+
+/** What a proof assumes of such code, with the actions and claims that have it. */
+export function assumptionsAboutCode(
+  { obligations, steps, system }: Translation,
+  instance: Instance,
+): string[] {
+  const all = [
+    ...[...steps.values()]
+      .flat()
+      .map(({ claim, action = "init", formula }) => ({ name: claim || action, formula })),
+    ...obligations.before.map(([{ name }, formula]) => ({ name, formula })),
+  ];
+  const about = (isMeant: (code: ExecutionNotes) => boolean, id: AssumptionId): string[] => {
+    const names = new Set(all.filter(({ formula }) => isMeant(formula)).map(({ name }) => name));
+    return assumeOf(id, [...names]);
+  };
+  const has = (doubt: Doubt) => (code: ExecutionNotes) => code.doubts.has(doubt);
+  const mayBeMisspelt = spellingTest(instance);
+  return [
+    ...(system.namedTypes.some((type) => Object.hasOwn(type, "print"))
+      ? about(has("print"), "pure-print")
+      : []),
+    ...assumeOf("pure-hooks", system.hooks),
+    ...(system.hasBareObject ? [assume("bare-objects")] : []),
+    ...about(has("identity"), "compared-identity"),
+    ...about(({ doubts }) => doubts.has("same row") && doubts.has("replacement"), "replaced-records"),
+    ...about(({ doubts }) => doubts.has("chosen function") && doubts.has("replacement"), "chosen-functions"),
+    ...about(has("unset"), "skipped-declarations"),
+    ...about(has("lost change"), "lost-changes"),
+    ...about(has("next state"), "returned-state"),
+    ...about(has("declaration"), "late-declarations"),
+    ...about(
+      // What `chosen` offers may be of any type.
+      ({ absences, doubts }) => absences.some((one) => doubts.has("chosen object") || mayBeMisspelt(one)),
+      "missing-fields",
+    ),
+  ];
+}
+
+/** @throws Unprovable if some code surely misspells a field */
+export function requireKnownFields(instance: Instance, code: readonly ExecutionNotes[]): void {
+  const all = code.flatMap(({ absences }) => absences).filter(spellingTest(instance));
+  for (const { name, isStored, fields, place } of all)
+    if (name !== undefined && (isStored || keyOf(fields) === HEAD_OF_CHANNEL))
+      throw new Unprovable(place, `${name} is not a field of this value; it has ${fields.join(", ")}`);
+}
+
+const keyOf = (fields: readonly string[]): string => fields.toSorted().join();
+const HEAD_OF_CHANNEL = keyOf(["from", "to", "message"]);
+
+/** An object may come from the state if it has the fields of one of its types, as `s.lease ?? { age: 0 }` does. */
+function spellingTest(instance: Instance): (absence: Absence) => boolean {
+  const { fields: parts, keys } = instance.root;
+  const [root, ...ofParameters] = typesOf(instance);
+  const withoutHistory = parts.flatMap(([name, type]) => (keys.includes(name) ? type : []));
+  const [all, own] = [recordsIn([root!, ...ofParameters]), recordsIn([...withoutHistory, ...ofParameters])];
+  return ({ name = "", isStored, fields }) => {
+    const form = keyOf(fields);
+    // Code that receives several types of message may ask for a field that only another one has. The model's code knows no history.
+    const { ofMessages } = own.forms.has(form) ? own : all;
+    return (
+      (isStored || form === HEAD_OF_CHANNEL || all.forms.has(form)) &&
+      !isAskedByLibraries(name) &&
+      !(fields.includes("type") && ofMessages.has(name))
+    );
+  };
+}
+
+/** The keys of the records in some types, and the fields of those that are messages. */
+function recordsIn(types: readonly AnyType[]): { forms: Set<string>; ofMessages: Set<string> } {
+  const records = types.flatMap(typesIn).filter((type) => type instanceof RecordValueType);
+  return {
+    forms: new Set(records.map((type) => keyOf(fieldsOf(type)))),
+    ofMessages: new Set(records.filter(({ tag }) => tag !== undefined).flatMap(fieldsOf)),
+  };
+}
+
+const fieldsOf = ({ tag, fields }: RecordValueType<object>): string[] => [
+  ...(tag === undefined ? [] : ["type"]),
+  ...fields.map(([name]) => name),
+];

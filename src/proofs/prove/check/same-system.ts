@@ -1,0 +1,153 @@
+/** Builds the real system at some bounds, and compares it with what the proof takes it to be. */
+
+import { type Assignments, assignmentsText } from "../../../modelling/model/assignments.ts";
+import { type Instance, instantiateUnpacked, systemOf } from "../../../modelling/model/instance.ts";
+import { isThrownByEngine } from "../../../modelling/model/stack.ts";
+import { thrownText } from "../../../modelling/model/thrown.ts";
+import { findReorderings } from "../../../modelling/schema/common-order.ts";
+import { withTypes } from "../../../modelling/schema/drafts/boundless.ts";
+import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
+import { adoOptionsOf } from "../../../specifications/refine/refines-ado.ts";
+import { field } from "../code/members.ts";
+import type { Interpretation } from "../evaluate/interpretation.ts";
+import type { StatePart } from "../state/layout.ts";
+import { PARTS } from "../system/symbolic-system.ts";
+import { AdoSpecification } from "../system/vocabulary.ts";
+import { plainOf } from "../values/concrete.ts";
+import {
+  type CodeLocation,
+  type ExecutionNotes,
+  executeSafely,
+  NOWHERE,
+  Unprovable,
+} from "../values/execution.ts";
+import { type Coverage, requireQuick } from "./coverage.ts";
+import { firstInvalidSize } from "./invalid-size.ts";
+import { attempt } from "./plain-steps.ts";
+import type { Operands } from "./same-operands.ts";
+import { Difference, startOf, type Translation, worldAt } from "./translation.ts";
+
+interface Building {
+  readonly bounds: Assignments;
+  readonly coverage: Coverage;
+  readonly operands: Operands;
+  /** Gets the bounds if only the engine refuses them. */
+  readonly unbuilt: string[];
+  /** Gets the size at which the engine begins to refuse them, if they are far from those of the search. */
+  readonly invalid: Set<string>;
+}
+
+/**
+ * The model at some bounds; `undefined` if it refuses them.
+ * @param like has the budgets that the search had
+ * @throws Difference, TooMuchWork
+ */
+export function sameSystemAt(
+  translation: Translation,
+  like: Instance,
+  { bounds, coverage, operands, unbuilt, invalid }: Building,
+): Instance | undefined {
+  const { setup, refusals } = translation.system;
+  const world = worldAt(translation, bounds);
+  const differ = (what: string, place = startOf(setup)): never => {
+    throw new Difference(place, what, { bounds });
+  };
+  requireQuick(world, setup.watchpoints);
+  // An obligation excludes these hazards, so the solver will fail.
+  if (setup.hazards.some(({ happens }) => world.holds(happens))) return undefined;
+  const built = attempt(() => instantiateUnpacked(like.model, bounds, like.budgets));
+  const isBuilt = world.holds(setup.term);
+  if ("error" in built) {
+    // The engine has limits of its own, and a proof may as well cover the sizes beyond them.
+    if (isBuilt && !isThrownByEngine(built.error))
+      differ(`system throws ${thrownText(built.error)}, and the formulas say that it does not`);
+    // At a small size it is no limit, but a mistake such as a negative length.
+    if (isBuilt && Object.entries(bounds).every(([name, value]) => value <= like.bounds[name]! + 1))
+      unbuilt.push(`${assignmentsText(bounds)}: ${thrownText(built.error)}`);
+    else if (isBuilt) {
+      const first = firstInvalidSize(like, bounds);
+      if (first !== undefined) invalid.add(first);
+    }
+    coverage.note(world, setup.watchpoints, true);
+    return undefined;
+  }
+  if (!isBuilt) {
+    const refusal = refusals.find(({ when }) => world.holds(when));
+    differ("system builds the model, and the formulas say that it throws", refusal?.place);
+  }
+  requireSameParts(translation, built.value, world, differ);
+  const [system, all] = [operands.code.systemOf(like.model), { ...translation.scope.fixed, ...bounds }];
+  const real = () => withTypes("unpacked", () => system(all, like.budgets));
+  const mismatch = operands.mismatchIn({ world, watchpoints: setup.watchpoints, real });
+  if (mismatch !== undefined) differ(mismatch.what, mismatch.place);
+  coverage.note(world, setup.watchpoints, false);
+  return built.value;
+}
+
+/** Real values that are equal have one order, that of the first type, and the formulas do not know it.  @throws Unprovable */
+export function requireOwnOrders(
+  types: readonly AnyType[],
+  code: readonly Pick<ExecutionNotes, "listings">[],
+): void {
+  const [{ subset, record }, [listing]] = [findReorderings(types), code.flatMap(({ listings }) => listings)];
+  if (subset)
+    throw new Unprovable(
+      NOWHERE,
+      "two subsets have the same elements in different orders: declare them in one order",
+    );
+  if (record && listing !== undefined)
+    throw new Unprovable(
+      listing,
+      "this depends on the order of fields, and two records have the same ones in different orders: declare them in one order",
+    );
+}
+
+function requireSameParts(
+  { system, scope, overridden, obligations, steps }: Translation,
+  instance: Instance,
+  world: Interpretation,
+  differ: (what: string, place?: CodeLocation) => never,
+): void {
+  const real = systemOf.get(instance.transitions)!;
+  const requireSame = (what: string, plain: readonly unknown[], symbolic: readonly unknown[]): void => {
+    if (JSON.stringify(plain) !== JSON.stringify(symbolic))
+      differ(
+        `its ${what} are ${plain.join(", ") || "none"}, and in the formulas ${symbolic.join(", ") || "none"}`,
+      );
+  };
+  for (const part of PARTS) requireSame(part, Object.keys(real[part] ?? {}), system.names(part));
+  requireSame("fields", real.state.names, [...system.root.children.keys()]);
+  const actions = [...steps.keys()].filter((action) => action !== undefined);
+  requireSame(
+    "possible steps",
+    instance.transitions.map(({ name }) => name),
+    actions,
+  );
+  for (const [name, { budget }] of Object.entries(real.faults ?? {}))
+    if (budget !== 0 && !actions.includes(name) && !overridden.includes(name))
+      differ(`the budget of ${name} is ${budget}, and the proof takes it to be 0`);
+  for (const { name, parameters } of [instance.init, ...instance.transitions]) {
+    const symbolic = obligations.step(parameters === instance.init.parameters ? undefined : name).parameters;
+    const names = symbolic.map((one) => one.name);
+    requireSame(
+      `parameters of ${name}`,
+      parameters.slice(0, names.length).map(([own]) => own),
+      names,
+    );
+  }
+  for (const [name, property] of instance.properties.filter(([own]) => scope.properties.includes(own))) {
+    const symbolic = system.find(name, "properties", "extraProperties");
+    const [kind, specification] = executeSafely(false, () =>
+      ["kind", "specification"].map((own) => field(symbolic, own)),
+    );
+    const isAdo = property.kind === "refines" && adoOptionsOf(property.specification) !== undefined;
+    if (property.kind !== plainOf(world, kind) || isAdo !== specification instanceof AdoSpecification)
+      differ(`the formulas take ${name} for another kind of property`);
+  }
+}
+
+export function cellsIn({ type: { form }, children }: StatePart, world: Interpretation): number {
+  const own = [...children.values()].reduce((sum, child) => sum + cellsIn(child, world), 0) || 1;
+  if (form.kind !== "array") return own;
+  return own * ((world.value(form.index.span.high) as number) - (world.value(form.index.span.low) as number));
+}

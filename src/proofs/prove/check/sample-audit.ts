@@ -1,0 +1,55 @@
+/** Audits some of the compared steps as a search does, since a mistake may sit in a branch that only larger sizes reach. */
+
+import { assignmentsText } from "../../../modelling/model/assignments.ts";
+import { watching } from "../../../modelling/model/audit/built-ins/guards.ts";
+import { StateAudit } from "../../../modelling/model/audit/state-audit.ts";
+import type { MakeChoice } from "../../../modelling/model/choice.ts";
+import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
+import { ActionError, isUntyped, type StepLabel } from "../../../modelling/model/plain.ts";
+import { locate } from "../../../modelling/model/stack.ts";
+import { Misread } from "../../../modelling/schema/drafts/errors.ts";
+import type { ProofScope } from "../../../verdicts/judge/proof.ts";
+import { NOWHERE, Unprovable } from "../values/execution.ts";
+import type { Scene } from "./scene.ts";
+
+/** The {@link StateAudit.work} at one size: for any steps, and for those that take a rare branch. */
+const MAX_WORK = { any: 2000, rare: 6000 };
+
+export class SampleAudit {
+  readonly #instance: Instance;
+  readonly #properties: Instance["properties"];
+  #audit: StateAudit | undefined;
+
+  constructor(instance: Instance, { conjuncts, properties }: ProofScope) {
+    this.#instance = instance;
+    this.#properties = propertiesNamed(instance, [...conjuncts, ...properties]);
+  }
+
+  /** The state must satisfy all claims: others may well make correct code look wrong.  @throws Unprovable for a mistake */
+  step(state: object, label: StepLabel, scene: Scene): void {
+    this.#run(scene, (audit) => audit.auditStep(state, this.#properties, label));
+  }
+
+  /** Audits one choice of `init`.  @throws Unprovable for a mistake */
+  start({ choice }: StepLabel, scene: Scene): void {
+    const { init, root } = this.#instance;
+    const makeChoice: MakeChoice = (_, shown) => init.makeChoice(choice, shown);
+    // A chosen value may be a part of another draft.
+    if (!init.parameters.some(isUntyped))
+      this.#run(scene, (audit) => audit.audit(root.initial, [], [{ ...init, parameters: [], makeChoice }]));
+  }
+
+  #run({ isRare }: Scene, use: (audit: StateAudit) => void): void {
+    if (this.#instance.isPure) return;
+    this.#audit ??= new StateAudit(this.#instance);
+    const audit = this.#audit;
+    if (audit.work > (isRare ? MAX_WORK.rare : MAX_WORK.any)) return;
+    try {
+      watching(() => use(audit));
+    } catch (error) {
+      if (!(error instanceof ActionError || error instanceof Misread)) throw error;
+      const place = { ...NOWHERE, locate: () => locate(error.cause ?? error) };
+      throw new Unprovable(place, `at ${assignmentsText(this.#instance.bounds)}, ${error.message}`);
+    }
+  }
+}

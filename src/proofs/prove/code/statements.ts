@@ -1,0 +1,369 @@
+/** Runs the statements of JavaScript on symbolic values. A jump removes its states from the path, until its target is reached. */
+
+import type {
+  AnyNode,
+  BlockStatement,
+  Expression,
+  ForOfStatement,
+  ForStatement,
+  IfStatement,
+  Pattern,
+  Statement,
+  SwitchStatement,
+  VariableDeclaration,
+} from "acorn";
+import { entry } from "../../../base/entry.ts";
+import { childrenOf, isFunction, namesIn } from "../../../base/javascript/syntax-tree.ts";
+import { and, equals, given, not, or } from "../logic/formulas.ts";
+import { minus } from "../logic/sums.ts";
+import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
+import { iterateAsWritten } from "../loops/iterate.ts";
+import type { Exit } from "../loops/pass.ts";
+import { identical } from "../values/equality.ts";
+import {
+  execution,
+  hazard,
+  noteBranch,
+  noteCondition,
+  noteLoopCounts,
+  refuse,
+  where,
+} from "../values/execution.ts";
+import { List } from "../values/list.ts";
+import { Fields } from "../values/record.ts";
+import { interval } from "../values/segment.ts";
+import { firstOf, truth, type Value } from "../values/value.ts";
+import { countingLoopOf } from "./counting.ts";
+import { declare, evaluate, evaluateTest, inWords } from "./expressions.ts";
+import { itemsOf } from "./lists.ts";
+import { isNonNegative, type LoopStatement, type Measure, measureOf } from "./measure.ts";
+import { Scope } from "./scope.ts";
+
+/** The paths on which statements have jumped. */
+interface Jumps {
+  readonly returns: Exit[];
+  readonly breaks: Term[];
+  readonly continues: Term[];
+}
+
+const noJumps = (): Jumps => ({ returns: [], breaks: [], continues: [] });
+
+const countOf = ({ returns, breaks, continues }: Jumps): number =>
+  returns.length + breaks.length + continues.length;
+
+const hoisted = new WeakMap<AnyNode, Pattern[]>();
+
+/** What hides an outer variable in a whole function, even if it never runs: `var`, and outside strict mode `function`. */
+function hoistedIn(node: AnyNode): Pattern[] {
+  if (node.type === "VariableDeclaration" && node.kind === "var")
+    return node.declarations.map(({ id }) => id);
+  if (node.type === "FunctionDeclaration" && node.id) return [node.id];
+  return isFunction(node) ? [] : childrenOf(node).flatMap(hoistedIn);
+}
+
+/**
+ * Outside strict mode, a function in an inner block or another case would replace the one of its name among these statements.
+ * @returns what is hoisted in their owner
+ */
+function requireDistinctFunctions(owner: AnyNode, statements: readonly Statement[]): Pattern[] {
+  const all = hoistedIn(owner);
+  const names = all.flatMap(namesIn);
+  for (const one of statements)
+    if (one.type === "FunctionDeclaration" && names.filter((name) => name === one.id.name).length > 1)
+      refuse(`a proof cannot follow two declarations of ${one.id.name} in one function: rename one`);
+  return all;
+}
+
+/** Runs the body of a function.  @returns its result */
+export function runBody(body: BlockStatement, scope: Scope): Value {
+  const [{ path }, jumps] = [execution, noJumps()];
+  for (const pattern of entry(hoisted, body, () => requireDistinctFunctions(body, body.body)))
+    scope.reserve(pattern);
+  runAll(body.body, scope, jumps);
+  const exits = [...jumps.returns, { when: execution.path, value: undefined }].filter(
+    ({ when }) => when !== FALSE,
+  );
+  execution.path = path;
+  return firstOf(exits.map(({ when, value }) => ({ when: given(when, path), value })));
+}
+
+/** Hides the outer variables that the statements of a block declare again. */
+function reserve(statements: readonly Statement[], scope: Scope): void {
+  for (const one of statements) {
+    if (one.type === "LabeledStatement" && /^(Labeled|Function)/.test(one.body.type))
+      refuse("a proof cannot follow a label on a function or on another label");
+    if (one.type === "ClassDeclaration" || one.type === "FunctionDeclaration") scope.reserve(one.id);
+    if (one.type !== "VariableDeclaration") continue;
+    for (const { id } of one.declarations) scope.reserve(id, { isConstant: one.kind === "const" });
+  }
+}
+
+function runAll(statements: readonly Statement[], scope: Scope, jumps: Jumps): void {
+  reserve(statements, scope);
+  for (const one of statements)
+    if (one.type === "FunctionDeclaration") scope.declare(one.id.name, scope.surroundings.close(one, scope));
+  const earlier = countOf(jumps);
+  const skippable = new Map<Pattern, Term>();
+  for (const one of statements) {
+    if (one.type === "VariableDeclaration" && countOf(jumps) > earlier)
+      for (const { id } of one.declarations) skippable.set(id, execution.path);
+    run(one, scope, jumps);
+  }
+  for (const [pattern, path] of skippable) scope.restrict(pattern, path);
+}
+
+function jump(paths: Term[]): void {
+  paths.push(execution.path);
+  execution.path = FALSE;
+}
+
+/** Goes on where any of `paths` has arrived, all of which lie within `start`. */
+function rejoin(start: Term, paths: readonly Term[]): void {
+  execution.path = and(start, or(...paths.map((path) => given(path, start))));
+}
+
+function run(node: Statement, scope: Scope, jumps: Jumps): void {
+  if (execution.path === FALSE) return;
+  scope.visit(node);
+  switch (node.type) {
+    case "EmptyStatement":
+    case "FunctionDeclaration":
+      break;
+    case "ExpressionStatement":
+      evaluate(node.expression, scope);
+      break;
+    case "VariableDeclaration":
+      requireLexical(node);
+      for (const { id, init } of node.declarations)
+        declare(id, init ? evaluate(init, scope) : undefined, scope);
+      break;
+    case "BlockStatement":
+      runAll(node.body, new Scope(scope), jumps);
+      break;
+    case "IfStatement":
+      runIf(node, scope, jumps);
+      break;
+    case "ReturnStatement":
+      jumps.returns.push({
+        value: node.argument ? evaluate(node.argument, scope) : undefined,
+        when: execution.path,
+      });
+      jump([]);
+      break;
+    case "ThrowStatement":
+      hazard("throws", TRUE, "this error is thrown");
+      jump([]);
+      break;
+    case "BreakStatement":
+    case "ContinueStatement":
+      jump(node.type === "BreakStatement" ? jumps.breaks : jumps.continues);
+      break;
+    case "SwitchStatement":
+      runSwitch(node, new Scope(scope), jumps);
+      break;
+    case "ForOfStatement":
+      runForOf(node, scope, jumps);
+      break;
+    case "ForStatement":
+      runFor(node, new Scope(scope), jumps);
+      break;
+    case "WhileStatement":
+    case "DoWhileStatement":
+      unroll(node, new Scope(scope), jumps);
+      break;
+    default:
+      refuse(
+        `a proof cannot follow this ${inWords(node.type)}: write it with if, for … of, and functions that return`,
+      );
+  }
+}
+
+function runIf(node: IfStatement, scope: Scope, jumps: Jumps): void {
+  const { path } = execution;
+  const test = noteCondition(truth(evaluateTest(node, node.test, scope)));
+  const sides = [[test, node.consequent] as const, [not(test), node.alternate] as const].map(
+    ([condition, side]) => {
+      const start = and(path, condition);
+      execution.path = start;
+      if (side) run(side, scope, jumps);
+      return { start, end: execution.path };
+    },
+  );
+  rejoin(path, sides.every(({ start, end }) => start === end) ? [path] : sides.map(({ end }) => end));
+}
+
+function runSwitch(node: SwitchStatement, scope: Scope, jumps: Jumps): void {
+  const { discriminant, cases } = node;
+  const [{ path }, value, breaks] = [execution, evaluateTest(node, discriminant, scope), [] as Term[]];
+  // What one case declares, another cannot rely on.
+  const statements = cases.flatMap(({ consequent }) => consequent);
+  reserve(statements, scope);
+  entry(hoisted, node, () => requireDistinctFunctions(node, statements));
+  let isUnmatched = TRUE;
+  const entries = cases.map(({ test }) => {
+    if (!test) return undefined;
+    const matches = and(
+      isUnmatched,
+      where(isUnmatched, () => identical(value, evaluate(test, scope)), FALSE),
+    );
+    isUnmatched = and(isUnmatched, not(matches));
+    noteBranch("this case applies", () => matches, scope.surroundings.placeOf(test));
+    return matches;
+  });
+  noteBranch("no case applies", () => isUnmatched, scope.surroundings.placeOf(discriminant));
+  execution.path = FALSE;
+  for (const [i, { consequent }] of cases.entries()) {
+    rejoin(path, [execution.path, entries[i] ?? isUnmatched]);
+    runAll(consequent, new Scope(scope), { ...jumps, breaks });
+  }
+  rejoin(path, [execution.path, ...breaks, entries.includes(undefined) ? FALSE : isUnmatched]);
+}
+
+/** Runs a loop over an array. `pass` runs one iteration.  @returns whether it jumps out */
+function runOverItems(items: List, jumps: Jumps, pass: (item: Value, inner: Jumps) => void): Term {
+  const { when, value } = iterateAsWritten(items, (item) => {
+    const [{ path }, inner] = [execution, noJumps()];
+    pass(item, inner);
+    execution.path = path;
+    const returns = inner.returns.map(({ when, value }) => ({ when: given(when, path), value }));
+    const isReturn = or(...returns.map(({ when }) => when));
+    const isBreak = or(...inner.breaks.map((one) => given(one, path)));
+    const outcome = Fields.of({ isReturn: isBreak === FALSE ? TRUE : isReturn, result: firstOf(returns) });
+    return { when: or(isReturn, isBreak), value: outcome };
+  });
+  if (!(value instanceof Fields)) return when;
+  const returns = and(when, truth(value.get("isReturn")));
+  if (returns !== FALSE)
+    jumps.returns.push({ when: and(execution.path, returns), value: value.get("result") });
+  execution.path = and(execution.path, not(returns));
+  return when;
+}
+
+function requireLexical({ kind }: VariableDeclaration): void {
+  if (kind !== "let" && kind !== "const") refuse(`a proof cannot follow ${kind}: write let or const`);
+}
+
+function runForOf(node: ForOfStatement, scope: Scope, jumps: Jumps): void {
+  const { left, right, body, await: waits } = node;
+  if (left.type !== "VariableDeclaration" || waits) refuse("a proof needs for (const … of …) here");
+  requireLexical(left);
+  const withNames = (): Scope => {
+    const own = new Scope(scope);
+    reserve([left], own);
+    return own;
+  };
+  const items = itemsOf(evaluate(right, withNames()));
+  scope.visit(node);
+  runOverItems(items, jumps, (item, inner) => {
+    const own = withNames();
+    declare(left.declarations[0]!.id, item, own);
+    run(body, own, inner);
+  });
+}
+
+function runFor(node: ForStatement, scope: Scope, jumps: Jumps): void {
+  const { init } = node;
+  if (init?.type === "VariableDeclaration") runAll([init], scope, jumps);
+  else if (init) evaluate(init, scope);
+  const loop = countingLoopOf(node, scope);
+  scope.visit(node);
+  // A function that `init` has made keeps the variables from before the first iteration.
+  if (loop === undefined) unroll(node, scope.copy(), jumps);
+  else
+    runOverItems(loop.items, jumps, (item, inner) =>
+      loop.within(item, (own) => {
+        for (const condition of loop.conditions) leaveUnless(condition, own, inner.breaks);
+        const { path } = execution;
+        run(node.body, own, inner);
+        rejoin(path, [execution.path, ...inner.continues]);
+      }),
+    );
+}
+
+function leaveUnless(test: Expression, scope: Scope, breaks: Term[]): void {
+  if (execution.path === FALSE) return;
+  const holds = noteCondition(
+    truth(evaluate(test, scope)),
+    "the condition",
+    scope.surroundings.placeOf(test),
+  );
+  breaks.push(and(execution.path, not(holds)));
+  execution.path = and(execution.path, holds);
+}
+
+/** The most iterations that run one by one: in all, and of those that may or may not happen. */
+const MAX_ITERATIONS = { all: 10_000, uncertain: 24, uncertainIfFinite: 256 };
+
+/** Runs a loop one iteration after another, until no state is left on the path or its measure must take over. */
+function unroll(node: LoopStatement, first: Scope, jumps: Jumps): void {
+  const [{ path }, breaks, returned] = [execution, [] as Term[], jumps.returns.length];
+  /** The path at the start of each iteration. */
+  const starts: Term[] = [];
+  let [scope, uncertain, isMeasured] = [first, 0, false];
+  for (let count = 0; execution.path !== FALSE; count++) {
+    const before = execution.path;
+    if (node.test && (count > 0 || node.type !== "DoWhileStatement")) {
+      const measure = measureOf(node, scope);
+      const isLong = !execution.isFinite && uncertain === MAX_ITERATIONS.uncertain;
+      const left = measure?.(scope);
+      isMeasured =
+        left !== undefined && (left.literal === undefined || (isLong && (left.literal as number) > 0));
+      if (isMeasured) {
+        runMeasured(node, measure!, scope.copy(), jumps);
+        break;
+      }
+      leaveUnless(node.test, scope, breaks);
+    }
+    const [start, continues, jumped] = [execution.path, [] as Term[], breaks.length + jumps.returns.length];
+    starts.push(start);
+    run(node.body, scope, { returns: jumps.returns, breaks, continues });
+    rejoin(start, jumped === breaks.length + jumps.returns.length ? [start] : [execution.path, ...continues]);
+    if (execution.path !== before && execution.path !== FALSE) uncertain++;
+    scope = scope.copy();
+    if (node.type === "ForStatement" && node.update && execution.path !== FALSE) evaluate(node.update, scope);
+    scope.visit(node);
+    if (
+      count > MAX_ITERATIONS.all ||
+      uncertain > MAX_ITERATIONS[execution.isFinite ? "uncertainIfFinite" : "uncertain"]
+    )
+      refuse(
+        "a proof cannot tell how often this loop runs: let its test compare a number with a limit, as in i < n",
+      );
+  }
+  execution.path = path;
+  const [once = FALSE, twice = FALSE] = starts;
+  if (!isMeasured)
+    noteLoopCounts({ none: () => not(once), one: () => and(once, not(twice)), several: () => twice });
+  execution.path = and(path, ...jumps.returns.slice(returned).map(({ when }) => not(given(when, path))));
+}
+
+const STALLS =
+  "a proof needs each iteration of this loop to bring the number in its test nearer to the limit";
+
+/** Goes through the values of the measure from the first down to 1. Where the measure has that value, an iteration runs. */
+function runMeasured(node: LoopStatement, measure: Measure, scope: Scope, jumps: Jumps): void {
+  const requireEnd = (own: Scope): void => {
+    const goesOn = truth(evaluate(node.test!, own));
+    own.visit(node);
+    hazard("limit", goesOn, STALLS, { mayBeEndless: true });
+  };
+  const most = measure(scope);
+  scope.visit(node);
+  const hasLeft = runOverItems(new List(interval({ low: ZERO, high: most })), jumps, (passed, inner) => {
+    const level = measure(scope);
+    execution.path = and(execution.path, equals(level, minus(most, passed as Term)));
+    const own = scope.copy();
+    leaveUnless(node.test!, own, inner.breaks);
+    const { path } = execution;
+    run(node.body, own, inner);
+    rejoin(path, [execution.path, ...inner.continues]);
+    if (execution.path === FALSE) return;
+    const next = own.copy();
+    if (node.type === "ForStatement" && node.update) evaluate(node.update, next);
+    scope.follow(next);
+    const stalls = given(isNonNegative(minus(measure(next), level)), execution.path);
+    where(stalls, () => requireEnd(next), undefined);
+    inner.breaks.push(and(execution.path, stalls));
+  });
+  where(not(hasLeft), () => requireEnd(scope), undefined);
+}

@@ -1,0 +1,132 @@
+/** Checks the translation of a program: its formulas must say of each sampled step what the interpreter has done. */
+import { scalarsIn, Viewpoint } from "../../../systems/language/abstraction/conjuncts.ts";
+import { stateLines, stepText } from "../../../systems/language/abstraction/describe.ts";
+import type { ConcreteMove, Outcome } from "../../../systems/language/abstraction/machine.ts";
+import type { State } from "../../../systems/language/abstraction/state.ts";
+import { keyOf } from "../../../systems/language/abstraction/steps.ts";
+import * as tables from "../../../systems/language/abstraction/tables.ts";
+import { isKind, printValue, sameValue, type Value } from "../../../systems/language/compile/values.ts";
+import { bareFailure, type Failure } from "../../../verdicts/judge/run.ts";
+import { literal } from "../logic/term.ts";
+import { ConcreteValues } from "./concrete-values.ts";
+import { formOf, partsOf } from "./formulas/shape.ts";
+import { mapIn } from "./formulas/symbolic.ts";
+import type { SymbolicState } from "./formulas/symbolic-state.ts";
+import type { Transition } from "./formulas/transition.ts";
+import type { Translation } from "./formulas/translation.ts";
+import type { Situation } from "./formulas/vocabulary.ts";
+
+/** The formulas say something else than the interpreter. That is a defect of Muchado, and nothing is proved. */
+export class Misreading extends Error {
+  override readonly name = "Misreading";
+  readonly failure: Failure;
+
+  constructor(what: string, { state, move }: Situation) {
+    super(`the proof has misread the program: ${what}`);
+    this.failure = {
+      ...bareFailure(`${this.message}\nThis is a defect of Muchado. Please report it.`),
+      step: move ? stepText(state.program, move.step) : null,
+      fields: stateLines(state),
+    };
+  }
+}
+
+export class Comparison {
+  /** How often each step has been compared. */
+  readonly counts = new Map<Transition, number>();
+  readonly #translation: Translation;
+  /** By the keys of their steps. */
+  readonly #transitions: ReadonlyMap<string, Transition>;
+
+  constructor(translation: Translation) {
+    this.#translation = translation;
+    this.#transitions = new Map(translation.transitions.map((one) => [keyOf(one.step), one]));
+  }
+
+  /** @throws Misreading */
+  compareFirst(state: State): void {
+    const values = this.#valuesIn({ state }, state);
+    if (!values.holds(this.#translation.premiseOf(undefined)))
+      throw new Misreading("its sizes are excluded", { state });
+    compareStates(values, this.#translation.first, state, { state });
+  }
+
+  /** @param outcome `undefined` if the state does not allow the move.  @throws Misreading */
+  compareStep(state: State, move: ConcreteMove, outcome: Outcome | undefined): void {
+    const situation = { state, move };
+    const require = (isRight: boolean, what: string): void => {
+      if (!isRight) throw new Misreading(what, situation);
+    };
+    const values = this.#valuesIn(situation, outcome?.state ?? state);
+    const transition = this.#transitions.get(keyOf(move.step));
+    const isEnabled = transition !== undefined && values.holds(this.#translation.premiseOf(transition));
+    require(isEnabled === (outcome !== undefined), `the step is ${isEnabled ? "not " : ""}enabled`);
+    this.#compareClaim(values, situation);
+    if (transition === undefined || outcome === undefined) return;
+    this.counts.set(transition, (this.counts.get(transition) ?? 0) + 1);
+    const hazards = transition.hazards.filter(({ when }) => values.holds(when));
+    if (hazards.some(({ remedy }) => remedy !== undefined)) return;
+    require(hazards.length > 0 === (outcome.fault !== undefined), outcome.fault?.message ??
+      "the step has no error");
+    if (outcome.fault !== undefined) return;
+    const isWrong = transition.ending !== undefined && values.holds(transition.ending.isWrong);
+    require(isWrong ===
+      (outcome.specified !== undefined), `the call's answer is ${isWrong ? "right" : "wrong"}`);
+    compareStates(values, transition.after, outcome.state, situation);
+  }
+
+  /** The formula of a claim may be false where a quantifier has an error that the interpreter does not reach. */
+  #compareClaim(values: ConcreteValues, situation: Situation): void {
+    const [{ claim }, own] = [this.#translation.setting.program, situation.state.program.claim];
+    if (
+      claim &&
+      values.holds(this.#translation.hypothesis(claim)) &&
+      !Viewpoint.allOf(situation.state)[0]!.holds(own!.term)
+    )
+      throw new Misreading("the claim is false", situation);
+  }
+
+  #valuesIn(situation: Situation, after: State): ConcreteValues {
+    const { vocabulary } = this.#translation.setting;
+    const states = [situation.state, after];
+    const all = [
+      ...states.flatMap(({ cells }) => cells.map(([, , value]) => value)),
+      ...(situation.move?.arguments ?? []),
+    ];
+    const keys = [...new Map(all.flatMap(keysWithin).map((key) => [printValue(key), key])).values()];
+    return new ConcreteValues({
+      // A bystander is nobody here.
+      apply: (symbol, given) => vocabulary.senseOf(symbol)?.meaning(situation, given) ?? -1,
+      valuesOf: (sort) =>
+        new Set(states.flatMap((state) => [...scalarsIn(state)[sort === "Int" ? "int" : "string"]])),
+      keysOf: (shape) => keys.filter((key) => shape.has(formOf(key))),
+    });
+  }
+}
+
+const keysWithin = (value: Value): Value[] =>
+  isKind(value, "map")
+    ? value.entries.flatMap(([key, one]) => [key, ...keysWithin(one)])
+    : partsOf(value).flatMap(keysWithin);
+
+function compareStates(
+  values: ConcreteValues,
+  symbolic: SymbolicState,
+  state: State,
+  situation: Situation,
+): void {
+  const sent = Array.from({ length: (state.get(tables.SENT, 0) as number) + 2 }, (_, i) => i);
+  const gone = sent
+    .filter((one) => !state.pending.includes(one))
+    .map((one) => [tables.IS_PENDING, one, false] as const);
+  for (const [table, index, value] of [...state.cells, ...gone]) {
+    const own = symbolic.get(table, literal(index));
+    const said = values.value(own);
+    const hasSize = !isKind(value, "map") || values.number(mapIn(own).size) === value.entries.length;
+    if (!hasSize || !sameValue(said, value))
+      throw new Misreading(
+        `${table} at ${index} is ${printValue(value)}, not ${hasSize ? printValue(said) : "of that size"}`,
+        situation,
+      );
+  }
+}

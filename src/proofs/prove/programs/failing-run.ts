@@ -1,0 +1,132 @@
+/** Shortens a random run that has gone wrong, and words it. */
+import { entry } from "../../../base/entry.ts";
+import { moveText, stateLines } from "../../../systems/language/abstraction/describe.ts";
+import { type ConcreteMove, type Taken, take } from "../../../systems/language/abstraction/machine.ts";
+import {
+  type Mistake,
+  mistakeInState,
+  mistakeInStep,
+} from "../../../systems/language/abstraction/mistakes.ts";
+import { constantsGivenBy } from "../../../systems/language/abstraction/sizes.ts";
+import { requestOf, State } from "../../../systems/language/abstraction/state.ts";
+import * as tables from "../../../systems/language/abstraction/tables.ts";
+import { printValue } from "../../../systems/language/compile/values.ts";
+import { callText } from "../../../systems/language/steps/client.ts";
+import { MAX_TIMES } from "../../../systems/language/syntax/ast.ts";
+
+export interface FailingRun {
+  readonly first: State;
+  readonly steps: readonly Taken[];
+  readonly mistake: Mistake;
+}
+
+/** The run up to its first mistake; `undefined` if it has none. */
+export function upToMistake(first: State, steps: readonly Taken[]): FailingRun | undefined {
+  let mistake = mistakeInState(first);
+  let length = 0;
+  while (mistake === undefined && length < steps.length) mistake = mistakeInStep(steps[length++]!);
+  return mistake && { first, steps: steps.slice(0, length), mistake };
+}
+
+/** Leaves out clients, calls and single steps, as long as the run still goes wrong. */
+export function shortened(run: FailingRun): FailingRun {
+  const { steps } = run;
+  const calls = new Map<number, Taken[][]>();
+  for (const step of steps) {
+    const own = entry(calls, step.move.me, () => [[]]);
+    if (step.move.step.kind === "begin") own.push([]);
+    own.at(-1)!.push(step);
+  }
+  const parts = [
+    ...[...calls.values()].map((own) => own.flat()),
+    ...[...calls.values()].flat(),
+    ...steps.map((step) => [step]),
+  ];
+  for (const part of parts.filter(({ length }) => length > 0)) {
+    const shorter = replayed(
+      run.first,
+      steps.filter((step) => !part.includes(step)),
+    );
+    if (shorter !== undefined) return shortened(shorter);
+  }
+  return replayed(run.first, steps) ?? run;
+}
+
+/** Takes those of some moves that are still allowed. Clients are numbered anew, so that those who do nothing are gone. */
+function replayed(old: State, earlier: readonly Taken[]): FailingRun | undefined {
+  const clients = [...new Set(earlier.map(({ move }) => move.me))].filter((me) => me > 0);
+  const first = State.first(old.program, Math.max(1, clients.length), (_, object) =>
+    old.getAll(tables.fieldTables(old.groupOf(object)), object),
+  );
+  const invocations = new Map<unknown, number>();
+  const steps: Taken[] = [];
+  for (const { before: formerly, move: oldMove, outcome: oldOutcome } of earlier) {
+    const before = steps.at(-1)?.outcome.state ?? first;
+    const move: ConcreteMove = {
+      ...oldMove,
+      me: clients.indexOf(oldMove.me) + 1,
+      invocation: invocations.get(oldMove.invocation) ?? 0,
+    };
+    const outcome = take(before, move);
+    if (outcome === undefined) continue;
+    steps.push({ before, move, outcome });
+    if (countIn(oldOutcome.state) > countIn(formerly))
+      invocations.set(countIn(oldOutcome.state), countIn(outcome.state));
+  }
+  return upToMistake(first, steps);
+}
+
+const countIn = (state: State): number => state.get(tables.SENT, 0) as number;
+
+export function runText({ first, steps }: FailingRun): { steps: string[]; state: string[]; given: string } {
+  return {
+    steps: steps.map(({ before, move, outcome }) => moveText(before, move, outcome)),
+    state: stateLines(steps.at(-1)?.outcome.state ?? first),
+    given: workloadOf(first, steps),
+  };
+}
+
+/** A `given` under which a search has the calls and the faults of the run. */
+function workloadOf({ program, clients }: State, steps: readonly Taken[]): string {
+  const moves = steps.map(({ move }) => move);
+  const calls = clients.flatMap((client) => {
+    const own = moves.flatMap(({ step, me, arguments: given }) =>
+      step.kind === "begin" && me === client ? callText(step.procedure.code.name, given) : [],
+    );
+    return own.length === 0 ? [] : `client ${client} ${own.join(" then ")}`;
+  });
+  const { theorem, typed, constants } = program.sources;
+  const count = (...kinds: string[]): number => moves.filter(({ step }) => kinds.includes(step.kind)).length;
+  const arrivals = steps.filter(isLateArrival).length;
+  const faults = Object.entries({
+    crashes: count("crash"),
+    lost: count("unheard", "commit") - arrivals,
+    late: Math.max(count("delay"), arrivals),
+  }).filter(([, budget]) => budget > 0);
+  return [
+    `given clients = ${clients.length}`,
+    ...calls,
+    ...constantsGivenBy(theorem, typed).map(
+      ({ name }) => `${name.text} = ${printValue(constants.get(name.text)!)}`,
+    ),
+    `times = ${timesFor(steps)}`,
+    ...faults.map(([name, budget]) => `${name} = ${budget}`),
+  ].join(", ");
+}
+
+const isLateArrival = ({ before, move }: Taken): boolean =>
+  move.step.kind === "commit" && before.isLate(move.invocation);
+
+/** Each step of a call on an object may take a pull, and each late request takes one. */
+function timesFor(steps: readonly Taken[]): number {
+  const objects = steps.flatMap((taken) => {
+    const { before, move } = taken;
+    if (isLateArrival(taken)) return before.requestOf(move.invocation).object;
+    const request = "place" in move.step ? requestOf(before.waiting("client", move.me)!) : undefined;
+    return request === undefined || request.kind === "fault" ? [] : request.object;
+  });
+  return Math.min(
+    MAX_TIMES,
+    Math.max(1, ...objects.map((object) => objects.filter((one) => one === object).length)),
+  );
+}

@@ -1,0 +1,380 @@
+/** Evaluates a program's expressions on symbolic values. It mirrors `systems/language/compile/evaluate.ts`. */
+import { TENTATIVE } from "../../../../systems/language/abstraction/tables.ts";
+import type { Term as Expression, PathStep, WorldTerm } from "../../../../systems/language/compile/code.ts";
+import { hashOf, isFail, isKind, type Value } from "../../../../systems/language/compile/values.ts";
+import type { Span } from "../../../../systems/language/syntax/ast.ts";
+import { and, atMost, below, equals, implies, not, or } from "../../logic/formulas.ts";
+import { forall } from "../../logic/quantifiers.ts";
+import { minus, plus, quotient, times } from "../../logic/sums.ts";
+import { compareTerms, FALSE, literal, type Term, TRUE, variable, ZERO } from "../../logic/term.ts";
+import type { Setting } from "./setting.ts";
+import { formOf, hasMap, shapeWith } from "./shape.ts";
+import {
+  type Case,
+  choose,
+  chooseAmong,
+  compound,
+  constant,
+  EMPTY,
+  hasForm,
+  isTrue,
+  lacksForm,
+  mapIn,
+  mapValue,
+  NO_VALUE,
+  numberIn,
+  type Symbolic,
+  same,
+  scalar,
+  shapeOf,
+  truthValue,
+  tuple,
+  withEntry,
+} from "./symbolic.ts";
+
+/** A run-time error, and when it happens. Values mean nothing after it, so a proof must exclude each. */
+export interface Hazard {
+  readonly when: Term;
+  readonly span: Span;
+  readonly message: string;
+  /** Set if the code is right, but goes beyond what the formulas say: what to write instead. */
+  readonly remedy?: string | undefined;
+}
+
+/** That none of some hazards happens. */
+export const noneOf = (hazards: readonly Hazard[] = []): Term => not(or(...hazards.map(({ when }) => when)));
+
+/** The program has code that a proof cannot follow. */
+export class Refusal extends Error {
+  override readonly name = "Refusal";
+  readonly span: Span;
+  readonly hint: string;
+
+  constructor(span: Span, message: string, hint: string) {
+    super(message);
+    this.span = span;
+    this.hint = hint;
+  }
+}
+
+export interface Context {
+  readonly setting: Setting;
+  readonly me: Term;
+  readonly request?: Symbolic | undefined;
+  /** Evaluates the parts of a predicate that look at the whole system. */
+  readonly world?: (evaluation: Evaluation, expression: Expression & WorldTerm) => Symbolic;
+  /** Collects them. */
+  readonly hazards: Hazard[];
+}
+
+type Of<Kind> = Expression & { readonly kind: Kind };
+
+/** Evaluates expressions in one frame, on one path through the code. */
+export class Evaluation {
+  readonly context: Context;
+  readonly frame: readonly Symbolic[];
+  readonly #path: Term;
+
+  constructor(context: Context, frame: readonly Symbolic[], path = TRUE) {
+    this.context = context;
+    this.frame = frame;
+    this.#path = path;
+  }
+
+  under(condition: Term): Evaluation {
+    return new Evaluation(this.context, this.frame, and(this.#path, condition));
+  }
+
+  failIf(condition: Term, span: Span, message: string, remedy?: string): void {
+    const when = and(this.#path, condition);
+    if (when !== FALSE) this.context.hazards.push({ when, span, message, remedy });
+  }
+
+  /** @throws Refusal */
+  value(expression: Expression): Symbolic {
+    const value = this.copy(expression);
+    if (and(this.#path, hasForm(value, formOf(TENTATIVE))) === FALSE) return value;
+    throw new Refusal(
+      expression.span,
+      "a proof cannot follow the answer of a pull or an invocation, which is tentative",
+      "compare it only with FAIL, and use the answer of the push, or a calling form such as `!!`",
+    );
+  }
+
+  /** The value of an expression that is only assigned, or compared with FAIL. It may be a tentative answer. */
+  copy(expression: Expression): Symbolic {
+    const { setting, me, request, world } = this.context;
+    switch (expression.kind) {
+      case "literal": {
+        const open = expression.origin && setting.termFor(expression.origin);
+        return open ? scalar(open) : constant(expression.value);
+      }
+      case "slot":
+        return this.without(
+          this.frame[expression.slot]!,
+          "unset",
+          expression.span,
+          `\`${expression.name}\` has no value yet`,
+        );
+      case "me":
+        return scalar(me);
+      case "request":
+        this.failIf(literal(request === undefined), expression.span, "`request` means nothing here");
+        return request ?? NO_VALUE;
+      case "some":
+        return compound({ kind: "some", value: null }, [this.plain(expression.value)]);
+      case "tuple":
+        return tuple(expression.elements.map((element) => this.plain(element)));
+      case "list":
+        return this.#list(expression);
+      case "record": {
+        const fields = Object.fromEntries(expression.fields.map(([name]) => [name, null]));
+        const parts = expression.fields.map(([, field]) => this.plain(field));
+        return compound({ kind: "record", name: expression.name, fields }, parts);
+      }
+      case "field":
+      case "component":
+      case "entry":
+        return this.#part(this.value(expression.of), expression, expression.span);
+      case "nth":
+        return this.#nth(expression);
+      case "unary":
+        return expression.operator === "!"
+          ? truthValue(not(this.truth(expression.operand)))
+          : scalar(times(this.number(expression.operand), -1));
+      case "binary":
+        return this.#binary(expression);
+      case "apply":
+        return this.#builtIn(expression);
+      default:
+        return world!(this, expression);
+    }
+  }
+
+  truth(expression: Expression): Term {
+    const value = this.value(expression);
+    this.failIf(lacksForm(value, "true", "false"), expression.span, "this is not true or false");
+    return isTrue(value);
+  }
+
+  number(expression: Expression): Term {
+    const value = this.value(expression);
+    this.failIf(lacksForm(value, "number"), expression.span, "this is not a number");
+    return numberIn(value);
+  }
+
+  plain(expression: Expression): Symbolic {
+    return this.without(
+      this.value(expression),
+      "FAIL",
+      expression.span,
+      "this is FAIL where a value is wanted",
+    );
+  }
+
+  /** A value that must not have some form. */
+  without(value: Symbolic, form: string, span: Span, message: string): Symbolic {
+    if (!value.has(form)) return value;
+    this.failIf(hasForm(value, form), span, message);
+    const others = [...value].filter(([name]) => name !== form);
+    return new Map(others.map(([name, one]) => [name, others.length === 1 ? { ...one, when: TRUE } : one]));
+  }
+
+  /** `whole` with the part at `path` replaced. */
+  replace(whole: Symbolic, [step, ...rest]: readonly PathStep[], value: Symbolic, span: Span): Symbolic {
+    if (step === undefined) return value;
+    const isWritten = step.kind === "entry" && rest.length === 0;
+    if (isWritten) this.failIf(lacksForm(whole, "map"), span, NO_PART);
+    const part = isWritten ? value : this.replace(this.#part(whole, step, span), rest, value, span);
+    if (step.kind === "entry") return withEntry(mapIn(whole), this.#key(step.key), part);
+    const cases = [...whole].flatMap(([form, one]): [string, Case][] => {
+      const at = positionOf(step, one.example);
+      return at < 0 ? [] : [[form, { ...one, parts: one.parts.with(at, part) }]];
+    });
+    return new Map(cases);
+  }
+
+  #key(expression: Expression): Symbolic {
+    const key = this.plain(expression);
+    if (!hasMap(shapeOf(key))) return key;
+    throw new Refusal(
+      expression.span,
+      "a proof cannot follow a key that has a list or a map",
+      "use a tuple or a record",
+    );
+  }
+
+  #part(whole: Symbolic, step: PathStep, span: Span): Symbolic {
+    if (step.kind !== "entry") {
+      const fitting = [...whole].filter(([, { example }]) => positionOf(step, example) >= 0);
+      this.failIf(lacksForm(whole, ...fitting.map(([form]) => form)), span, NO_PART);
+      return chooseAmong(
+        fitting.map(([, { when, example, parts }]) => [when, parts[positionOf(step, example)]!]),
+      );
+    }
+    const [map, key] = [mapIn(whole), this.#key(step.key)];
+    this.failIf(lacksForm(whole, "map"), span, NO_PART);
+    if (!isKind(step.absent, "unset")) return choose(map.has(key), map.get(key), constant(step.absent));
+    this.failIf(not(map.has(key)), span, "this entry was never written, and has no default");
+    return map.get(key);
+  }
+
+  #list({ elements, family }: Of<"tuple" | "list">): Symbolic {
+    if (family === undefined)
+      return elements.reduce(
+        (list, one, i) => withEntry(mapIn(list), constant(i), this.plain(one)),
+        mapValue(EMPTY),
+      );
+    const { first, size } = this.context.setting.extentOf(family);
+    return mapValue({
+      keys: shapeWith(0),
+      entries: shapeWith(0),
+      size,
+      has: (key) => and(hasForm(key, "number"), isWithin(numberIn(key), ZERO, size)),
+      get: (key) => scalar(plus(first, numberIn(key))),
+    });
+  }
+
+  /** In a list, the position of an entry is its key. */
+  #nth({ of, position, span }: Of<"nth">): Symbolic {
+    const [list, at] = [this.value(of), this.number(position)];
+    const map = mapIn(list);
+    this.failIf(
+      or(lacksForm(list, "map"), not(isWithin(at, ZERO, map.size))),
+      span,
+      "this is no list to go through",
+    );
+    if (of.kind !== "list") {
+      const key = variable("Int");
+      const hasNoGaps = forall([key], equals(map.has(scalar(key)), isWithin(key, ZERO, map.size)));
+      const isList = [...map.keys.keys()].every((form) => form === "number") ? hasNoGaps : FALSE;
+      this.failIf(
+        not(isList),
+        span,
+        "a proof follows this loop only if the keys are 0, 1, 2 and so on",
+        "count with `for i in 0..N`, up to a constant",
+      );
+    }
+    return map.get(scalar(at));
+  }
+
+  #binary({ operator, left, right, span }: Of<"binary">): Symbolic {
+    if (operator === "==" || operator === "!=") {
+      const isFailTest = [left, right].some((side) => side.kind === "literal" && isFail(side.value));
+      const [a, b] = [left, right].map((side) => (isFailTest ? this.copy(side) : this.value(side)));
+      return truthValue(operator === "==" ? same(a!, b!) : not(same(a!, b!)));
+    }
+    if (operator === "&&" || operator === "||" || operator === "==>") {
+      const first = this.truth(left);
+      const goesOn = operator === "||" ? not(first) : first;
+      const second = goesOn === FALSE ? FALSE : this.under(goesOn).truth(right);
+      return truthValue(operator === "&&" ? and(first, second) : implies(goesOn, second));
+    }
+    const [a, b] = [this.number(left), this.number(right)];
+    switch (operator) {
+      case "<":
+        return truthValue(below(a, b));
+      case "<=":
+        return truthValue(atMost(a, b));
+      case ">":
+        return truthValue(below(b, a));
+      case ">=":
+        return truthValue(atMost(b, a));
+      case "+":
+        return scalar(plus(a, b));
+      case "-":
+        return scalar(minus(a, b));
+      case "*":
+        return scalar(this.#product(a, b));
+      default:
+        this.failIf(equals(b, ZERO), span, "this is divided by 0");
+        return scalar(operator === "/" ? this.#quotient(a, b) : this.#remainder(a, b));
+    }
+  }
+
+  #product(a: Term, b: Term): Term {
+    if (a.operator === "literal") return times(b, a.literal as number);
+    if (b.operator === "literal") return times(a, b.literal as number);
+    const fact = (product: Term): Term => {
+      const [x, y] = product.operands as [Term, Term];
+      const swapped = product.details.symbol!.of(y, x);
+      return and(
+        equals(product, swapped),
+        implies(and(atMost(ZERO, x), atMost(ZERO, y)), atMost(ZERO, product)),
+      );
+    };
+    return this.#nonlinear("*", [a, b].sort(compareTerms), (x, y) => x * y, fact);
+  }
+
+  #quotient(a: Term, b: Term): Term {
+    const divisor = (b.literal ?? 0) as number;
+    if (divisor !== 0) return quotient(times(a, Math.sign(divisor)), Math.abs(divisor));
+    return this.#nonlinear(
+      "/",
+      [a, b],
+      (x, y) => (y === 0 ? 0 : Math.floor(x / y)),
+      () => TRUE,
+    );
+  }
+
+  #remainder(a: Term, b: Term): Term {
+    if (b.operator === "literal") return minus(a, times(this.#quotient(a, b), b.literal as number));
+    const fact = (rest: Term): Term =>
+      implies(below(ZERO, rest.operands[1]!), isWithin(rest, ZERO, rest.operands[1]!));
+    return this.#nonlinear("%", [a, b], (x, y) => (y === 0 ? 0 : x - y * Math.floor(x / y)), fact);
+  }
+
+  /** The solver knows no more of such an operator than `fact`. */
+  #nonlinear(
+    sign: string,
+    operands: Term[],
+    compute: (a: number, b: number) => number,
+    fact: (result: Term) => Term,
+  ): Term {
+    return this.context.setting.vocabulary.apply(`operator ${sign}`, "Int", operands, {
+      roles: ["operand", "operand"],
+      meaning: (_, [a, b]) => compute(a as number, b as number) + 0,
+      fact,
+      print: (given) => given.join(` ${sign} `),
+    });
+  }
+
+  #builtIn({ builtIn, argument, span }: Of<"apply">): Symbolic {
+    if (builtIn === "assert") {
+      this.failIf(not(this.truth(argument)), span, "this assertion is false");
+      return constant(true);
+    }
+    const value = this.plain(argument);
+    if (builtIn === "the") {
+      this.failIf(lacksForm(value, "some"), span, "None has no value to take");
+      return value.get("some")?.parts[0] ?? NO_VALUE;
+    }
+    if (builtIn === "len") this.failIf(lacksForm(value, "string", "map"), span, "this has no length");
+    return chooseAmong(
+      [...value.values()].map((one) => [one.when, scalar(this.#measure(builtIn, one, span))]),
+    );
+  }
+
+  #measure(builtIn: "hash" | "len", { example, parts, scalar: term, map }: Case, span: Span): Term {
+    if (typeof example === "string") return this.context.setting.vocabulary.ofString(builtIn, term!);
+    if (builtIn === "len") return map?.size ?? ZERO;
+    if (map === undefined && parts.length === 0) return term ?? literal(hashOf(example));
+    throw new Refusal(
+      span,
+      "a proof cannot follow the hash of a value with parts",
+      "use the value itself as the key",
+    );
+  }
+}
+
+const NO_PART = "this has no such part";
+
+export const isWithin = (number: Term, from: Term, to: Term): Term =>
+  and(atMost(from, number), below(number, to));
+
+/** Where a field or a component lies among the parts of a value; -1 if it has none. */
+function positionOf(step: Exclude<PathStep, { kind: "entry" }>, example: Value): number {
+  if (step.kind === "field")
+    return isKind(example, "record") ? Object.keys(example.fields).indexOf(step.name) : -1;
+  return Array.isArray(example) && step.index < example.length ? step.index : -1;
+}

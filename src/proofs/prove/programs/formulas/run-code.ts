@@ -1,0 +1,159 @@
+/**
+ * Runs compiled code on symbolic values, along all paths at once. It mirrors `systems/language/compile/run-procedure.ts`. Paths that reach the
+ * same instruction are merged, and the earliest instruction runs first, so a loop ends before the code behind it runs.
+ */
+import { TENTATIVE } from "../../../../systems/language/abstraction/tables.ts";
+import type { Code, Instruction } from "../../../../systems/language/compile/code.ts";
+import { MAX_INSTRUCTIONS, spanNear } from "../../../../systems/language/compile/run-procedure.ts";
+import { unset } from "../../../../systems/language/compile/values.ts";
+import { and, conjunctsOf, not, or } from "../../logic/formulas.ts";
+import { FALSE, type Term, TRUE } from "../../logic/term.ts";
+import { type Context, Evaluation } from "./expression.ts";
+import { assuming, choose, constant, type Symbolic } from "./symbolic.ts";
+
+export interface Path {
+  readonly when: Term;
+  readonly frame: readonly Symbolic[];
+}
+
+export interface Stops {
+  /** By the index of the operation at which the code waits. */
+  readonly waiting: ReadonlyMap<number, Path>;
+  readonly returned: (Path & { readonly value: Symbolic }) | undefined;
+}
+
+/** How often a loop is followed whose end depends on the state. */
+const MAX_ROUNDS = 8;
+
+const TOO_LONG = `a proof follows a loop that calls no object for ${MAX_ROUNDS} rounds at most, and this one may take more`;
+
+/** The frame with which a call of some code begins. */
+export function firstFrame(
+  { slots }: Code,
+  owned: readonly Symbolic[],
+  given: readonly Symbolic[],
+): Symbolic[] {
+  const none = constant(unset);
+  return slots.map((_, slot) => owned[slot] ?? given[slot - owned.length] ?? none);
+}
+
+/** Runs from an instruction to the next operations and returns. In an atomic program, pulls succeed at once. */
+export function runCode(code: Code, from: number, start: Path, context: Context): Stops {
+  const running = new Running(code, context);
+  running.arrive(from, start);
+  return running.finish();
+}
+
+class Running {
+  readonly #code: Code;
+  readonly #context: Context;
+  readonly #ready = new Map<number, Path>();
+  readonly #waiting = new Map<number, Path>();
+  /** For the first instruction of each loop: the condition of its latest round, and how many rounds had a new one. */
+  readonly #loops = new Map<number, { readonly when: Term; readonly rounds: number }>();
+  #returned: Stops["returned"];
+
+  constructor(code: Code, context: Context) {
+    this.#code = code;
+    this.#context = context;
+  }
+
+  arrive(at: number, path: Path, paths = this.#ready): void {
+    if (path.when !== FALSE) paths.set(at, merged(path, paths.get(at)));
+  }
+
+  finish(): Stops {
+    for (let count = 1; this.#ready.size > 0; count++) {
+      const at = Math.min(...this.#ready.keys());
+      const path = this.#ready.get(at)!;
+      this.#ready.delete(at);
+      if (count < MAX_INSTRUCTIONS) this.#run(at, this.#code.instructions[at]!, path);
+      else this.#giveUp(at, path, "this loop is too long for a proof");
+    }
+    return { waiting: this.#waiting, returned: this.#returned };
+  }
+
+  #run(at: number, instruction: Instruction, path: Path): void {
+    const { when, frame } = path;
+    const evaluation = new Evaluation(this.#context, frame, when);
+    switch (instruction.kind) {
+      case "set": {
+        const { slot, path: steps, span } = instruction;
+        const value =
+          steps.length > 0 ? evaluation.plain(instruction.value) : evaluation.copy(instruction.value);
+        const whole =
+          steps.length > 0
+            ? evaluation.value({ kind: "slot", slot, name: this.#code.slots[slot]!, span })
+            : value;
+        this.arrive(at + 1, { when, frame: frame.with(slot, evaluation.replace(whole, steps, value, span)) });
+        break;
+      }
+      case "branch": {
+        const condition = evaluation.truth(instruction.condition);
+        this.arrive(at + 1, narrowed(path, condition));
+        this.#jump(at, instruction.otherwise, narrowed(path, not(condition)));
+        break;
+      }
+      case "jump":
+        this.#jump(at, instruction.to, path);
+        break;
+      case "return": {
+        const value = evaluation.value(instruction.value);
+        const earlier = this.#returned;
+        this.#returned = {
+          ...merged(path, earlier),
+          value: earlier ? choose(when, value, earlier.value) : value,
+        };
+        break;
+      }
+      default:
+        if (instruction.kind === "pull" && this.#context.setting.program.isAtomic)
+          this.arrive(at + 1, { when, frame: frame.with(instruction.result, constant(TENTATIVE)) });
+        else this.arrive(at, path, this.#waiting);
+    }
+  }
+
+  #jump(from: number, to: number, path: Path): void {
+    if (to <= from && path.when !== FALSE) {
+      const latest = this.#loops.get(to);
+      const rounds = (latest?.rounds ?? 0) + Number(latest?.when !== path.when);
+      this.#loops.set(to, { when: path.when, rounds });
+      if (rounds > MAX_ROUNDS) {
+        this.#giveUp(to, path, TOO_LONG);
+        return;
+      }
+    }
+    this.arrive(to, path);
+  }
+
+  #giveUp(at: number, { when }: Path, message: string): void {
+    this.#context.hazards.push({
+      when,
+      span: spanNear(this.#code, at),
+      message,
+      remedy: "let it count up to a small number, or state an invariant that bounds it",
+    });
+  }
+}
+
+function narrowed(path: Path, condition: Term): Path {
+  if (condition === TRUE) return path;
+  const when = and(path.when, condition);
+  return { when, frame: when === FALSE ? [] : path.frame.map((value) => assuming(when, value)) };
+}
+
+function merged(path: Path, other: Path | undefined): Path {
+  if (other === undefined) return path;
+  return {
+    when: either(path.when, other.when),
+    frame: path.frame.map((value, slot) => choose(path.when, value, other.frame[slot]!)),
+  };
+}
+
+/** Behind an `if`, this gives back the condition from before it. */
+function either(one: Term, other: Term): Term {
+  const [some, others] = [conjunctsOf(one), conjunctsOf(other)];
+  const common = some.filter((part) => others.includes(part));
+  const rest = (parts: readonly Term[]): Term => and(...parts.filter((part) => !common.includes(part)));
+  return and(...common, or(rest(some), rest(others)));
+}

@@ -1,0 +1,389 @@
+/** The steps of an abstract program as formulas. This mirrors `systems/language/abstraction/machine.ts`, which explains them. */
+import type { Callable, Place } from "../../../../systems/language/abstraction/abstract-program.ts";
+import { leavesCopies, restOfAttempt, type Step } from "../../../../systems/language/abstraction/steps.ts";
+import * as tables from "../../../../systems/language/abstraction/tables.ts";
+import { writeProbe } from "../../../../systems/language/abstraction/write-probe.ts";
+import { writesFields } from "../../../../systems/language/compile/specification.ts";
+import { fail, unset } from "../../../../systems/language/compile/values.ts";
+import { and, atMost, equals, ite, not, or } from "../../logic/formulas.ts";
+import { shifted } from "../../logic/sums.ts";
+import { FALSE, literal, type Term, TRUE, ZERO } from "../../logic/term.ts";
+import { type Hazard, noneOf } from "./expression.ts";
+import { firstFrame, type Path, runCode, type Stops } from "./run-code.ts";
+import { shapesOfParameters } from "./shape.ts";
+import {
+  assuming,
+  choose,
+  chooseAmong,
+  constant,
+  hasForm,
+  isTrue,
+  mapIn,
+  NO_VALUE,
+  numberIn,
+  type Symbolic,
+  same,
+  scalar,
+  tuple,
+  withEntry,
+} from "./symbolic.ts";
+import type { Call, Request, SymbolicState } from "./symbolic-state.ts";
+
+/** A step that `setting.me` takes, with `setting.invocation`. */
+export interface Transition {
+  readonly step: Step;
+  readonly isEnabled: Term;
+  readonly after: SymbolicState;
+  readonly hazards: readonly Hazard[];
+  /** The arguments of a call that begins. */
+  readonly given: readonly Symbolic[];
+  /** What the method answers, if the step commits one. */
+  readonly answer: Symbolic | undefined;
+  readonly ending: Ending | undefined;
+}
+
+/** The end of the client's call. */
+export interface Ending {
+  readonly when: Term;
+  readonly value: Symbolic;
+  readonly specified: Symbolic;
+  /** That the call ends, and the specification does not explain its answer. */
+  readonly isWrong: Term;
+}
+
+/** `undefined` if the step is plainly never enabled.  @throws Refusal */
+export function transitionOf(before: SymbolicState, step: Step): Transition | undefined {
+  const given = step.kind === "begin" ? argumentsOf(before, step.procedure) : [];
+  const isEnabled = isAllowed(before, step, given);
+  if (isEnabled === FALSE) return undefined;
+  const stepping = new Stepping(before);
+  stepping.take(step, given);
+  const { after, hazards, answer, ending } = stepping;
+  return { step, isEnabled, after, hazards, given, answer, ending };
+}
+
+function argumentsOf({ setting: { program, vocabulary } }: SymbolicState, procedure: Callable): Symbolic[] {
+  return shapesOfParameters(program, procedure).map((shape, i) =>
+    vocabulary.read(
+      { name: `argument ${i}`, indices: [], roles: [], find: ({ move }) => move!.arguments[i] },
+      shape,
+    ),
+  );
+}
+
+function isAllowed(state: SymbolicState, step: Step, given: readonly Symbolic[]): Term {
+  const { me, invocation } = state.setting;
+  const isAlive = state.isAlive(me);
+  if (step.kind === "crash") return isAlive;
+  if (step.kind === "begin") {
+    const fresh = given.filter((_, i) => step.procedure.parameters[i]!.isFresh);
+    const isUsed = (value: Symbolic, i: number): Term =>
+      or(
+        mapIn(state.get(tables.ISSUED, ZERO)).has(value),
+        ...fresh.slice(0, i).map((other) => same(other, value)),
+      );
+    return and(isAlive, state.isAt("client", me, undefined), not(or(...fresh.map(isUsed))));
+  }
+  const isSent = "sent" in step ? state.isAt("sent", invocation, step.sent) : TRUE;
+  if (step.kind === "commit") return isSent;
+  const isThere = and(isSent, state.isAt("client", me, step.place));
+  if (isThere === FALSE) return FALSE;
+  if (step.kind === "push") return and(isThere, isAlive, isPushable(state, step.place, invocation));
+  const isUnheard = step.kind === "fail" ? FALSE : isTrue(state.get(tables.unheardTable(step.place), me));
+  return and(isThere, not(isUnheard), step.kind === "unheard" || step.kind === "retry" ? TRUE : isAlive);
+}
+
+/** Whether the client that waits at a place has made an invocation on the same object, since it pulled that. */
+function isPushable(state: SymbolicState, place: Place, invocation: Term): Term {
+  const { me } = state.setting;
+  return and(
+    isTrue(state.get(tables.IS_PUSHABLE, invocation)),
+    equals(numberIn(state.get(tables.SENDER, invocation)), me),
+    equals(state.objectOf(invocation), state.requestOf(state.waiting("client", me, place)).object),
+  );
+}
+
+const [YES, NO, FAIL] = [true, false, fail].map(constant) as [Symbolic, Symbolic, Symbolic];
+
+const counted = (count: Symbolic, change: number): Symbolic => scalar(shifted(numberIn(count), change));
+
+const pathsOf = ({ waiting, returned }: Stops): Path[] => [
+  ...waiting.values(),
+  ...(returned ? [returned] : []),
+];
+
+class Stepping {
+  readonly after: SymbolicState;
+  readonly hazards: Hazard[] = [];
+  answer: Symbolic | undefined;
+  ending: Ending | undefined;
+  readonly #before: SymbolicState;
+
+  constructor(before: SymbolicState) {
+    this.#before = before;
+    this.after = before.next();
+  }
+
+  take(step: Step, given: readonly Symbolic[]): void {
+    const { me } = this.after.setting;
+    if (step.kind === "crash") this.after.set(tables.CRASHED, me, YES);
+    else if (step.kind === "begin") this.#begin(step.procedure, given);
+    else if (step.kind === "commit") this.#commitPending(step.sent);
+    else this.#takeWaiting(step, this.#before.waiting("client", me, step.place));
+  }
+
+  #takeWaiting(step: Step & { place: unknown }, call: Call): void {
+    const [before, { place, me }] = [this.#before, call];
+    const { program } = before.setting;
+    const request = before.requestOf(call, this.hazards);
+    switch (step.kind) {
+      case "push":
+        this.#goOn(call, this.#commitPending(step.sent));
+        break;
+      case "answer":
+        this.#dropPending((one) =>
+          and(not(before.isLate(one)), equals(before.objectOf(one), request.object)),
+        );
+        this.#goOn(call, this.#commit(call, request));
+        if (leavesCopies(program, place)) this.#leavePending(call, { isLate: true });
+        break;
+      case "unheard":
+        this.after.set(tables.answerTable("client", place), me, this.#commitUnheard(call, request));
+        if (place.form === "!" || place.form === "?") this.after.set(tables.unheardTable(place), me, YES);
+        else if (place.form === "+" && "request" in place.operation) this.#countRequests(call, 1);
+        break;
+      case "retry":
+        this.#countRequests(call, 1);
+        if (program.hasLateRequests) this.#leavePending(call, { isLate: true });
+        break;
+      case "delay": {
+        const { invoke, push } = restOfAttempt(program, place);
+        const { frame } = this.#resume(call, constant(tables.TENTATIVE), this.hazards).waiting.get(
+          invoke.at,
+        )!;
+        before.requestOf({ ...call, place: invoke, frame }, this.hazards);
+        this.#goOn({ ...call, place: push, frame }, FAIL);
+        this.#leavePending({ ...call, place: invoke, frame }, { isLate: true });
+        break;
+      }
+      case "withdraw":
+        this.#countRequests(call, -1);
+        this.#goOn(this.after.waiting("client", me, place), FAIL);
+        break;
+      case "fail":
+        this.#goOn(call, FAIL);
+        break;
+      default:
+        if (place.operation.kind === "invoke")
+          this.#send(call, step.kind === "abandon" ? FAIL : constant(tables.TENTATIVE));
+        else {
+          this.after.setWhere(tables.IS_PUSHABLE, (one) => isPushable(before, place, one), NO);
+          this.#goOn(call, constant(tables.TENTATIVE));
+        }
+    }
+  }
+
+  #begin(procedure: Callable, given: readonly Symbolic[]): void {
+    const { after, hazards } = this;
+    const { setting } = after;
+    const { me } = setting;
+    for (const value of given.filter((_, i) => procedure.parameters[i]!.isFresh))
+      after.set(tables.ISSUED, ZERO, withEntry(mapIn(after.get(tables.ISSUED, ZERO)), value, scalar(me)));
+    const frame = firstFrame(procedure.code, after.getAll(tables.variableTables(setting.program), me), given);
+    const call = { me, frame, calls: after.get(tables.callsTable("client"), me), answer: constant(unset) };
+    this.#settle(
+      procedure,
+      call,
+      runCode(procedure.code, 0, { when: TRUE, frame }, { setting, me, hazards }),
+    );
+  }
+
+  #countRequests({ me, frame }: Call, change: number): void {
+    const { program } = this.after.setting;
+    this.after.set(
+      tables.variableTables(program)[program.requestSlot]!,
+      me,
+      counted(frame[program.requestSlot]!, change),
+    );
+  }
+
+  #send(call: Call, answer: Symbolic): void {
+    const { isAtomic, hasLateRequests } = this.after.setting.program;
+    this.#goOn(call, answer);
+    const { when = FALSE, value = NO_VALUE, specified = NO_VALUE } = this.ending ?? {};
+    const isOpen = and(literal(isAtomic), when, hasForm(value, "FAIL"), hasForm(specified, "unset"));
+    this.#leavePending(call, { isLate: isAtomic && hasLateRequests, isOpen });
+  }
+
+  #leavePending(
+    { place, me, frame, calls }: Call,
+    { isLate, isOpen = FALSE }: { isLate: boolean; isOpen?: Term },
+  ): void {
+    const { after } = this;
+    const { isAtomic, hasLateRequests } = after.setting.program;
+    const number = shifted(after.count, 1);
+    after.set(tables.SENT, ZERO, scalar(number));
+    after.setAll(tables.frameTables("sent", place), number, frame);
+    after.setAll(
+      [
+        tables.IS_PENDING,
+        tables.IS_PUSHABLE,
+        tables.SENDER,
+        tables.placeTable("sent"),
+        tables.callsTable("sent"),
+      ],
+      number,
+      [YES, constant(!isAtomic && !isLate), scalar(me), constant(tables.placeValue(place)), calls],
+    );
+    after.set(tables.answerTable("sent", place), number, choose(isOpen, constant(unset), FAIL));
+    if (hasLateRequests) after.set(tables.IS_LATE, number, constant(isLate));
+  }
+
+  #commitPending(sent: Place): Symbolic {
+    const before = this.#before;
+    const { invocation, program } = before.setting;
+    const call = before.waiting("sent", invocation, sent);
+    const request = before.requestOf(call);
+    if (program.isAtomic) {
+      this.#commitUnheard(call, request);
+      if (!leavesCopies(program, sent)) this.#dropPending((one) => equals(one, invocation));
+    } else {
+      this.#commit(call, request);
+      const isOvertaken = (one: Term): Term =>
+        and(atMost(one, invocation), not(before.isLate(one)), equals(before.objectOf(one), request.object));
+      this.#dropPending((one) => ite(before.isLate(invocation), equals(one, invocation), isOvertaken(one)));
+    }
+    return this.answer!;
+  }
+
+  #dropPending(isDropped: (invocation: Term) => Term): void {
+    this.after.setWhere(tables.IS_PENDING, isDropped, NO);
+  }
+
+  #commit({ place: { ado, operation }, me }: Call, { object, given, request }: Request): Symbolic {
+    const { after, hazards } = this;
+    const { setting } = after;
+    const answers = setting.groupsOf(ado, object).map(({ group, when, index }) => {
+      const [code, fields] = [
+        group.type.methods.get((operation as { method: string }).method)!,
+        tables.fieldTables(group),
+      ];
+      const frame = firstFrame(code, after.getAll(fields, index), given);
+      const { returned } = runCode(code, 0, { when, frame }, { setting, me, request, hazards });
+      if (returned) after.setAll(fields, index, returned.frame, when);
+      return [when, returned?.value ?? NO_VALUE] as const;
+    });
+    this.answer = chooseAmong(answers);
+    return this.answer;
+  }
+
+  /** The client does not run the code that follows, so an error there only keeps the call from taking effect. */
+  #commitUnheard(call: Call, request: Request): Symbolic {
+    const answer = this.#commit(call, request);
+    const { procedure } = call.place;
+    if (procedure.method === undefined || !writesFields(procedure.method)) return call.answer;
+    const hazards: Hazard[] = [];
+    const stops = this.#resume(call, answer, hazards);
+    this.hazards.push(...hazards.filter(({ remedy }) => remedy !== undefined));
+    return this.#takeEffectIfDue(
+      procedure,
+      call,
+      stops,
+      and(this.#wouldWrite(call, request), noneOf(hazards)),
+    );
+  }
+
+  /** It is about the state before the step. The method itself has each hazard that its probe has. */
+  #wouldWrite({ place: { ado, operation }, me }: Call, { object, given, request }: Request): Term {
+    const { setting } = this.#before;
+    const writes = setting.groupsOf(ado, object).map(({ group, when, index }) => {
+      const probe = writeProbe(group.type.methods.get((operation as { method: string }).method)!);
+      const frame = firstFrame(probe, this.#before.getAll(tables.fieldTables(group), index), given);
+      const { returned } = runCode(probe, 0, { when, frame }, { setting, me, request, hazards: [] });
+      return and(when, isTrue(returned?.value ?? NO));
+    });
+    return or(...writes);
+  }
+
+  #goOn(call: Call, answer: Symbolic): void {
+    this.#settle(call.place.procedure, call, this.#resume(call, answer, this.hazards));
+  }
+
+  #resume({ place, me, frame }: Call, answer: Symbolic, hazards: Hazard[]): Stops {
+    const { setting } = this.after;
+    const { code } = place.procedure;
+    const at = setting.program.isAtomic ? place.at + 1 : place.at;
+    const { result } = code.instructions[at] as Place["operation"];
+    return runCode(
+      code,
+      at + 1,
+      { when: TRUE, frame: result < 0 ? frame : frame.with(result, answer) },
+      { setting, me, hazards },
+    );
+  }
+
+  #settle(procedure: Callable, call: Omit<Call, "place">, stops: Stops): void {
+    const { after } = this;
+    const { program } = after.setting;
+    const { me, calls } = call;
+    const answer = this.#takeEffectIfDue(procedure, call, stops, TRUE);
+    const places = [...stops.waiting].map(([at, { when, frame }]) => {
+      const place = program.places.find((one) => one.procedure === procedure && one.at === at)!;
+      const { owned } = procedure.code;
+      after.setAll(tables.frameTables("client", place).slice(owned), me, frame.slice(owned));
+      after.setAll([tables.answerTable("client", place), tables.unheardTable(place)], me, [
+        assuming(when, answer),
+        NO,
+      ]);
+      return [when, constant(tables.placeValue(place))] as const;
+    });
+    const variables = program.application.variables.map((_, slot) =>
+      slot === program.effectSlot
+        ? NO
+        : chooseAmong(pathsOf(stops).map(({ when, frame }) => [when, frame[slot]!])),
+    );
+    const { when = FALSE, value = NO_VALUE } = stops.returned ?? {};
+    after.setAll(tables.variableTables(program), me, variables);
+    after.set(tables.placeTable("client"), me, chooseAmong([...places, [when, constant(tables.IDLE)]]));
+    after.setAll([tables.callsTable("client")], me, [counted(calls, 1)], when);
+    if (when === FALSE) return;
+    const isWrong = procedure.method
+      ? and(when, not(isExplained(value, answer, writesFields(procedure.method))))
+      : FALSE;
+    this.ending = { when, value, specified: answer, isWrong };
+  }
+
+  #takeEffectIfDue(
+    { code, method }: Callable,
+    call: Omit<Call, "place">,
+    stops: Stops,
+    mayBe: Term,
+  ): Symbolic {
+    if (method === undefined) return call.answer;
+    const { after, hazards } = this;
+    const { setting } = after;
+    const { returned } = stops;
+    const marks = pathsOf(stops).map(({ when, frame }) =>
+      and(when, isTrue(frame[setting.program.effectSlot] ?? NO)),
+    );
+    const succeeds = returned ? and(returned.when, not(hasForm(returned.value, "FAIL", "aborted"))) : FALSE;
+    const isDueAgain = writesFields(method) ? FALSE : or(...marks);
+    const when = and(mayBe, ite(hasForm(call.answer, "unset"), or(...marks, succeeds), isDueAgain));
+    const fields = tables.specificationTables(setting.program);
+    const frame = firstFrame(
+      method,
+      after.getAll(fields, ZERO),
+      call.frame.slice(code.owned, code.owned + code.parameters),
+    );
+    const request = tuple([scalar(call.me), call.calls]);
+    const done = runCode(method, 0, { when, frame }, { setting, me: call.me, request, hazards }).returned;
+    if (done === undefined) return call.answer;
+    after.setAll(fields, ZERO, done.frame, when);
+    return choose(when, done.value, call.answer);
+  }
+}
+
+function isExplained(value: Symbolic, answer: Symbolic, changesState: boolean): Term {
+  const hasLeftNoTrace = changesState ? hasForm(answer, "unset") : TRUE;
+  return ite(hasForm(value, "aborted"), hasLeftNoTrace, or(hasForm(value, "FAIL"), same(value, answer)));
+}

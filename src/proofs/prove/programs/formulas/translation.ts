@@ -1,0 +1,165 @@
+/** Translates an abstract program: finds the shapes of its tables, and gives the formulas of its steps and conjuncts. */
+import { entry } from "../../../../base/entry.ts";
+import {
+  type AbstractProgram,
+  type Conjunct,
+  writes,
+} from "../../../../systems/language/abstraction/abstract-program.ts";
+import type { Sizes } from "../../../../systems/language/abstraction/sizes.ts";
+import { spanOf, stepsOf } from "../../../../systems/language/abstraction/steps.ts";
+import type { Table } from "../../../../systems/language/abstraction/tables.ts";
+import { and, atMost, equals, implies, not } from "../../logic/formulas.ts";
+import { forall } from "../../logic/quantifiers.ts";
+import { shifted } from "../../logic/sums.ts";
+import { FALSE, type Term, TRUE, variable, ZERO } from "../../logic/term.ts";
+import { Refusal } from "./expression.ts";
+import { concerns, holdsFor } from "./predicate.ts";
+import { Setting } from "./setting.ts";
+import {
+  depthOf,
+  hasGap,
+  hasMap,
+  NO_SHAPE,
+  type Shape,
+  shapesOfParameters,
+  shapeText,
+  union,
+} from "./shape.ts";
+import { SymbolicState } from "./symbolic-state.ts";
+import { type Transition, transitionOf } from "./transition.ts";
+
+/** A value that is nested more deeply is taken to grow without end. */
+const MAX_DEPTH = 12;
+
+/** What a step must establish for a conjunct, and for which client or invocation. */
+export interface Goal {
+  readonly formula: Term;
+  readonly index: Term;
+}
+
+export class Translation {
+  readonly setting: Setting;
+  readonly first: SymbolicState;
+  /** The state before each step. */
+  readonly before: SymbolicState;
+  readonly transitions: readonly Transition[];
+  readonly #hypotheses = new Map<Conjunct, Term>();
+  readonly #goals = new Map<Transition | undefined, Map<Conjunct, Goal[]>>();
+
+  /**
+   * The shapes begin as those of the first states, and grow by what steps write, until no step adds to them. So they cover every
+   * reachable state.
+   * @throws Refusal
+   */
+  constructor(program: AbstractProgram, sizes: Sizes) {
+    requirePlainParameters(program);
+    this.setting = new Setting(program, sizes);
+    this.first = SymbolicState.first(this.setting);
+    const shapes = new Map<Table, Shape>(this.first.written);
+    const steps = stepsOf(program);
+    do {
+      const before = SymbolicState.arbitrary(this.setting, new Map(shapes));
+      this.before = before;
+      this.transitions = steps.flatMap((step) => transitionOf(before, step) ?? []);
+    } while (this.transitions.filter((one) => widen(shapes, one)).length > 0);
+  }
+
+  /** What holds of the state before a step besides the conjuncts, and enables the step. Without a step: of the first states. */
+  premiseOf(transition: Transition | undefined): Term {
+    const { setting, before } = this;
+    if (transition === undefined) return setting.premise;
+    const { step, isEnabled } = transition;
+    // This follows from the rest. It lets the conjuncts of other places be dropped before the solver reads them.
+    const own = "place" in step ? step.place : undefined;
+    const others =
+      step.kind === "commit" || step.kind === "crash"
+        ? []
+        : [undefined, ...setting.program.places].filter((place) => place !== own);
+    const isElsewhere = others.map((place) => not(before.hasPlace("client", setting.me, place)));
+    const areOthers = Object.values(this.#actors).map((actor, i) =>
+      not(equals(actor, Object.values(setting.bystanders)[i]!)),
+    );
+    return and(setting.premise, atMost(ZERO, before.count), isEnabled, ...isElsewhere, ...areOthers);
+  }
+
+  /** The client that takes a step, and the invocation that it may add. */
+  get #actors(): Setting["bystanders"] {
+    return { client: this.setting.me, sent: shifted(this.before.count, 1) };
+  }
+
+  /** That a conjunct holds before a step.  @throws Refusal */
+  hypothesis(conjunct: Conjunct): Term {
+    return entry(this.#hypotheses, conjunct, () => {
+      const index = variable("Int");
+      return forall([index], formulaFor(conjunct, this.before, index));
+    });
+  }
+
+  /** What shows that a step keeps a conjunct, or that the first states have it. It leaves out what is evident.  @throws Refusal */
+  goals(transition: Transition | undefined, conjunct: Conjunct): readonly Goal[] {
+    const { before, setting } = this;
+    const { holder } = conjunct;
+    const after = transition?.after ?? this.first;
+    const isUnchanged = (index: Term): boolean =>
+      transition !== undefined &&
+      and(concerns(conjunct, after, index), not(concerns(conjunct, before, index))) === FALSE &&
+      holdsFor(conjunct, after, index) === holdsFor(conjunct, before, index);
+    return entry(
+      entry(this.#goals, transition, () => new Map()),
+      conjunct,
+      () =>
+        (holder === undefined ? [ZERO] : [this.#actors[holder], setting.bystanders[holder]])
+          .filter((index) => concerns(conjunct, after, index) !== FALSE && !isUnchanged(index))
+          .map((index) => ({ index, formula: formulaFor(conjunct, after, index) }))
+          .filter(({ formula }) => formula !== TRUE),
+    );
+  }
+}
+
+function formulaFor(conjunct: Conjunct, state: SymbolicState, index: Term): Term {
+  const isConcerned = concerns(conjunct, state, index);
+  return isConcerned === FALSE ? TRUE : implies(isConcerned, holdsFor(conjunct, state, index));
+}
+
+/** Adds what a step writes to the shapes.  @returns whether they have grown */
+function widen(shapes: Map<Table, Shape>, { step, after }: Transition): boolean {
+  const grown = after.written.filter(([table, written]) => {
+    const old = shapes.get(table) ?? NO_SHAPE;
+    shapes.set(table, union([old, written]));
+    return shapeText(shapes.get(table)!) !== shapeText(old);
+  });
+  if (grown.some(([, shape]) => depthOf(shape) > MAX_DEPTH))
+    throw new Refusal(
+      spanOf(step)!,
+      "a proof cannot follow values that are nested ever more deeply",
+      "keep them in a list",
+    );
+  return grown.length > 0;
+}
+
+function requirePlainParameters(program: AbstractProgram): void {
+  for (const procedure of program.procedures) {
+    const { code, span, parameters, method } = procedure;
+    for (const [i, shape] of shapesOfParameters(program, procedure).entries()) {
+      const name = `\`${code.slots[code.owned + i]}\``;
+      if (hasGap(shape))
+        throw new Refusal(
+          span,
+          `a proof cannot tell which values ${name} takes`,
+          "pass it more than None or [] in the workload, and no record that may hold one of its own kind",
+        );
+      if (parameters[i]!.isFresh && hasMap(shape))
+        throw new Refusal(
+          span,
+          `${name} has a list or a map, so it cannot be fresh`,
+          "pass a fresh number beside it",
+        );
+      if (method !== undefined && writes(code, code.owned + i))
+        throw new Refusal(
+          span,
+          `the specification needs ${name} as it was passed, but ${code.name} assigns to it`,
+          "copy it to a local first",
+        );
+    }
+  }
+}

@@ -1,0 +1,74 @@
+/** Lists what may be true of all pending invocations, as a client or another invocation sees them. */
+import type { AbstractProgram } from "../../../../systems/language/abstraction/abstract-program.ts";
+import { stepsOf } from "../../../../systems/language/abstraction/steps.ts";
+import type { Term as Expression } from "../../../../systems/language/compile/code.ts";
+import { writesFields } from "../../../../systems/language/compile/specification.ts";
+import { binary, componentOf, distinct, forEveryPending, ME, slotOf } from "./expressions.ts";
+import { freshParametersAt, type Scene } from "./material.ts";
+
+/** A method whose invocations can stay pending. */
+interface SentMethod {
+  readonly name: string;
+  readonly parameters: readonly string[];
+  readonly readsRequest: boolean;
+  readonly isWriting: boolean;
+}
+
+export function claimsAboutPending(program: AbstractProgram, scene: Scene): Expression[] {
+  const methods = sentMethods(program);
+  const isOfClient = scene.holder === "client";
+  const nonePending = methods.map(({ name }) =>
+    forEveryPending(name, (part) => binary(part("by"), "!=", ME)),
+  );
+  // With bare operations, places and invocations are too many for these.
+  const writing = methods.filter(({ isWriting }) => isWriting && program.isAtomic);
+  return distinct([
+    ...(isOfClient ? nonePending : []),
+    ...writing.flatMap((method) => withOtherArguments(method, scene)),
+    ...(isOfClient ? writing.flatMap((method) => withOlderNumbers(method, program)) : []),
+  ]);
+}
+
+/** That no pending invocation has one of the call's fresh arguments. */
+const withOtherArguments = ({ name, parameters }: SentMethod, { place }: Scene): Expression[] =>
+  freshParametersAt(place).flatMap((fresh) =>
+    parameters.map((parameter) => forEveryPending(name, (part) => binary(part(parameter), "!=", fresh))),
+  );
+
+/** That the client's pending invocations carry no number beyond one of its counters, such as that of a session or of its requests. */
+function withOlderNumbers(
+  { name, parameters, readsRequest }: SentMethod,
+  { application, requestSlot }: AbstractProgram,
+): Expression[] {
+  return application.variables.flatMap((variable, slot) => {
+    if (typeof variable.initial !== "number") return [];
+    const isOfRequests = slot === requestSlot;
+    const labels = isOfRequests ? (readsRequest ? ["request"] : []) : parameters;
+    return labels.flatMap((label) =>
+      (["<", "<="] as const).map((operator) =>
+        forEveryPending(name, (part) => {
+          const number = isOfRequests ? componentOf(part(label), 1) : part(label);
+          return binary(
+            binary(part("by"), "==", ME),
+            "==>",
+            binary(number, operator, slotOf(slot, variable.name)),
+          );
+        }),
+      ),
+    );
+  });
+}
+
+function sentMethods(program: AbstractProgram): SentMethod[] {
+  return stepsOf(program).flatMap((step) => {
+    if (step.kind !== "commit" || step.sent.operation.kind !== "invoke") return [];
+    const { ado, operation } = step.sent;
+    const code = program.groups.find(({ type }) => type.name === ado)!.type.methods.get(operation.method)!;
+    return {
+      name: operation.method,
+      parameters: code.slots.slice(code.owned, code.owned + code.parameters),
+      readsRequest: "request" in operation,
+      isWriting: writesFields(code),
+    };
+  });
+}

@@ -1,0 +1,292 @@
+/**
+ * Proves a theorem of a program in `.ado` for any number of clients, calls and failures, after a search has found no violation.
+ *
+ * `systems/language/abstraction` describes the program without the ADO's trees and times, and `formulas` translates that description. Random runs
+ * of it (`sampling.ts`) check the translation against the interpreter, and suggest `guesses`. Then `induction.ts` proves the claim, the
+ * user's invariants and the absence of run-time errors, with the help of those guesses that are inductive.
+ *
+ * The verdict is "proved" only if the solver has proved every obligation that is not evident, and the check has found no difference.
+ */
+
+import { assume } from "../../../base/explanations/assumptions.ts";
+import {
+  type AbstractProgram,
+  abstractProgram,
+  type Callable,
+  type Conjunct,
+  mayBeLate,
+} from "../../../systems/language/abstraction/abstract-program.ts";
+import { stepText } from "../../../systems/language/abstraction/describe.ts";
+import { falseConjunct, type Mistake, requiredOf } from "../../../systems/language/abstraction/mistakes.ts";
+import { provedText, sizesOf } from "../../../systems/language/abstraction/sizes.ts";
+import { spanOf } from "../../../systems/language/abstraction/steps.ts";
+import type { CompiledTheorem } from "../../../systems/language/compile/compile-theorem.ts";
+import { repeatedFreshArguments } from "../../../systems/language/compile/fresh-arguments.ts";
+import { uncalledProcedures } from "../../../systems/language/steps/workload-gaps.ts";
+import type { Span } from "../../../systems/language/syntax/ast.ts";
+import {
+  errorAt,
+  formatError,
+  formatWarning,
+  type LanguageError,
+} from "../../../systems/language/syntax/errors.ts";
+import { blankProof, type ProgramProof, type Proof, type ProofScope } from "../../../verdicts/judge/proof.ts";
+import { FALSE, TRUE } from "../logic/term.ts";
+import type { Queries } from "../solver/queries.ts";
+import type { Pace } from "../stages/pace.ts";
+import { Misreading } from "./comparison.ts";
+import { type Illustration, illustrate } from "./counterexample.ts";
+import { runText, shortened } from "./failing-run.ts";
+import { Refusal } from "./formulas/expression.ts";
+import { lacksForm } from "./formulas/symbolic.ts";
+import { Translation } from "./formulas/translation.ts";
+import { Induction, type Obligation, type Shortfall, type Stage } from "./induction.ts";
+import { Sampling } from "./sampling.ts";
+
+export interface ProgramTask {
+  readonly theorem: CompiledTheorem;
+  readonly scope: ProofScope;
+  readonly queries: Queries;
+  readonly pace: Pace;
+  /** Aborted by a limit or an interrupt. */
+  readonly signal: AbortSignal;
+  /** Of the random runs. */
+  readonly seed: number;
+  /** Whether a finished proof lists the guesses that it needs. */
+  readonly listsGuesses: boolean;
+  /** Set by tests, so that the solver alone must refute what is false. */
+  readonly ignoresFailingRuns?: boolean;
+}
+
+type Ending = Partial<Omit<Proof, "program">> & { readonly program?: Partial<ProgramProof> };
+
+export class ProgramProver {
+  /** Why the theorem says less than it seems to. */
+  readonly vacuous: string[] = [];
+  progress = "translating";
+  readonly #task: ProgramTask;
+  readonly #program: AbstractProgram;
+  /** Set if the theorem's own workload has runs that a proof would leave out. */
+  readonly #repeatedFreshArgument: LanguageError | undefined;
+  #induction: Induction | undefined;
+  #guesses: readonly Conjunct[] = [];
+
+  constructor(task: ProgramTask) {
+    this.#task = task;
+    this.#program = abstractProgram(task.theorem.sources(), {
+      hasLateRequests: task.scope.faults.includes("late"),
+    });
+    const { typed, theorem } = this.#program.sources;
+    [this.#repeatedFreshArgument] = repeatedFreshArguments(typed, theorem, task.theorem.workloads);
+  }
+
+  get assumptions(): string[] {
+    const { hasLateRequests, places } = this.#program;
+    const omitsLateRequests = !hasLateRequests && places.some(mayBeLate);
+    return [assume("exact-arithmetic"), ...(omitsLateRequests ? [assume("no-late-requests")] : [])];
+  }
+
+  /** The queries of each obligation. */
+  get scripts(): { readonly name: string; readonly text: string }[] {
+    return [...(this.#induction?.replies ?? [])].flatMap(([stage, replies]) =>
+      replies.map(({ script }) => ({ name: this.#stageText(stage), text: script })),
+    );
+  }
+
+  /** The theorem without its workload and its bounds. */
+  get text(): string {
+    return provedText(this.#program, this.#task.scope.free);
+  }
+
+  /** Those about the bounds of the search are left out, and so is one that the proof states as its refusal. */
+  get warnings(): string[] {
+    const refused = this.#repeatedFreshArgument && formatWarning(this.#repeatedFreshArgument);
+    return [...this.#task.theorem.warnings.filter((one) => one !== refused), ...this.#program.warnings];
+  }
+
+  /** @throws Misreading; Error if the solver breaks */
+  async prove(): Promise<Proof> {
+    const { scope, signal } = this.#task;
+    const ending = await this.#runStages().catch((error): Ending => {
+      if (error instanceof Refusal)
+        return { verdict: "refused", refusal: this.#excerpt(error.span, error.message, error.hint) };
+      if (error instanceof Misreading || !signal.aborted) throw error;
+      return {};
+    });
+    const replies = [...(this.#induction?.replies.values() ?? [])];
+    const calls = this.#program.procedures.map(({ code, parameters }) => {
+      const names = parameters.map(
+        ({ isFresh }, i) => `${isFresh ? "fresh " : ""}${code.slots[code.owned + i]}`,
+      );
+      return `${code.name}(${names.join(", ")})`;
+    });
+    // A proof covers all that the workload names, even if `calls` cuts it short.
+    const uncalled = uncalledProcedures(this.#task.theorem).filter((name) =>
+      this.#program.procedures.every(({ code }) => code.name !== name),
+    );
+    return {
+      ...blankProof(scope),
+      obligations: replies.length,
+      recalled: replies.filter((own) => own.length > 0 && own.every(({ isRecalled }) => isRecalled)).length,
+      ...ending,
+      program: {
+        calls,
+        ...(uncalled.length > 0 && { uncalled }),
+        isAtomic: this.#program.isAtomic,
+        guessed: this.#guesses.length,
+        ...ending.program,
+      },
+    };
+  }
+
+  async #runStages(): Promise<Ending> {
+    const { theorem, scope, pace, seed, ignoresFailingRuns, listsGuesses } = this.#task;
+    const program = this.#program;
+    if (this.#repeatedFreshArgument)
+      return { verdict: "refused", refusal: formatError(this.#repeatedFreshArgument) };
+    const sizes = sizesOf(program, scope.free, theorem.bounds.clients);
+    const translation = await pace.run(() => new Translation(program, sizes));
+    await pace.run(() => requiredOf(program).map((conjunct) => translation.hypothesis(conjunct)));
+    this.vacuous.push(
+      ...neverSucceeding(translation).map(({ code }) => `no call of ${code.name} can succeed`),
+    );
+    this.progress = "running the program at random";
+    const sampling = new Sampling(translation, sizes, seed);
+    const failing = await sampling.run(pace, !ignoresFailingRuns);
+    if (failing !== undefined) {
+      const run = await pace.run(() => shortened(failing));
+      const why = this.#excerpt(run.mistake.span, run.mistake.message);
+      return {
+        verdict: "not inductive",
+        program: {
+          failure: {
+            obligation: this.#aimText(run.mistake),
+            why,
+            advice: adviceAfterRun(run.mistake),
+            ...runText(run),
+          },
+        },
+      };
+    }
+    const induction = new Induction(translation, requiredOf(program), this.#task);
+    this.#induction = induction;
+    let shortfall = await this.#firstShortfall(induction);
+    if (shortfall !== undefined) {
+      this.progress = "guessing invariants";
+      const guesses = await pace.run(() => usableOf(sampling.guesser.guesses(), translation));
+      this.#guesses = await induction.keepInductive(guesses, (left) => {
+        this.progress = `testing ${left} guessed invariants`;
+      });
+      shortfall = await this.#firstShortfall(induction);
+    }
+    if (shortfall !== undefined) return this.#explain(translation, shortfall);
+    this.progress = "picking the guesses that the proof needs";
+    const needed = listsGuesses ? await induction.neededOf(this.#guesses) : undefined;
+    const { counts } = sampling.comparison;
+    const steps = [...counts.values()].reduce((total, count) => total + count, 0);
+    const untaken = translation.transitions
+      .filter((one) => !counts.has(one))
+      .map((one) => this.#stageText(one));
+    return {
+      verdict: "proved",
+      translation: {
+        sizes: sampling.tried.size,
+        states: steps,
+        steps,
+        branches: translation.transitions.length,
+        untaken,
+      },
+      program: { ...(needed && { needed: needed.map(({ name }) => name) }) },
+    };
+  }
+
+  async #firstShortfall(induction: Induction): Promise<Shortfall | undefined> {
+    const { stages } = induction;
+    for (let at = 0; at < stages.length; at += 2) {
+      this.progress = `${at} of ${stages.length} obligations proved`;
+      const shortfalls = await Promise.all(
+        stages.slice(at, at + 2).map((stage) => induction.discharge(stage, this.#guesses)),
+      );
+      const first = shortfalls.find((one) => one !== undefined);
+      if (first !== undefined) return first;
+    }
+    return undefined;
+  }
+
+  async #explain(translation: Translation, { obligation, refutation }: Shortfall): Promise<Ending> {
+    const { stage, hazard } = obligation;
+    if (hazard?.remedy !== undefined) throw new Refusal(hazard.span, hazard.message, hazard.remedy);
+    const shown = refutation && (await illustrate(translation, obligation, refutation, this.#task.queries));
+    const mistake = mistakeOf(obligation, shown);
+    const why = this.#excerpt(mistake.span, mistake.message);
+    const name = `${this.#aimText(mistake)} ${stage === undefined ? "at the start" : `when ${this.#stageText(stage)}`}`;
+    if (shown === undefined)
+      return {
+        open: [{ name, errors: [], advice: ["State a simpler invariant first, or split this one."] }],
+      };
+    const failure = {
+      obligation: name,
+      advice: stage === undefined ? "" : "If no run reaches that state, write an invariant that excludes it.",
+      why,
+      state: shown.state,
+      steps: shown.step === undefined ? [] : [shown.step],
+    };
+    return { verdict: "not inductive", program: { failure } };
+  }
+
+  #aimText({ conjunct, isWrongAnswer }: Mistake): string {
+    if (conjunct !== undefined) return `${conjunct.name} holds`;
+    return isWrongAnswer
+      ? `calls answer as ${this.#program.specification!.name} does`
+      : "there is no run-time error";
+  }
+
+  #stageText(stage: Stage): string {
+    return stage === undefined ? "the first states" : stepText(this.#program, stage.step);
+  }
+
+  #excerpt(span: Span, message: string, hint?: string): string {
+    return formatError(errorAt(this.#program.application.source, span, message, hint));
+  }
+}
+
+function adviceAfterRun({ isWrongAnswer }: Mistake): string {
+  return [
+    "No further invariant can help: the program is wrong, or what you state of it.",
+    ...(isWrongAnswer ? ["Or a call takes effect before it returns: then say where, with `effect;`."] : []),
+    "If your clients never make such calls, let the procedures refuse them, or mark a parameter as fresh.",
+  ].join(" ");
+}
+
+/** The procedures that are compared with the specification, but plainly never end except with FAIL. */
+function neverSucceeding({ setting, transitions }: Translation): Callable[] {
+  const succeeding = transitions.flatMap(({ step, ending }) => {
+    if (ending === undefined || lacksForm(ending.value, "FAIL", "aborted") === FALSE) return [];
+    return step.kind === "begin" ? step.procedure : "place" in step ? step.place.procedure : [];
+  });
+  return setting.program.procedures.filter((one) => one.method !== undefined && !succeeding.includes(one));
+}
+
+function mistakeOf({ stage, conjunct, hazard }: Obligation, shown: Illustration | undefined): Mistake {
+  if (conjunct !== undefined) return falseConjunct(conjunct, shown?.client);
+  return (
+    hazard ?? {
+      span: spanOf(stage!.step)!,
+      message: shown?.mismatch ?? "the call may return another answer",
+      isWrongAnswer: true,
+    }
+  );
+}
+
+/** Leaves out the guesses that are evident, that say the same as an earlier one, or that a proof cannot follow. */
+function usableOf(guesses: readonly Conjunct[], translation: Translation): Conjunct[] {
+  const known = new Set([TRUE]);
+  return guesses.filter((guess) => {
+    try {
+      return known.size < known.add(translation.hypothesis(guess)).size;
+    } catch (error) {
+      if (error instanceof Refusal) return false;
+      throw error;
+    }
+  });
+}

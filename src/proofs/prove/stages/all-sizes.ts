@@ -1,0 +1,197 @@
+/** Induction at all sizes: the obligations of a proof, and how far the solver has come with each. */
+
+import { entry } from "../../../base/entry.ts";
+import type { Model } from "../../../modelling/model/model.ts";
+import type { ProofScope } from "../../../verdicts/judge/proof.ts";
+import type { Translation } from "../check/translation.ts";
+import { and, not, or } from "../logic/formulas.ts";
+import { FALSE, type Term, ZERO } from "../logic/term.ts";
+import { termText } from "../logic/term-text.ts";
+import { assertionsFor, discharge, Lemmas, type ProofAttempt } from "../solver/discharge.ts";
+import type { Queries } from "../solver/queries.ts";
+import { PLAIN, QUICK, type Strategy } from "../solver/strategies.ts";
+import type { StatePart } from "../state/layout.ts";
+import { claimsOf, type StateClaim } from "../system/claims.ts";
+import { type Obligation, Obligations } from "../system/obligations.ts";
+import { SymbolicSystem } from "../system/symbolic-system.ts";
+import { type Hazard, isDefined, messageAt, NOWHERE, Unprovable } from "../values/execution.ts";
+import type { Pace } from "./pace.ts";
+import { requireReadable } from "./refusals.ts";
+
+/** The steps that the solver gets to find the hypotheses contradictory. */
+const CONTRADICTION_STEPS = 50_000;
+
+/** What is to be proved, as plain data. */
+export interface ProofRequest {
+  readonly scope: ProofScope;
+  /** The faults whose budgets the user or the catalog has set. */
+  readonly overridden: readonly string[];
+}
+
+/** What the stages of a proof share. */
+export interface Setting extends ProofRequest {
+  readonly queries: Queries;
+  readonly pace: Pace;
+}
+
+/** Translates the system, its steps and its claims, so that a refusal comes before any counterexample.  @throws Unprovable */
+export function translate(
+  model: Model,
+  { scope, overridden }: ProofRequest,
+): Pick<AllSizes, "system" | "obligations" | "actions"> {
+  const system = new SymbolicSystem(model, { fixed: scope.fixed });
+  for (const fault of system.names("faults"))
+    if (![...scope.faults, ...overridden].includes(fault) && system.budgetOf(fault) !== ZERO)
+      throw new Unprovable(
+        NOWHERE,
+        `the budget of ${fault} depends on a bound, and a proof has no budgets: allow it at all sizes with --faults ${fault}=1, leave it out with --faults ${fault}=0, or fix the bound with --bound`,
+      );
+  const claims = claimsOf(system, scope.properties);
+  const obligations = new Obligations(system, claims, scope);
+  const actions = [...system.names("actions"), ...scope.faults];
+  requireReadable({ system, claims, obligations, actions });
+  return { system, obligations, actions };
+}
+
+export class AllSizes implements Translation {
+  readonly system: SymbolicSystem;
+  readonly obligations: Obligations;
+  readonly scope: ProofScope;
+  readonly overridden: readonly string[];
+  readonly unlimited: readonly string[];
+  readonly implied: StateClaim[] = [];
+  /** The claims that `restsOn` declares to follow from conjuncts, and that the solver could not derive from those. */
+  readonly failedCorollaries: string[] = [];
+  readonly steps = new Map<string | undefined, readonly Obligation[]>();
+  /** The actions, and the faults that can happen. */
+  readonly actions: readonly string[];
+  /** Each obligation that needs the solver, with its latest attempt. */
+  readonly attempts = new Map<Obligation, ProofAttempt | undefined>();
+  readonly lemmas: Lemmas;
+  readonly #queries: Queries;
+  readonly #pace: Pace;
+
+  /** Translates the model.  @throws Unprovable, as its methods do */
+  constructor(model: Model, { scope, overridden, queries, pace }: Setting) {
+    const { system, obligations, actions } = translate(model, { scope, overridden });
+    this.system = system;
+    this.obligations = obligations;
+    this.scope = scope;
+    this.overridden = overridden;
+    this.unlimited = unlimitedPaths(system.root);
+    this.actions = actions;
+    this.lemmas = new Lemmas(queries);
+    this.#queries = queries;
+    this.#pace = pace;
+  }
+
+  /** The parts of the state that a step could give a value outside their type. */
+  get overflowing(): string[] {
+    const hazards = [undefined, ...this.actions].flatMap((action) => this.obligations.step(action).hazards);
+    return [...new Set(hazards.flatMap(({ overflows }) => overflows ?? []))];
+  }
+
+  get open(): Obligation[] {
+    return [...this.attempts].flatMap(([obligation, attempt]) => (attempt?.isProved ? [] : [obligation]));
+  }
+
+  /** States all obligations. A property or corollary that the conjuncts do not readily imply must be inductive itself. */
+  async stateObligations(): Promise<void> {
+    const { obligations } = this;
+    const implications = obligations.derivable.map(
+      (claim) => [claim, obligations.ofImplication(claim)] as const,
+    );
+    await this.#add(implications.flatMap(([, own]) => own));
+    await this.tryOpen(QUICK);
+    for (const [claim, own] of implications) {
+      if (own.every((one) => one.isEvident || this.attempts.get(one)!.isProved)) this.implied.push(claim);
+      else {
+        for (const one of own) this.attempts.delete(one);
+        if (obligations.isCorollary(claim)) this.failedCorollaries.push(claim.name);
+      }
+    }
+    await this.stateSteps();
+    await this.#add([...obligations.ofSetup(), ...obligations.ofAdo(), ...[...this.steps.values()].flat()]);
+  }
+
+  /** Fills {@link steps}, which needs no solver. */
+  async stateSteps(): Promise<void> {
+    for (const action of [undefined, ...this.actions])
+      this.steps.set(action, await this.#pace.run(() => this.obligations.ofStep(action, this.implied)));
+  }
+
+  async #add(given: readonly Obligation[]): Promise<void> {
+    const all = given.filter(({ isEvident }) => !isEvident);
+    for (const one of all) this.attempts.set(one, undefined);
+    await this.lemmas.establish(
+      all.flatMap(({ premise, goal, hypotheses }) => [premise, goal, ...hypotheses.map(({ term }) => term)]),
+    );
+  }
+
+  /** @param onOpen hears of each obligation as soon as these strategies have failed on it */
+  async tryOpen(strategies: readonly Strategy[], onOpen?: (name: string) => void): Promise<void> {
+    await Promise.all(
+      this.open.map(async (one) => {
+        const attempt = await discharge(one, strategies, this.#queries);
+        this.attempts.set(one, attempt);
+        if (!attempt.isProved) onOpen?.(one.name);
+      }),
+    );
+  }
+
+  /** Whether the solver finds that an action is never enabled. If it is in some plain state, the translation is wrong. */
+  async isContradictory(action: string): Promise<boolean> {
+    const { term, hazards } = this.obligations.step(action);
+    const premise = and(this.system.setup.term, term, isDefined(hazards));
+    const obligation = {
+      name: "",
+      claim: "",
+      goal: FALSE,
+      premise,
+      hypotheses: this.obligations.hypotheses([]),
+    };
+    const strategy = { ...PLAIN, steps: CONTRADICTION_STEPS };
+    return (await this.#queries.ask(assertionsFor(obligation, strategy), strategy)).outcome === "unsat";
+  }
+
+  /** The conditions on the bounds under which `system` throws, each with its place. */
+  async leftOut(): Promise<string[]> {
+    const { refusals, limits } = this.system;
+    const found: Hazard[] = [];
+    const isNew = async (when: Term): Promise<boolean> => {
+      const condition = and(limits, when, ...found.map((one) => not(one.when)));
+      return condition !== FALSE && (await this.#queries.ask([condition], PLAIN)).outcome !== "unsat";
+    };
+    const some = or(...refusals.map(({ when }) => when));
+    for (const one of refusals) {
+      if (!(await isNew(some))) break;
+      if (await isNew(one.when)) found.push(one);
+    }
+    return found.map(({ when, place }) => messageAt(place, termText(when)));
+  }
+
+  /** The lines at which an open obligation may fail. */
+  async errorsOf(obligation: Obligation): Promise<string[]> {
+    const byMessage = new Map<string, Hazard[]>();
+    for (const hazard of obligation.hazards) entry(byMessage, hazard.message, () => []).push(hazard);
+    const isOpen = async (hazards: readonly Hazard[]): Promise<boolean> =>
+      !(await discharge({ ...obligation, name: "", goal: isDefined(hazards) }, QUICK, this.#queries))
+        .isProved;
+    const errors = new Set<string>();
+    for (const [message, hazards] of byMessage) {
+      if (!(await isOpen(hazards))) continue;
+      for (const hazard of hazards) {
+        if (hazard !== hazards.at(-1) && !(await isOpen([hazard]))) continue;
+        errors.add(messageAt(hazard.place, message));
+        break;
+      }
+    }
+    return [...errors];
+  }
+}
+
+function unlimitedPaths({ type: { form }, path, children }: StatePart): string[] {
+  const isUnlimited =
+    "scalar" in form && (form.scalar.isUnlimited || (form.kind === "set" && form.capacity !== undefined));
+  return [...(isUnlimited ? [path] : []), ...[...children.values()].flatMap(unlimitedPaths)];
+}

@@ -1,0 +1,225 @@
+/** Induction on plain states. What the solver finds is only shown once the plain implementation has confirmed it. */
+
+import { assignmentsText } from "../../../modelling/model/assignments.ts";
+import { type Instance, propertiesNamed, type Transition } from "../../../modelling/model/instance.ts";
+import { ActionError, attempts, draftOf, type PlainStep } from "../../../modelling/model/plain.ts";
+import { type StepProperty, viewIn } from "../../../modelling/model/property.ts";
+import { thrownText } from "../../../modelling/model/thrown.ts";
+import { violationAt } from "../../../modelling/model/violation.ts";
+import { fieldLine, printedFields } from "../../../modelling/schema/fields.ts";
+import type { AdoView } from "../../../specifications/refine/ado-view.ts";
+import { explainViolation } from "../../../specifications/refine/explain-violation.ts";
+import { adoOptionsOf } from "../../../specifications/refine/refines-ado.ts";
+import type { InductionCounterexample, ProofScope } from "../../../verdicts/judge/proof.ts";
+import { describePath } from "../../../verdicts/trace/describe-path.ts";
+import { ANY_STATE } from "../../../verdicts/trace/document-trace.ts";
+import { watchedDraft } from "../../../verdicts/trace/watched-draft.ts";
+import { answersAreTrue, isSafe, isTree, isWellFormed } from "../ado/rules.ts";
+import { PlainSteps } from "../check/plain-steps.ts";
+import { tick, withinSteps } from "../logic/work.ts";
+import { exceedsCapacity, isOverflow } from "../system/overflows.ts";
+import { shrink } from "./shrink.ts";
+
+type Test = readonly [name: string, property: StepProperty<unknown>];
+
+/** A test that fails after a step. There is no step if the body throws, or the state itself is at fault. */
+interface Breach {
+  readonly test: Test;
+  readonly why: string;
+  readonly step?: PlainStep;
+  readonly isOverflow?: boolean;
+}
+
+/** The plain implementation lists all values of a parameter's type. */
+const MAX_VALUES = 2 ** 17;
+
+/** How many plain steps may be tried to find, confirm and shrink a counterexample of a large size. */
+export const MAX_PLAIN_STEPS = 200_000;
+
+const isListable = ({ parameters }: Transition): boolean =>
+  parameters.every(([, { within, type }]) => within !== undefined || (type?.size ?? 0) <= MAX_VALUES);
+
+export class PlainInduction {
+  readonly #instance: Instance;
+  readonly #steps: PlainSteps;
+  readonly #assumesInRange: boolean;
+  readonly #unlimited: readonly string[];
+  /** The conjuncts, and then the properties. */
+  readonly #tests: readonly Test[];
+
+  /** @param unlimited the parts of the state that the proof takes to have no capacity */
+  constructor(
+    instance: Instance,
+    { conjuncts, properties, assumeInRange = false }: ProofScope,
+    unlimited: readonly string[] = [],
+  ) {
+    this.#unlimited = unlimited;
+    this.#assumesInRange = assumeInRange;
+    this.#instance = instance;
+    this.#steps = new PlainSteps(instance);
+    this.#tests = [conjuncts, properties].flatMap((names) => propertiesNamed(instance, names) as Test[]);
+  }
+
+  /** Whether a state satisfies the hypotheses, and enables an action. */
+  enables(state: object, action: string): boolean {
+    if (!this.#isAssumed(state)) return false;
+    for (const { after } of attempts(this.#instance, state, this.#transition(action), this.#isLeftOut))
+      if (after !== undefined) return true;
+    return false;
+  }
+
+  /** A first state that fails a test, if one is met within {@link MAX_PLAIN_STEPS}.  @throws Error if `init` throws */
+  atStart(): InductionCounterexample | undefined {
+    return isListable(this.#instance.init) ? withinSteps(MAX_PLAIN_STEPS, () => this.#badStart()) : undefined;
+  }
+
+  #badStart(): InductionCounterexample | undefined {
+    const { init, root, bounds } = this.#instance;
+    try {
+      for (const { after } of attempts(this.#instance, root.initial, init, this.#isLeftOut)) {
+        tick();
+        const breach = after && this.#breachAt(undefined, after, this.#tests);
+        if (breach !== undefined)
+          return this.#described(after!, breach, `the first states satisfy ${breach.test[0]}`);
+      }
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof ActionError)) throw error;
+      // The verdict shows the bounds of the search.
+      throw new Error(`at ${assignmentsText(bounds)}, ${error.message}`, { cause: error });
+    }
+  }
+
+  /** The simplest counterexample that is like `state`; `undefined` if no step of `action` from there is one. */
+  from(state: object, action: string, { isKept = false } = {}): InductionCounterexample | undefined {
+    if (!isListable(this.#transition(action))) return undefined;
+    const found = this.#isAssumed(state) ? this.#breachBy(action, state, this.#tests) : undefined;
+    if (found === undefined) return undefined;
+    const again = (other: object): Breach | undefined => {
+      const breach = this.#breachBy(action, other, found.step ? [found.test] : []);
+      return breach?.test === found.test ? breach : undefined;
+    };
+    const least = shrink(
+      this.#instance.root,
+      state,
+      (other) => !isKept && this.#isAssumed(other) && again(other) !== undefined,
+    );
+    const obligation = found.step ? `${action} keeps ${found.test[0]}` : `${action} runs without an error`;
+    const { trace, ...rest } = this.#described(least, again(least)!, obligation);
+    const [own, initial] = [least, this.#instance.root.initial].map((one) =>
+      printedFields(this.#instance.root, one).map(fieldLine),
+    );
+    const chosen = own!.filter((line, i) => line !== initial![i]);
+    return { ...rest, trace: { ...trace, first: { ...trace.first, chosen, isAssumed: true } } };
+  }
+
+  readonly #isLeftOut = (error: unknown): boolean =>
+    exceedsCapacity(this.#unlimited, error) ||
+    (this.#assumesInRange && isOverflow(this.#instance.root, error));
+
+  #transition(action: string): Transition {
+    return this.#instance.transitions.find(({ name }) => name === action)!;
+  }
+
+  #isAssumed(state: object): boolean {
+    const ofStates = this.#tests.filter(([, { kind }]) => kind !== "step");
+    return this.#breachAt(state, state, ofStates) === undefined;
+  }
+
+  #breachBy(action: string, before: object, tests: readonly Test[]): Breach | undefined {
+    const transition = this.#transition(action);
+    try {
+      const all = Array.from(attempts(this.#instance, before, transition, this.#isLeftOut), (one) => {
+        tick();
+        return one;
+      });
+      for (const { label, after } of all) {
+        const breach = after && this.#breachAt(before, after, tests);
+        if (breach !== undefined) return { ...breach, step: { label, after: after! } };
+        // Only a search notices that a body has written before it returns false.
+        const result = after ? undefined : this.#steps.run(before, transition, Object.values(label.choice));
+        if (result !== undefined && "error" in result) throw new ActionError(label, before, result.error);
+      }
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof ActionError)) throw error;
+      return {
+        test: ANY_STATE as Test,
+        why: error.message,
+        isOverflow: isOverflow(this.#instance.root, error.cause),
+      };
+    }
+  }
+
+  #breachAt(before: object | undefined, after: object, tests: readonly Test[]): Breach | undefined {
+    for (const test of tests) {
+      let why: string | undefined;
+      try {
+        why = violationAt(this.#instance, test[1], { before, after }) ?? this.#beyondSearch(test[1], after);
+      } catch (error) {
+        why = `the test threw ${thrownText(error)}`;
+      }
+      if (why !== undefined) return { test, why };
+    }
+    return undefined;
+  }
+
+  /** What a proof of refinement asks of a state, and a search does not. */
+  #beyondSearch(property: Test[1], state: object): string | undefined {
+    const options = property.kind === "refines" ? adoOptionsOf(property.specification) : undefined;
+    if (property.kind !== "refines" || options === undefined) return undefined;
+    const view: AdoView = viewIn(property, draftOf(this.#instance, { state }));
+    if (![isWellFormed, isTree, isSafe].every((rule) => rule(view.rounds)))
+      return "the rounds are no safe tree";
+    return answersAreTrue(view, options)
+      ? undefined
+      : "a client is answered before its own round has committed";
+  }
+
+  #described(
+    first: object,
+    { test, why, step, isOverflow }: Breach,
+    obligation: string,
+  ): InductionCounterexample {
+    const [[name, property], instance] = [test, this.#instance];
+    const path = { first, steps: step ? [step] : [] };
+    const refinement = [test, ...this.#tests].find(([, { kind }]) => kind === "refines")?.[1];
+    const described = () => {
+      try {
+        return describePath(instance, path, refinement);
+      } catch {
+        // The view may be what throws.
+        return describePath(instance, path);
+      }
+    };
+    const reads = this.#readBy(property, first, step?.after ?? first);
+    return {
+      obligation,
+      bounds: instance.bounds,
+      name,
+      kind: property.kind,
+      verdict: "violated",
+      why,
+      ...explainViolation(instance, property, why, path),
+      reads,
+      ...(isOverflow && { isOverflow }),
+      trace: described(),
+    };
+  }
+
+  /** The fields that a test reads, with `[*]` for each index. */
+  #readBy(property: Test[1], before: object, after: object): string[] {
+    const paths = new Set<string>();
+    const read = (path: string): void => void paths.add(path.replaceAll(/\[[^\]]*\]/g, "[*]"));
+    const [was, now] = [before, after].map((state) => watchedDraft(this.#instance, { state }, { read }));
+    try {
+      if (property.kind === "refines") property.view(now);
+      if (property.kind === "step") property.test(was, now);
+      if (property.kind === "always")
+        for (let part = 0; part < property.parts; part++) property.test(now, part);
+    } catch {
+      // A property that throws has still read some paths before its error.
+    }
+    return [...paths];
+  }
+}

@@ -1,0 +1,40 @@
+/** Reads the properties that a proof does not cover. A search runs them between steps, so they could change what actions do. */
+
+import type { Model } from "../../../modelling/model/model.ts";
+import type { ProofScope } from "../../../verdicts/judge/proof.ts";
+import { field } from "../code/members.ts";
+import { withinSteps } from "../logic/work.ts";
+import { SymbolicSystem } from "../system/symbolic-system.ts";
+import { call } from "../values/callable.ts";
+import { CHANGES_OUTSIDE, execute, Unprovable } from "../values/execution.ts";
+import { fixedText } from "../values/value.ts";
+
+const MAX_STEPS = 300_000;
+
+/**
+ * The properties outside the proof whose code cannot be followed to its end.
+ * @throws Unprovable if one changes something outside the state
+ */
+export function unreadProperties(model: Model, { fixed, uncovered }: ProofScope): string[] {
+  if (uncovered.length === 0) return [];
+  const system = new SymbolicSystem(model, { fixed });
+  return uncovered.filter((name) => !["from", "test"].every((test) => isRead(system, name, test)));
+}
+
+function isRead(system: SymbolicSystem, name: string, test: string): boolean {
+  const run = (): void => {
+    const property = system.find(name, "properties", "extraProperties");
+    // At another size it must not be of a kind with other functions.
+    fixedText(field(property, "kind"));
+    const code = field(property, test);
+    if (code !== undefined) call(code, system.draftOfModel(system.arbitrary.copy()));
+  };
+  try {
+    const hazards = withinSteps(MAX_STEPS, () => execute(false, run))?.hazards;
+    // Beyond a limit of the translation, the real code may go a way that was not followed.
+    return hazards?.every(({ kind }) => kind !== "limit") ?? false;
+  } catch (error) {
+    if (error instanceof Unprovable && !error.message.endsWith(CHANGES_OUTSIDE)) return false;
+    throw error;
+  }
+}

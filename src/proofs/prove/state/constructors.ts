@@ -1,0 +1,211 @@
+/** The functions that declare types, for symbolic arguments; and the symbolic forms of types that were declared before a proof. */
+
+import { CellsPlace, RowsPlace } from "../../../modelling/schema/types/array.ts";
+import { InternedType } from "../../../modelling/schema/types/interned.ts";
+import { ListPlace } from "../../../modelling/schema/types/list.ts";
+import { RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { RecordValueType, VariantType } from "../../../modelling/schema/types/record-values.ts";
+import { SetPlace } from "../../../modelling/schema/types/set.ts";
+import { SubsetType } from "../../../modelling/schema/types/subset.ts";
+import {
+  EnumerationType,
+  FlagType,
+  NodeType,
+  OptionType,
+  RangeType,
+  SequenceType,
+  Volatile,
+} from "../../../modelling/schema/types/values.ts";
+import { WideType } from "../../../modelling/schema/types/wide.ts";
+import { field } from "../code/members.ts";
+import { greatest, not } from "../logic/formulas.ts";
+import { minus, quotient, shifted } from "../logic/sums.ts";
+import { literal, Term, ZERO } from "../logic/term.ts";
+import { declarations, type Entries } from "../values/built-in.ts";
+import { hazard, noteExtent, refuse } from "../values/execution.ts";
+import { List } from "../values/list.ts";
+import { INFINITY, isAtMost, minimum, numberValue } from "../values/numbers.ts";
+import { Fields } from "../values/record.ts";
+import { distribute, expecting, integer, requireFixed, typeOf, type Value } from "../values/value.ts";
+import {
+  allValues,
+  choiceScalar,
+  flagScalar,
+  namesScalar,
+  nullScalar,
+  recordScalar,
+  type Scalar,
+  sequenceScalar,
+} from "./scalars.ts";
+import { subsetScalar } from "./subsets.ts";
+import { asType, type Index, MISPLACED_HISTORY, rangeType, recordType, Type, valueType } from "./types.ts";
+
+export const entriesIn = (value: Value): [string, Value][] =>
+  value === undefined ? [] : requireFixed(value, "an object", (one) => one instanceof Fields).entries();
+
+/** An option, or what stands for it wherever it is not given. */
+export const optionIn = (options: Value, name: string, otherwise?: Value): Value =>
+  distribute(options === undefined ? undefined : field(options, name), (one) =>
+    one === undefined ? otherwise : one,
+  );
+
+/** Real arrays and subsets over more elements take too long to build. */
+const MAX_INDICES = 2000;
+
+function indexOf(value: Value): Index {
+  const { form } = value instanceof Term ? rangeType(ZERO, shifted(integer(value), -1)) : asType(value);
+  const index =
+    (form.kind === "value" && form.index) || refuse("an index is a number of elements, nodes or a range");
+  noteExtent(index.span.high);
+  noteExtent(minus(index.span.high, index.span.low), MAX_INDICES);
+  return index;
+}
+
+/** The real type would convert a string, or call the `valueOf` of an object, which a proof does not read. */
+const asCapacity = (value: Value): Value =>
+  expecting(value, "a number as the capacity", (one) => ["number", "undefined"].includes(typeOf(one)));
+
+const array = (index: Value, element: Value): Type =>
+  new Type({ kind: "array", index: indexOf(index), element: asType(element) });
+const list = (item: Scalar, most: Value): Type =>
+  new Type({ kind: "list", scalar: sequenceScalar(item, asCapacity(most)) });
+const option = (some: Value): Type => valueType(choiceScalar([nullScalar, asType(some).scalar]));
+
+function sequence(item: Value, most: Value): Type {
+  if (most instanceof Term) noteExtent(most);
+  return valueType(sequenceScalar(asType(item).scalar, asCapacity(most)));
+}
+
+function subset(of: Value, least: Value, most: Value): Type {
+  const { form, scalar } = asType(of);
+  const size = form.kind === "value" ? integer(field(of, "size")) : allValues(scalar).length;
+  noteExtent(size, MAX_INDICES);
+  hazard(
+    "throws",
+    not(isAtMost(greatest(integer(least), ZERO), minimum(most, size))),
+    "this subset has no value",
+  );
+  return valueType(subsetScalar(scalar, integer(least), most));
+}
+
+/** The set or bag of the messages of one type. */
+function mailbox(
+  tag: string,
+  declared: Value,
+  { isBag, capacity }: { isBag: boolean; capacity: Value },
+): Type {
+  const fields = recordType(entriesIn(declared)).fieldScalars!;
+  return new Type({
+    kind: "set",
+    scalar: recordScalar(fields, { tag, isVolatile: false }),
+    fields,
+    isBag,
+    capacity: asCapacity(capacity),
+  });
+}
+
+function channels(from: Value, to: Value, types: Value, capacity: Value): Type {
+  const variants = entriesIn(types).map(([tag, fields]) =>
+    recordScalar(recordType(entriesIn(fields)).fieldScalars!, { tag, isVolatile: false }),
+  );
+  if (variants.length === 0) refuse("these channels can carry nothing: give them a type of message");
+  return array(from, array(to, list(choiceScalar(variants), capacity)));
+}
+
+const INTERNED = "a proof cannot follow interned values: declare them with record, option and sequence";
+
+const oneOf = (names: List): Type => valueType(namesScalar(names));
+
+const mailboxes = (types: Value, options: (tag: string) => Parameters<typeof mailbox>[2]): Type =>
+  recordType(entriesIn(types).map(([tag, fields]) => [tag, mailbox(tag, fields, options(tag))]));
+
+const TYPES: Entries = {
+  range: ["number number ...ignored", (low, high) => rangeType(integer(low), integer(high))],
+  node: ["number ...ignored", (count) => rangeType(ZERO, shifted(integer(count), -1), true)],
+  oneOf: ["...text", oneOf],
+  interchangeable: ["...text", oneOf],
+  flag: ["...ignored", () => valueType(flagScalar)],
+  option: ["type ...ignored", option],
+  sequence: ["type number ...ignored", sequence],
+  subset: [
+    "type options?",
+    (of, options) => subset(of, optionIn(options, "atLeast", ZERO), optionIn(options, "atMost", INFINITY)),
+  ],
+  majority: [
+    "type ...ignored",
+    (nodes) => {
+      const quorum = shifted(quotient(integer(field(nodes, "size")), 2), 1);
+      return subset(nodes, quorum, quorum);
+    },
+  ],
+  record: ["types ...ignored", (fields) => recordType(entriesIn(fields))],
+  volatile: ["type ...ignored", (type) => new Type({ kind: "volatile", type: asType(type) })],
+  interned: ["...ignored", () => refuse(INTERNED)],
+  array: ["type type ...ignored", array],
+  set: [
+    "type options?",
+    (item, options) => {
+      const { scalar, fieldScalars: fields } = asType(item);
+      return new Type({
+        kind: "set",
+        scalar,
+        fields,
+        isBag: false,
+        capacity: asCapacity(optionIn(options, "capacity")),
+      });
+    },
+  ],
+  list: ["type number ...ignored", (item, most) => list(asType(item).scalar, most)],
+  messages: [
+    "messages options?",
+    (types, capacities) => mailboxes(types, (tag) => ({ isBag: false, capacity: optionIn(capacities, tag) })),
+  ],
+  bags: ["messages number", (types, capacity) => mailboxes(types, () => ({ isBag: true, capacity }))],
+  channels: ["type type messages number", channels],
+};
+
+export const CONSTRUCTORS = declarations("the types", TYPES, ["range", "node", "flag", "majority"]);
+
+/** The symbolic form of a real type; `undefined` for any other object.  @param inner converts the types within it */
+export function declaredType(real: object, inner: (real: unknown) => Value): Value {
+  const type = typeOfClass(real, inner);
+  const isReplaced = (name: string): boolean =>
+    name !== "print" && name in Object.getPrototypeOf(real) && typeof Reflect.get(real, name) === "function";
+  const replaced = type && Object.keys(real).find(isReplaced);
+  return replaced ? refuse(`a proof cannot follow a type whose method ${replaced} was replaced`) : type;
+}
+
+function typeOfClass(real: object, inner: (real: unknown) => Value): Value {
+  const scalarOf = (type: unknown): Scalar => asType(inner(type)).scalar;
+  const scalarsOf = ({ fields }: RecordValueType<object>) =>
+    new Map(fields.map(([name, type]) => [name, scalarOf(type)]));
+  if (real instanceof RangeType)
+    return rangeType(literal(real.low), literal(real.high), real instanceof NodeType);
+  if (real instanceof EnumerationType) return valueType(namesScalar(List.of(real.names.map(inner))));
+  if (real instanceof FlagType) return valueType(flagScalar);
+  if (real instanceof OptionType) return option(inner(real.some));
+  if (real instanceof SequenceType) return sequence(inner(real.item), literal(Math.floor(real.max)));
+  if (real instanceof SubsetType) return subset(inner(real.of), literal(real.atLeast), literal(real.atMost));
+  if (real instanceof WideType) return inner(real.of);
+  if (real instanceof InternedType) return refuse(INTERNED);
+  if (real instanceof RecordValueType) return valueType(recordScalar(scalarsOf(real), real));
+  if (real instanceof VariantType)
+    return valueType(choiceScalar([...real.variants.values()].map(({ record }) => scalarOf(record))));
+  if (real instanceof Volatile) return new Type({ kind: "volatile", type: asType(inner(real.type)) });
+  if (real instanceof RecordPlace && real.keys.length < real.names.length) return refuse(MISPLACED_HISTORY);
+  if (real instanceof RecordPlace)
+    return recordType(
+      real.fields.map(([name, type]) => [
+        name,
+        inner(real.isVolatileField(name) ? new Volatile(type) : type),
+      ]),
+    );
+  if (real instanceof CellsPlace) return array(inner(real.index), inner(real.item));
+  if (real instanceof RowsPlace) return array(inner(real.index), inner(real.row));
+  if (real instanceof ListPlace) return list(scalarOf(real.item), literal(Math.floor(real.max)));
+  if (!(real instanceof SetPlace)) return undefined;
+  const item = real.item instanceof WideType ? real.item.of : real.item;
+  const capacity = real.isBag || real.capacity < item.size ? numberValue(real.capacity) : undefined;
+  const fields = item instanceof RecordValueType ? scalarsOf(item) : undefined;
+  return new Type({ kind: "set", scalar: scalarOf(item), fields, isBag: real.isBag, capacity });
+}

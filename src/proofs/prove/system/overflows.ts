@@ -1,0 +1,41 @@
+/** The assumption that no step overflows: gives a part of the state a value of the right kind that lies outside its type. */
+
+import { NoRoom, OutOfRange } from "../../../modelling/schema/drafts/errors.ts";
+import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
+import { CellsPlace, RowsPlace } from "../../../modelling/schema/types/array.ts";
+import { RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { and } from "../logic/formulas.ts";
+import { type Term, TRUE } from "../logic/term.ts";
+import { type Hazard, mapHazard, noHazardHypothesis } from "../values/execution.ts";
+
+/** That a step does not overflow, and its other hazards. Each of those still counts unless an overflow comes before it. */
+export function withoutOverflows(all: readonly Hazard[]): { assumed: Term; hazards: Hazard[] } {
+  let assumed = TRUE;
+  const hazards: Hazard[] = [];
+  for (const one of all) {
+    if (one.overflows !== undefined) assumed = and(assumed, noHazardHypothesis([one]));
+    else hazards.push(mapHazard(one, (when) => and(assumed, when)));
+  }
+  return { assumed, hazards };
+}
+
+/** Whether a plain step has failed for a value, and not for an index, a position or the history. */
+export function isOverflow(root: RecordPlace<object, unknown>, error: unknown): boolean {
+  if (!(error instanceof OutOfRange) || error instanceof NoRoom || error.path.endsWith(" position"))
+    return false;
+  const parts = error.path.match(/\[[^\]]*\]|\w+/g) ?? [""];
+  if (error.value === null || error.value === undefined || !root.keys.includes(parts[0])) return false;
+  let type: AnyType | undefined = root;
+  for (const part of parts) {
+    if (type instanceof RecordPlace) type = type.fields.find(([name]) => name === part)?.[1];
+    else if (type instanceof RowsPlace || type instanceof CellsPlace)
+      type = part.startsWith("[") ? (type instanceof RowsPlace ? type.row : type.item) : undefined;
+  }
+  return type !== undefined;
+}
+
+/** Whether a plain step has failed because a list or a set is full that lies in one of these parts of the state. */
+export function exceedsCapacity(parts: readonly string[], error: unknown): boolean {
+  const path = error instanceof NoRoom ? error.path.replaceAll(/\[[^\]]*\]/g, "[*]") : undefined;
+  return parts.some((part) => path?.startsWith(part) && !/^\w/.test(path.slice(part.length)));
+}

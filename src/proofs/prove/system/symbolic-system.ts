@@ -1,0 +1,341 @@
+/** A model whose bounds may be symbolic: its states, its steps and its tests as formulas. */
+
+import type { Assignments } from "../../../modelling/model/assignments.ts";
+import type { Model } from "../../../modelling/model/model.ts";
+import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
+import type { Branches } from "../ado/branches.ts";
+import { itemsOf } from "../code/lists.ts";
+import { field } from "../code/members.ts";
+import type { Program } from "../code/program.ts";
+import { allEqual, and, atMost, not } from "../logic/formulas.ts";
+import { exists, simplifierUnder } from "../logic/quantifiers.ts";
+import { constant, FALSE, literal, subterms, type Term, TRUE } from "../logic/term.ts";
+import { entriesIn } from "../state/constructors.ts";
+import type { Draft } from "../state/draft.ts";
+import { draftOf } from "../state/drafts.ts";
+import { arbitraryTerms, layOut, type StatePart } from "../state/layout.ts";
+import { Store } from "../state/store.ts";
+import { asStateType } from "../state/types.ts";
+import { Callable, call, callWith } from "../values/callable.ts";
+import {
+  captureNotes,
+  type ExecutionNotes,
+  execute,
+  executeSafely,
+  execution,
+  type Hazard,
+  hazard,
+  mapHazard,
+  refuse,
+  seal,
+  where,
+} from "../values/execution.ts";
+import { List } from "../values/list.ts";
+import { Fields } from "../values/record.ts";
+import {
+  casesOf,
+  contentsOf,
+  fixedText,
+  holdsOf,
+  is,
+  NEVER,
+  Opaque,
+  substituteInValue,
+  type Value,
+} from "../values/value.ts";
+import { choose, type GuardedValue } from "./domains.ts";
+import { codeOfAction, updateApart, withoutHistory } from "./history.ts";
+import { openProgram } from "./vocabulary.ts";
+
+export interface Size {
+  /** The bounds that have one value. Any other stands for all numbers from its least. */
+  readonly fixed: Assignments;
+  /** Set this if all bounds are fixed and small: the most elements of a set with a large domain. Formulas then have no quantifiers. */
+  readonly slots?: number;
+  /** With `slots`: whether a set has a flag for each element wherever those can be listed. That suits a SAT solver. */
+  readonly hasFlags?: boolean;
+}
+
+/** A formula, and what its code may do while it runs. */
+export interface Formula extends ExecutionNotes {
+  readonly term: Term;
+  /** Further hazards after which it means nothing, and that another obligation excludes. */
+  readonly presumed?: readonly Hazard[];
+}
+
+/** A parameter of a step. Its hazards and watchpoints come from choosing it, and in its value each draft is replaced by its contents. */
+export interface Parameter extends GuardedValue, Pick<ExecutionNotes, "hazards" | "watchpoints"> {
+  readonly name: string;
+}
+
+/** An arbitrary step of an action. Its term says that the action is enabled, and `after` is right only where that term holds. */
+export interface Step extends Formula {
+  readonly after: Store;
+  /** The parameters that some state gets as far as choosing: nothing is chosen after a parameter without a value. */
+  readonly parameters: readonly Parameter[];
+}
+
+/** The parts of a system that have named members. */
+export const PARTS = ["actions", "faults", "properties", "extraProperties", "invariant"] as const;
+export type PartName = (typeof PARTS)[number];
+
+const HOOKS = ["cost", "dead", "objects", "account"];
+
+export class SymbolicSystem {
+  readonly isFinite: boolean;
+  readonly bounds: ReadonlyMap<string, Term>;
+  /** The condition that each bound is at least its `min`. */
+  readonly limits: Term;
+  /** Its term says that the model is defined at these bounds. Its hazards must not happen within the {@link limits}. */
+  readonly setup: Formula;
+  /** The conditions on the bounds under which `system` throws. A model says nothing about such bounds. */
+  readonly refusals: Hazard[] = [];
+  readonly root: StatePart;
+  /** Any state of the model's types. */
+  readonly arbitrary = new Store(arbitraryTerms);
+  /** The state before `init`. */
+  readonly fresh = new Store((leaf) => leaf.initial());
+  readonly branches: Branches;
+  readonly #program: Program;
+  readonly #parts: Fields;
+  readonly #rootOfModel: StatePart;
+
+  /** @throws Unprovable, as all its methods do */
+  constructor(model: Model, { fixed, slots, hasFlags = false }: Size) {
+    if (model.composes === "program" || model.prepare !== undefined)
+      refuse(
+        "a proof needs a model in TypeScript: it cannot follow .ado programs, compiled code or libraries",
+      );
+    const declared = Object.entries(model.bounds);
+    for (const [name, { min, default: usual }] of declared)
+      if (!Number.isSafeInteger(min) || (fixed[name] ?? usual) < min)
+        refuse(`a proof needs a min for the bound ${name}: a whole number that is at most its default`);
+    this.isFinite = slots !== undefined;
+    this.bounds = new Map(
+      declared.map(([name]) => [name, Object.hasOwn(fixed, name) ? literal(fixed[name]!) : anyBound(name)]),
+    );
+    this.limits = and(...declared.map(([name, { min }]) => atMost(literal(min), this.bounds.get(name)!)));
+    ({ program: this.#program, branches: this.branches } = openProgram());
+    const { result, ...notes } = execute(this.isFinite, () => {
+      const given = List.of([
+        new Fields(this.bounds),
+        new Opaque("the budgets of faults, which it does not limit"),
+      ]);
+      const parts = callWith(this.valueOf(model.system), this.valueOf(model), given);
+      if (!(parts instanceof Fields)) refuse(dependsOnBound("parts"));
+      for (const name of [...PARTS, "init"]) requirePlain(name, parts.get(name));
+      return { parts, root: layOut(asStateType(parts.get("state")), { slots: slots ?? 0, hasFlags }) };
+    });
+    [this.#parts, this.root] = [result.parts, result.root];
+    this.#rootOfModel = withoutHistory(this.root);
+    let [isBuilt, hazards] = [TRUE, [] as Hazard[]];
+    for (const one of notes.hazards) {
+      if (isRefusal(one)) {
+        this.refusals.push(one);
+        isBuilt = and(isBuilt, not(one.when));
+      } else hazards.push(mapHazard(one, (when) => and(isBuilt, when)));
+    }
+    this.setup = { ...notes, term: and(this.limits, isBuilt), hazards };
+  }
+
+  get namedTypes(): AnyType[] {
+    return this.#program.namedTypes;
+  }
+
+  get hasBareObject(): boolean {
+    return this.#program.hasBareObject;
+  }
+
+  valueOf(real: unknown): Value {
+    return this.#program.valueOf(real);
+  }
+
+  /** Calls a real function on symbolic values. */
+  run(code: unknown, ...given: readonly Value[]): Value {
+    return call(this.valueOf(code), ...given);
+  }
+
+  /** The action, property or conjunct of that name, within these parts of the system. */
+  find(name: string, ...parts: readonly PartName[]): Value {
+    const found = parts
+      .flatMap((part) => entriesIn(this.#parts.get(part)))
+      .findLast(([other]) => other === name);
+    return found === undefined
+      ? refuse(`the model has ${name} only at some bounds: fix them with --bound`)
+      : found[1];
+  }
+
+  /** The names in these parts of the system. */
+  names(...parts: readonly PartName[]): string[] {
+    return parts.flatMap((part) => entriesIn(this.#parts.get(part)).map(([name]) => name));
+  }
+
+  /** The budget that a fault declares. */
+  budgetOf(fault: string): Value {
+    return executeSafely(this.isFinite, () => field(this.find(fault, "faults"), "budget"));
+  }
+
+  /** The functions that only searches and reports call, as far as the model has them at some size. */
+  get hooks(): string[] {
+    return executeSafely(this.isFinite, () => {
+      const steps = this.names("actions", "faults").map((name) => this.find(name, "actions", "faults"));
+      // An action that is an instance of a class may inherit `tells`, so each action that is no plain object counts as having it.
+      const tells = [this.#parts.get("init"), ...steps]
+        .flatMap(casesOf)
+        .some(({ value }) => (value instanceof Fields ? value.get("tells") : value));
+      return [...(tells ? ["tells"] : []), ...HOOKS.filter((name) => this.#parts.get(name))];
+    });
+  }
+
+  /** What each claim rests on, if it says so. */
+  get restsOn(): Map<string, string[]> {
+    const namesIn = (list: Value): string[] => itemsOf(list).fixedItems().map(fixedText);
+    return executeSafely(
+      this.isFinite,
+      () => new Map(entriesIn(this.#parts.get("restsOn")).map(([claim, list]) => [claim, namesIn(list)])),
+    );
+  }
+
+  /** The whole state. */
+  draft(store: Store): Draft {
+    return draftOf(this.root, store);
+  }
+
+  /** The state as conjuncts and the updates of history get it. */
+  draftWithHistory(store: Store): Draft {
+    return draftOf({ ...this.root, unlisted: this.root.type.history }, store);
+  }
+
+  /** The state without its history, as actions and properties get it. */
+  draftOfModel(store: Store): Draft {
+    return draftOf(this.#rootOfModel, store);
+  }
+
+  formula(code: () => Term): Formula {
+    const { result, ...notes } = execute(this.isFinite, code);
+    return { term: result, ...notes };
+  }
+
+  /** Any step of an action or fault from {@link arbitrary}; for `undefined`, any first state. */
+  step(name: string | undefined): Step {
+    const before = name === undefined ? this.fresh : this.arbitrary;
+    const [after, parameters] = [before.copy(), [] as Parameter[]];
+    const action = name === undefined ? this.#parts.get("init") : this.find(name, "actions", "faults");
+    const formula = this.formula(() => {
+      if (action === undefined) return TRUE;
+      const values: [string, Value][] = [];
+      const [domains, { body, update }] = [entriesIn(field(action, "parameters")), codeOfAction(action)];
+      // A search reads an action's parameters and code only once. What a getter has made for them outlives the step, so it must not change.
+      seal();
+      for (const [parameter, domain] of domains) {
+        if (execution.path === FALSE) return FALSE;
+        const {
+          result: choice,
+          hazards,
+          watchpoints,
+        } = captureNotes(() => choose(domain, parameter, this.draftOfModel(after)));
+        execution.hazards.push(...hazards);
+        execution.path = and(execution.path, choice.when);
+        const value = captureNotes(() => where(TRUE, () => contentsOf(choice.value), NEVER)).result;
+        parameters.push({ ...choice, name: parameter, value, hazards, watchpoints });
+        // The next choice may share what `chosen` has made, so the body gets a copy that it cannot change.
+        values.push([parameter, substituteInValue(choice.value, (term) => term)]);
+        if (hasFunction(choice.value)) execution.doubts.add("chosen function");
+        // A function cannot be copied, so nobody may change what it closes over.
+        seal();
+      }
+      // A search passes the same object of parameters for all choices, so the body must not change it.
+      const given = chosenValues(values, (other) => this.#isParameterOf(body, other)).frozen();
+      after.isWritable = true;
+      const answer = where(TRUE, () => call(body, this.draftOfModel(after), given), NEVER);
+      requireContract(answer, before, after);
+      if (update !== undefined)
+        updateApart(this.#rootOfModel, after, () =>
+          where(not(is(answer, FALSE)), () => call(update, this.draftWithHistory(after), given), NEVER),
+        );
+      after.isWritable = false;
+      return and(execution.path, not(is(answer, FALSE)));
+    });
+    after.simplify(simplifierUnder(formula.term));
+    return { ...formula, after, parameters };
+  }
+
+  /** Whether some action with this body has the parameter `name`. Actions that share a body may differ in their parameters. */
+  #isParameterOf(body: Value, name: string): boolean {
+    const keyOf = (code: Value): unknown => (code instanceof Callable && code.source?.key) || code;
+    return this.names("actions", "faults")
+      .map((other) => this.find(other, "actions", "faults"))
+      .some(
+        (other) =>
+          keyOf(codeOfAction(other).body) === keyOf(body) &&
+          entriesIn(field(other, "parameters")).some(([own]) => own === name),
+      );
+  }
+}
+
+function anyBound(name: string): Term {
+  const term = constant(name, "Int");
+  term.details.symbol!.isBound = true;
+  return term;
+}
+
+const dependsOnBound = (what: string): string =>
+  `which ${what === "invariant" ? "conjuncts" : what} this model has depends on a bound: fix it with --bound`;
+
+function requirePlain(name: string, part: Value): void {
+  if (part instanceof Opaque)
+    refuse(`${name} is ${part.noun}: a proof needs a plain object that names each member`);
+  if (part !== undefined && !(part instanceof Fields)) refuse(dependsOnBound(name));
+}
+
+/** Whether a hazard of `system` is the model's way to reject some bounds. Only an exact condition on the bounds may exclude any. */
+const isRefusal = ({ kind, when, surely }: Hazard): boolean =>
+  kind === "throws" &&
+  when === surely &&
+  subterms([when]).every(
+    ({ operator, details }) => operator !== "forall" && (details.symbol?.isArithmetic ?? true),
+  );
+
+/** What a body gets as its second argument. */
+function chosenValues(values: readonly [string, Value][], isOptional: (name: string) => boolean): Fields {
+  const names = values.map(([name]) => name).join(", ") || "none";
+  return new Fields(values, false, (name) => {
+    const message = `${name ?? "this computed name"} is not a parameter of this action; it has ${names}`;
+    if (name === undefined) hazard("limit", TRUE, message);
+    else if (!isOptional(name)) refuse(message);
+  });
+}
+
+const hasFunction = (value: Value): boolean =>
+  casesOf(value).some(({ value: one }) => {
+    if (one instanceof List) return one.segments.some(({ item }) => hasFunction(item));
+    return one instanceof Fields
+      ? one.names.some((name) => hasFunction(one.get(name)))
+      : one instanceof Callable;
+  });
+
+/** Whether a value is or lists an object of the model's own. */
+const hasOwnRecord = (value: Value): boolean =>
+  casesOf(value).some(({ value: one }) =>
+    one instanceof List
+      ? one.segments.some(({ item }) => hasOwnRecord(item))
+      : one instanceof Opaque || (one instanceof Fields && !one.isStored),
+  );
+
+/** Notes the hazards of a body that a search would fail on: it changes the state and then returns `false`, or returns a function. */
+function requireContract(answer: Value, before: Store, after: Store): void {
+  const isFunction = holdsOf(answer, (one) => literal(one instanceof Callable));
+  hazard("limit", isFunction, "the body returns a function, which nobody calls");
+  if (hasOwnRecord(answer)) execution.doubts.add("next state");
+  const isDisabled = is(answer, FALSE);
+  for (const [leaf, { when, place }] of after.written) {
+    if (leaf.isGeneration || and(when, isDisabled) === FALSE) continue;
+    const differs = exists(leaf.keys, not(allEqual(before.terms(leaf), after.terms(leaf))));
+    execution.place = place;
+    hazard(
+      "throws",
+      and(when, isDisabled, differs),
+      "this writes to the state, and then the body returns false",
+    );
+  }
+}

@@ -1,0 +1,131 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { type AdoR, apply, branch, exists, type Round, refusal } from "../../../specifications/ado/ado-r.ts";
+import { adoSpecification } from "../../../specifications/refine/refines-ado.ts";
+import {
+  answersAreTrue,
+  isSafe,
+  isTree,
+  isWellFormed,
+  keepsHistory,
+  pullsAreAllowed,
+  pushesAreAllowed,
+} from "../ado/rules.ts";
+import { THEOREMS } from "../ado/theorems.ts";
+import { literal } from "../logic/term.ts";
+import { openProgram } from "../system/vocabulary.ts";
+import { call } from "../values/callable.ts";
+import { equal } from "../values/equality.ts";
+import { execute } from "../values/execution.ts";
+import { truth } from "../values/value.ts";
+
+const small = (min: number, max: number) => fc.integer({ min, max });
+const position = fc.record({ round: small(0, 3), index: small(0, 2) }, { noNullPrototype: true });
+const round = small(1, 4);
+const event = fc.oneof(
+  fc.record({ kind: fc.constant("pull" as const), round, owner: small(0, 1), parent: position }),
+  fc.record({ kind: fc.constant("invoke" as const), round, method: fc.constantFrom("a", "b") }),
+  fc.record({ kind: fc.constant("push" as const), round, index: small(0, 2) }),
+);
+
+/** Rounds that the guards have allowed. */
+const reachable = fc
+  .array(event, { minLength: 20, maxLength: 60 })
+  .map((events) =>
+    events.reduce<AdoR>((rounds, one) => (refusal(rounds, one, {}) ? rounds : apply(rounds, one)), []),
+  );
+
+const damage = fc.constantFrom<(one: Round) => Round[]>(
+  ...Array.from({ length: 10 }, () => (one: Round) => [one]),
+  () => [],
+  (one) => [{ ...one, owner: 1 - one.owner }],
+  (one) => [{ ...one, methods: one.methods.toReversed() }],
+  (one) => [{ ...one, committed: -1 }],
+  (one) => [{ ...one, parent: { round: 0, index: 0 } }],
+);
+
+/** A step of up to three events, allowed or not, and perhaps some damage. */
+const step = fc.tuple(reachable, fc.array(event, { maxLength: 3 }), damage).map(([before, events, harm]) => {
+  const isRepeated = (rounds: AdoR, { kind, round }: (typeof events)[number]) =>
+    kind === "pull" && rounds.some((one) => one.round === round);
+  const after = events.reduce(
+    (rounds, one) => (isRepeated(rounds, one) ? rounds : apply(rounds, one)),
+    before,
+  );
+  return { before, after: after.flatMap((one, i) => (i === 0 ? harm(one) : [one])) };
+});
+
+const options = fc.constantFrom({ leastPush: 0 as const }, { leastPush: 1 as const });
+
+function isAllowed(before: AdoR, after: AdoR, given: { leastPush: 0 | 1 }): boolean {
+  return (
+    isWellFormed(after) &&
+    keepsHistory(before, after) &&
+    pullsAreAllowed(before, after) &&
+    pushesAreAllowed(before, after, given)
+  );
+}
+
+test("the rules of a proof allow exactly the steps that a search allows", () => {
+  const counts = { true: 0, false: 0 };
+  fc.assert(
+    fc.property(step, options, ({ before, after }, given) => {
+      const specification = adoSpecification(given);
+      const [was, now] = [before, after].map((rounds) => ({ rounds, answers: [] }));
+      const isExplained =
+        specification.invariant!(now!) === undefined && "events" in specification.explain(was!, now!);
+      expect(isAllowed(before, after, given)).toBe(isExplained);
+      counts[`${isExplained}`]++;
+    }),
+    { numRuns: 5000 },
+  );
+  expect(Math.min(counts.true, counts.false)).toBeGreaterThan(500);
+});
+
+test("a search accepts every answer that a proof accepts", () => {
+  let accepted = 0;
+  const given = { result: (methods: readonly unknown[]) => methods.length };
+  fc.assert(
+    fc.property(reachable, position, small(0, 1), (rounds, at, error) => {
+      const result = (exists(rounds, at) ? branch(rounds, at).length : 0) + error;
+      const view = { rounds, answers: [{ at, result }] };
+      if (!answersAreTrue(view, given)) return;
+      accepted++;
+      expect(adoSpecification(given).invariant!(view)).toBeUndefined();
+    }),
+    { numRuns: 5000 },
+  );
+  expect(accepted).toBeGreaterThan(50);
+});
+
+test("the theorems hold of plain rounds", () => {
+  fc.assert(
+    fc.property(step, position, position, ({ before, after }, at, commit) => {
+      expect(isTree(before) && isSafe(before)).toBe(true);
+      for (const [name, theorem] of Object.entries(THEOREMS))
+        expect(theorem({ before, after, at, commit }), name).toBe(true);
+    }),
+    { numRuns: 1000 },
+  );
+});
+
+test("the interpreter gives the rules and the branches the values that JavaScript gives them", () => {
+  const { program } = openProgram();
+  const interpreted = (code: unknown, ...given: unknown[]) =>
+    call(program.valueOf(code), ...given.map((one) => program.valueOf(one)));
+  fc.assert(
+    fc.property(step, options, position, ({ before, after }, given, at) => {
+      const { hazards } = execute(true, () => {
+        expect(truth(interpreted(isAllowed, before, after, given))).toBe(
+          literal(isAllowed(before, after, given)),
+        );
+        if (exists(before, at))
+          expect(equal(interpreted(branch, before, at), program.valueOf(branch(before, at)))).toBe(
+            literal(true),
+          );
+      });
+      expect(hazards).toEqual([]);
+    }),
+    { numRuns: 200 },
+  );
+});

@@ -1,0 +1,38 @@
+/** The order of values that no term can compare, such as sequences. The solver only knows that each has some position. */
+
+import { entry } from "../../../base/entry.ts";
+import { compareNumbers, type Datum } from "../logic/data.ts";
+import { FunctionSymbol, type Sort, type Term, type TermValues } from "../logic/term.ts";
+import { TooMuchWork } from "../logic/work.ts";
+
+/** Leaves room for values that are met later. */
+const GAP = 2 ** 36;
+
+const strays = new Map<Datum, number>();
+
+/** A negative number of its own for each name. After an error a set may have a name outside its type, and no two elements may tie. */
+export const strayRank = (name: Datum): number => entry(strays, name, () => -1 - strays.size);
+
+export const STRAY_RANK = new FunctionSymbol("stray", ["Name"], "Int", (_, name) => strayRank(name));
+
+/** @param rankOf gives numbers whose lexicographic order is that of the values */
+export function positions(
+  sort: Sort,
+  rankOf: (world: TermValues, value: Datum) => readonly number[],
+): (value: Term) => Term {
+  const symbol: FunctionSymbol = new FunctionSymbol("position", [sort], "Int", (world, value) => {
+    const met = world.remember(symbol, [], () => [] as { rank: readonly number[]; position: number }[]);
+    const rank = rankOf(world, value);
+    const at = met.findLastIndex((other) => compareNumbers(other.rank, rank) <= 0);
+    const [before, after] = [met[at], met[at + 1]];
+    if (before !== undefined && compareNumbers(before.rank, rank) === 0) return before.position;
+    const position =
+      before && after
+        ? (before.position + after.position) / 2
+        : (before?.position ?? after?.position ?? 0) + (before ? GAP : -GAP);
+    if (!Number.isInteger(position)) throw new TooMuchWork();
+    met.splice(at + 1, 0, { rank, position });
+    return position;
+  });
+  return (value) => symbol.of(value);
+}

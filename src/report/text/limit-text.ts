@@ -1,7 +1,0 @@
-import { endAt, type Limit } from "../../verdict/run.ts";
-
-/** Says which limit ended a run, and names its option. */
-export function cutBy(limit: Limit | null): string {
-  if (limit === null || limit === "interrupted") return endAt(limit);
-  return `${endAt(limit)} (--${limit === "runs" ? limit : `max-${limit === "time" ? "seconds" : limit}`})`;
-}

@@ -1,0 +1,51 @@
+/** Formats the calls and values of a history, shortened to fit a line. */
+
+import type { HistoryPlace } from "../../specifications/history/formats/history-file.ts";
+import { ANY_OF } from "../../specifications/history/objects/nondeterministic.ts";
+import { membersOf } from "../../specifications/history/objects/value-set.ts";
+import { canonicalText, isList, type Value } from "../../specifications/history/operations/value.ts";
+import type { JudgedOperation } from "../../verdicts/judge/judge-history.ts";
+import { printable } from "../text/printable.ts";
+import { truncate } from "../text/wrap.ts";
+
+/** `write(1)` */
+export function callText({ method, args }: Pick<JudgedOperation, "method" | "args">): string {
+  return `${printable(method)}(${args.map(valueText).join(", ")})`;
+}
+
+/** `line 3`, or `line 3 of bob.jsonl` where files were joined. */
+export function placeText({ file, line }: HistoryPlace): string {
+  return file === undefined ? `line ${line}` : `line ${line} of ${printable(file)}`;
+}
+
+const LONGEST_VALUE = 60;
+
+/** A value as JSON, shortened if it is long. */
+export function valueText(value: Value): string {
+  return truncate(printable(canonicalText(value)), LONGEST_VALUE);
+}
+
+/** `would answer 7, not 8`. If two sets are too long to compare by eye, it names the members that differ. */
+export function mismatchText(answer: Value, recorded: Value): string {
+  const [due, given] = [answer, recorded].map((value) =>
+    value === null || isList(value) ? undefined : membersOf(value),
+  );
+  const isLong = [answer, recorded].some((value) => canonicalText(value).length > LONGEST_VALUE);
+  if (due === undefined || given === undefined || !isLong)
+    return `would answer ${answerText(answer)}, not ${valueText(recorded)}`;
+  const only = (these: readonly Value[], those: readonly Value[], word: string): string[] => {
+    const others = new Set(those.map(canonicalText));
+    const members = these.filter((member) => !others.has(canonicalText(member)));
+    return members.length === 0 ? [] : [`${word} ${valueText(members)}`];
+  };
+  const differences = [...only(due, given, "with"), ...only(given, due, "without")];
+  return `would answer ${differences.join(" and ") || "each member only once"}`;
+}
+
+/** Prints the answer that a call would give. A nondeterministic object may have several, or none. */
+function answerText(answer: Value): string {
+  const several =
+    typeof answer === "object" && answer !== null && !isList(answer) ? answer[ANY_OF] : undefined;
+  if (several === undefined || !isList(several)) return valueText(answer);
+  return truncate(several.map(valueText).join(" or "), LONGEST_VALUE) || "nothing";
+}

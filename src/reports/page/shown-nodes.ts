@@ -1,0 +1,149 @@
+/** Reads the nodes of a library from the states of a trace, and tells in Raft's words what each step does to them. */
+
+import { type Method, showMethod, showOwner } from "../../specifications/ado/ado-r.ts";
+import { membersOf, showMembers } from "../../specifications/refine/members.ts";
+import { committedCount, type Entry } from "../../specifications/refine/observation.ts";
+import { type Observed, showEntry } from "../../specifications/refine/observed.ts";
+import type { Local } from "../../systems/nodes/calls/values.ts";
+import type { Requests } from "../../systems/nodes/steps/requests.ts";
+
+/** The parts of a state of black-box nodes that a page draws. */
+export interface ClusterState {
+  readonly nodes: readonly Local[];
+  readonly requests: Requests;
+  readonly ado: Observed;
+}
+
+/** An entry of a node's log. */
+export interface Cell {
+  /** `undefined` for a compacted entry that the observer does not know. */
+  readonly entry: Entry | undefined;
+  readonly isCommitted: boolean;
+  readonly isCompacted: boolean;
+}
+
+/** A node that claims to have compacted more unknown entries than this gets no cells. */
+const MAX_UNKNOWN = 100;
+
+/** A node's whole log. The compacted entries are those that the observer knows to be committed. */
+export function cellsOf({ nodes, ado }: ClusterState, node: number): Cell[] {
+  const { log = [], compacted = 0 } = nodes[node]!;
+  if (compacted > ado.committed.length + MAX_UNKNOWN) return [];
+  const count = committedCount(nodes[node]!);
+  const entries = [...Array.from({ length: compacted }, (_, i) => ado.committed[i]), ...log];
+  return entries.map((entry, i) => ({ entry, isCommitted: i < count, isCompacted: i < compacted }));
+}
+
+export const textOf = (entry: Entry | undefined): string => (entry === undefined ? "?" : showEntry(entry));
+
+export const isUp = ({ _host }: Local): boolean => _host.identity !== undefined;
+
+/** `undefined` if the node shows no members. */
+export function membersText(local: Local): string | undefined {
+  const members = membersOf(local);
+  return members && `voters ${showMembers(members)}`;
+}
+
+/** Whether another entry than this one has been committed at an index, counted from 0. */
+export const isContested = ({ ado }: ClusterState, { entry }: Cell, index: number): boolean =>
+  index < ado.committed.length && textOf(ado.committed[index]) !== textOf(entry);
+
+/** The positions in the ADO's tree of the entries that are committed, whether or not the ADO has allowed that. */
+export function committedPositions(state: ClusterState): Set<string> {
+  const own = state.nodes.map((_, node) =>
+    cellsOf(state, node).flatMap(({ entry, isCommitted }) => (isCommitted && entry) || []),
+  );
+  return new Set(
+    [state.ado.committed, ...own].flatMap((log) =>
+      log.map(({ term }, i) => `(${term},${log.slice(0, i + 1).filter((one) => one.term === term).length})`),
+    ),
+  );
+}
+
+/** For each state, what the step into it does, in a few words each: `n1 leads term 2`, `n1 commits 2:r1`, `c1 gets 0`. */
+export function milestones(states: readonly ClusterState[]): string[][] {
+  let before = states[0]!;
+  return states.map((state) => {
+    const told = milestonesBetween(before, state);
+    // A node that restarts is compared with what it was before its crash.
+    const isDown = (local: Local): boolean => !isUp(local) && !hasFailed(local);
+    before = { ...state, nodes: state.nodes.map((local, i) => (isDown(local) ? before.nodes[i]! : local)) };
+    return told;
+  });
+}
+
+export const hasFailed = ({ _host }: Local): boolean => _host.failure !== undefined;
+
+function milestonesBetween(before: ClusterState, after: ClusterState): string[] {
+  const ofNodes = after.nodes.flatMap((local, node) => {
+    if (hasFailed(local) && !hasFailed(before.nodes[node]!)) return `${showOwner(node)} fails`;
+    if (!isUp(local) || !isUp(before.nodes[node]!)) return [];
+    const [was, is] = [cellsOf(before, node), cellsOf(after, node)];
+    const differs = (others: readonly Cell[]) => (cell: Cell, i: number) =>
+      i >= others.length || textOf(cell.entry) !== textOf(others[i]!.entry);
+    const verbs = {
+      loses: was.filter(differs(is)),
+      appends: is.filter((cell, i) => !cell.isCompacted && differs(was)(cell, i)),
+      commits: is.filter((cell, i) => cell.isCommitted && (!was[i]?.isCommitted || differs(was)(cell, i))),
+    };
+    const deeds = [
+      ...(isElected(before, after, node) ? [`leads term ${local.term ?? 1}`] : []),
+      ...(before.nodes[node]!.leads && !local.leads ? ["steps down"] : []),
+      ...Object.entries(verbs).flatMap(([verb, cells]) =>
+        cells.length === 0 ? [] : `${verb} ${cells.map(({ entry }) => textOf(entry)).join(", ")}`,
+      ),
+      ...(membersText(local) === membersText(before.nodes[node]!)
+        ? []
+        : [`now has ${membersText(local) ?? "no members"}`]),
+    ];
+    return deeds.length === 0 ? [] : `${showOwner(node)} ${deeds.join("; ")}`;
+  });
+  const answers = after.requests.flatMap(({ results }, i) =>
+    results.slice(before.requests[i]?.results.length).map((result) => `c${i + 1} gets ${resultText(result)}`),
+  );
+  return [...ofNodes, ...answers];
+}
+
+const resultText = (result: Method): string => showMethod(result) || '""';
+
+function isElected(before: ClusterState, after: ClusterState, node: number): boolean {
+  const [was, is] = [before.nodes[node]!, after.nodes[node]!];
+  return is.leads === true && (!was.leads || was.term !== is.term);
+}
+
+/**
+ * The earlier step that an election or a commit at step `at` contradicts: the other election for its term, the commit of an entry
+ * that the leader lacks, the commit of another entry, or the election of a later leader without the entry. Either may be the mistake.
+ */
+export function contradictedStep(states: readonly ClusterState[], at: number): number | undefined {
+  const [before, after] = [states[at - 1]!, states[at]!];
+  const firstWhere = (test: (state: ClusterState) => boolean): number | undefined => {
+    const step = states.slice(0, at).findIndex(test);
+    return step < 0 ? undefined : step;
+  };
+  const lacks = (cells: readonly Cell[], entry: Entry | undefined, i: number): boolean =>
+    textOf(cells[i]?.entry) !== textOf(entry);
+  const steps = after.nodes.flatMap(({ term = 1 }, node) => {
+    const cells = cellsOf(after, node);
+    if (isElected(before, after, node))
+      return [
+        firstWhere(({ nodes }) => nodes.some((other) => other.leads && (other.term ?? 1) === term)),
+        firstWhere(({ ado }) =>
+          ado.committed.some((entry, i) => entry.term < term && lacks(cells, entry, i)),
+        ),
+      ];
+    const last = cells.findLastIndex(({ isCommitted }) => isCommitted);
+    const entry = cells[last]?.entry;
+    if (entry === undefined || cellsOf(before, node)[last]?.isCommitted) return [];
+    return [
+      firstWhere((state) => cells.some((cell, i) => cell.isCommitted && isContested(state, cell, i))),
+      firstWhere((state) =>
+        state.nodes.some(
+          (other, id) =>
+            other.leads && (other.term ?? 1) > entry.term && lacks(cellsOf(state, id), entry, last),
+        ),
+      ),
+    ];
+  });
+  return steps.find((step) => step !== undefined);
+}

@@ -1,0 +1,23 @@
+/** Formats the outcome of `muchado ci` as JSON; see `ci.schema.json`. */
+
+import type { SuiteOutcome } from "../../verdicts/gate/outcome.ts";
+import { runToJson } from "../../verdicts/judge/document.ts";
+import { generatedJson } from "../runs/generated-mutants-text.ts";
+import { matrixRows } from "../runs/kill-matrix.ts";
+
+export function outcomeDocument({ tool, verdict, exitCode, runs, mutants, ...rest }: SuiteOutcome) {
+  const { failures: gates, certified, generated } = rest;
+  return {
+    tool,
+    verdict,
+    exitCode,
+    runs: runs.map(runToJson),
+    mutants: matrixRows(mutants),
+    /** The results of the entries that generate mutants, if there are any. */
+    ...(generated && { generated: generated.map(generatedJson) }),
+    /** What is not as the configuration asks, though nothing need be violated. */
+    gates,
+    /** The certificates that were written. */
+    certified,
+  };
+}

@@ -1,0 +1,58 @@
+/** Formats the result of `muchado estimate` as text and as JSON. */
+
+import { assignmentsText } from "../../modelling/model/assignments.ts";
+import type { CostEstimate } from "../../verdicts/estimate/estimate.ts";
+import { bytes, count, duration, plural, roughly, roundedFigure } from "../text/figures.ts";
+import { printable } from "../text/printable.ts";
+
+export interface EstimatedCheck extends CostEstimate {
+  readonly target: string;
+  readonly bounds: { readonly [name: string]: number };
+  readonly faults: { readonly [name: string]: number };
+  /** The command of the check. */
+  readonly repeat: string;
+}
+
+/** How many of the measured runs are shown, largest first. */
+const SHOWN = 5;
+
+export function estimateText(check: EstimatedCheck): string {
+  const { target, bounds, faults, repeat, measured } = check;
+  const largest = measured.toSorted((a, b) => b.states - a.states).slice(0, SHOWN);
+  const lines = [
+    `${printable(target)} ${printable(assignmentsText({ ...bounds, ...faults }))}`,
+    ...costLines(check).map((line) => `  ${line}`),
+    ...(largest.length > 0 ? [`  from ${plural(measured.length, "smaller run")}, the largest:`] : []),
+    ...largest.map(
+      ({ bounds, faults, states, seconds }) =>
+        `    ${printable(assignmentsText({ ...bounds, ...faults }))}: ${count(states)} states, ${duration(seconds)}`,
+    ),
+    `  check: ${printable(repeat)}`,
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+function costLines({ isExact, atLeast, hasSizes, states, seconds, bytes: memory }: EstimatedCheck): string[] {
+  const seen = `states   at least ${count(atLeast)}: the check had not finished by then`;
+  if (states === undefined || seconds === undefined || memory === undefined) {
+    const why = hasSizes
+      ? "the smaller runs are too few or too far from it; --max-seconds gives them more time"
+      : "no bound can be made smaller";
+    return [seen, `cannot tell: there is no guess, because ${why}`];
+  }
+  const cost = [`time     ${roughly(seconds.value)}, with one worker`, `memory   ${bytes(memory.value)}`];
+  if (isExact) return [`states   ${count(states.value)}, counted: the check came to its end`, ...cost];
+  const guess = [`states   ${roundedFigure(states.value)}`, ...cost];
+  return [seen, "a guess, which can be far too low:", ...guess.map((line) => `  ${line}`)];
+}
+
+/** Described by `estimate.schema.json`. */
+export function estimateDocument(
+  tool: { readonly name: string; readonly version: string },
+  estimates: readonly EstimatedCheck[],
+) {
+  const orNull = ({ hasSizes: _, states, seconds, bytes, ...rest }: EstimatedCheck) => {
+    return { ...rest, states: states ?? null, seconds: seconds ?? null, bytes: bytes ?? null };
+  };
+  return { tool, estimates: estimates.map(orNull) };
+}

@@ -1,0 +1,32 @@
+/** Says which reductions a run has applied or might profit from, and what it has assumed. */
+
+import { ASSUMED } from "../../modelling/model/foreign-code.ts";
+import type { Run } from "../../verdicts/judge/run.ts";
+import { plural } from "../text/figures.ts";
+
+const NAMES = { symmetry: "symmetry", roles: "roles", dead: "dead values", order: "partial order" };
+
+/** `reduced by roles and dead values` */
+export const describeReductions = ({ reductions }: Run): string =>
+  `reduced by ${reductions.map((reduction) => NAMES[reduction]).join(" and ")}`;
+
+export function reductionLines(run: Run): string[] {
+  const { interchangeable, roles = [], reductions, reductionAdvice, assumptions = [] } = run;
+  return [
+    ...interchangeable.map((ids) => `reduced by symmetry: ${ids.join(", ")}`),
+    ...roles.map((role) => `reduced by roles: ${role.ids.join(", ")} in ${role.in.join(", ")}`),
+    ...deadLines(run),
+    ...(reductions.includes("order")
+      ? ["reduced by partial order: steps that commute are not searched in every order"]
+      : []),
+    ...assumptions.map((assumption) => ASSUMED + assumption),
+    ...(reductionAdvice === undefined ? [] : [reductionAdvice]),
+  ];
+}
+
+/** A run that has failed may have refuted a declaration, so it does not list what is dead. */
+function deadLines({ dead, restarts, failure }: Run): string[] {
+  if (dead === undefined || failure !== null) return [];
+  const again = restarts === undefined ? "" : `; wrong guesses cost ${plural(restarts, "restart")}`;
+  return [`reduced by dead values: ${dead.join(", ") || "none were found"}${again}`];
+}

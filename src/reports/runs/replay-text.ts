@@ -1,0 +1,157 @@
+/** Formats the result of `muchado replay`. */
+
+import { ASSUMPTION, unprovedStepText } from "../../verdicts/trace/assumed-state.ts";
+import { reasonParts } from "../../verdicts/trace/reason-parts.ts";
+import type { Refusal, Replay } from "../../verdicts/trace/replay.ts";
+import { isJustRun, type TraceDocument } from "../../verdicts/trace/trace-document.ts";
+import { plural } from "../text/figures.ts";
+import { printable } from "../text/printable.ts";
+import { reasonLines } from "../traces/reason-lines.ts";
+import { shownReason } from "../traces/shown-reason.ts";
+import { sequelLines, type TraceOptions, traceLines } from "../traces/trace-text.ts";
+import { configuration } from "./run-text.ts";
+
+/** The maximum number of lines of a list. */
+const MAX_LINES = 12;
+
+/** @param target the model the trace was run on, as it was named. */
+export function replayText(
+  replay: Replay,
+  document: TraceDocument,
+  { target, ...options }: TraceOptions & { readonly target: string },
+): string {
+  const { paint } = options;
+  const { bounds, faults } = document;
+  const where = `${paint.strong(printable(target))}${configuration({ bounds, faults })}`;
+  const linesOf = { fails: failingLines, holds: holdingLines, diverges: divergingLines }[replay.outcome];
+  return `${[...linesOf(replay, document, { ...options, where }), ...differenceLines(replay)].join("\n")}\n`;
+}
+
+interface Heading extends TraceOptions {
+  /** The model and its bounds. */
+  readonly where: string;
+}
+
+const isWitness = (property: TraceDocument["property"]): boolean =>
+  property.verdict === "holds" && !isJustRun({ property });
+
+function failingLines(
+  { step, why, explanation, difference }: Replay,
+  { property, trace }: TraceDocument,
+  heading: Heading,
+): string[] {
+  const { where, paint } = heading;
+  const [name, all] = [printable(property.name), trace.steps.length];
+  if (isWitness(property))
+    return [`${paint.good("still a witness")} of ${name}: ${where}, after ${plural(all, "step")}`];
+  const shown = shownReason(why, { trace }) ?? "";
+  const { sentence, sequel } = reasonParts(property.name, shown);
+  const reason = { name: property.name, why: shown, ...(explanation && { explanation }) };
+  // The stored steps are true of the model only as long as it does what it did. Any edit may move their lines.
+  const unplaced = { ...trace, steps: trace.steps.map(({ source: _, ...one }) => one) };
+  const steps =
+    difference === null && step === all
+      ? traceLines(unplaced, heading, property.kind === "refines" ? sentence : undefined)
+      : [];
+  const when = step !== null && step < all ? `already at step ${step} of ${all}` : `at step ${step}`;
+  return [
+    `${paint.bad("still fails")}: ${where}, ${when}`,
+    ...reasonLines(reason, heading),
+    ...(trace.first.isAssumed
+      ? [`  not inductive: ${printable(unprovedStepText(trace, property.name))}`, `  ${ASSUMPTION}`]
+      : []),
+    ...[...steps, ...sequelLines(sequel, heading)].map((line) => `  ${line}`),
+  ];
+}
+
+function holdingLines(
+  { why }: Replay,
+  { property, trace }: TraceDocument,
+  { where, paint }: Heading,
+): string[] {
+  const [verdict, finding] = isWitness(property)
+    ? [paint.doubtful("no longer a witness"), "is not seen at the end"]
+    : [paint.good(isJustRun({ property }) ? "can be followed" : "no longer fails"), "holds in each"];
+  const steps = trace.steps.length === 1 ? "its step" : `all ${trace.steps.length} steps`;
+  const rest = why === null ? `and ${printable(property.name)} ${finding}` : `but ${printable(why)}`;
+  return [`${verdict}: ${where}`, `  ${steps} can be taken, ${rest}`];
+}
+
+function divergingLines(
+  { step, refusal }: Replay,
+  { trace }: TraceDocument,
+  { where, paint }: Heading,
+): string[] {
+  const reason =
+    trace.first.isAssumed && step === 0
+      ? ["the model's conjuncts or types now exclude the assumed state"]
+      : refusalLines(refusal!);
+  return [
+    `${paint.doubtful("diverges")}: ${where}, at step ${step} of ${trace.steps.length}`,
+    ...reason.map((line) => `  ${line}`),
+  ];
+}
+
+function differenceLines({ difference }: Replay): string[] {
+  if (difference === null) return [];
+  const { step, fields } = difference;
+  const shown = fields.length === 0 ? ["in a way that does not show when they are printed"] : cut(fields);
+  return [
+    step === 0 ? "  the first state differs:" : `  from step ${step} on, the states differ:`,
+    ...shown.map((line) => `    ${line}`),
+  ];
+}
+
+/** Why a step cannot be taken, followed by what its guard read or by the available choices. */
+export function refusalLines(refusal: Refusal): string[] {
+  switch (refusal.kind) {
+    case "first state":
+      return ["the model does not start in the first state of the trace"];
+    case "no action":
+      return [`${printable(refusal.action)}: there is no such action or fault`];
+    case "other parameters":
+      return [
+        `${printable(refusal.label)} cannot be taken: ${[
+          ...refusal.missing.map((name) => `it does not say what ${printable(name)} is`),
+          ...refusal.unknown.map((name) => `there is no parameter ${printable(name)}`),
+        ].join(", and ")}`,
+      ];
+    case "no choice":
+      return choiceLines(refusal);
+    case "guard":
+      return [
+        `${printable(refusal.label)} cannot be taken: its guard refuses${refusal.read.length === 0 ? "" : ", having read"}`,
+        ...cut(refusal.read).map((line) => `  ${line}`),
+      ];
+  }
+}
+
+function choiceLines({
+  label,
+  parameter,
+  choices,
+  standing = [],
+}: Refusal & { kind: "no choice" }): string[] {
+  const open = `${printable(parameter)} can be ${choices.length === 0 ? "nothing here" : "only"}`;
+  const begin = `${printable(label)} cannot be taken: `;
+  return [
+    ...(standing.length === 0
+      ? [`${begin}${open}`]
+      : [`${begin}the state has`, ...cut(standing).map((line) => `  ${line}`), open]),
+    ...cut(choices).map((choice) => `  ${choice}`),
+  ];
+}
+
+export function cut(lines: readonly string[]): string[] {
+  const shown = lines.slice(0, MAX_LINES).map(printable);
+  return lines.length > MAX_LINES ? [...shown, `and ${lines.length - MAX_LINES} more`] : shown;
+}
+
+/** What `muchado replay --json` prints. */
+export function replayDocument(
+  answer: Replay,
+  { bounds, faults, property: { name, verdict } }: TraceDocument,
+  { tool, target, exitCode }: Pick<TraceDocument, "tool" | "target"> & { readonly exitCode: number },
+) {
+  return { tool, target, bounds, faults, property: { name, verdict }, ...answer, exitCode };
+}

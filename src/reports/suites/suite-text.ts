@@ -1,0 +1,101 @@
+/** Formats the end of several runs: their table, what follows from them, the result, and what to do about each failure. */
+
+import { assignmentsText } from "../../modelling/model/assignments.ts";
+import type { Composed } from "../../verdicts/judge/compose.ts";
+import type { Document } from "../../verdicts/judge/document.ts";
+import type { Run } from "../../verdicts/judge/run.ts";
+import { statusOf } from "../runs/run-text.ts";
+import { count, duration, plural } from "../text/figures.ts";
+import { printable } from "../text/printable.ts";
+import type { TextOptions } from "../text/text-options.ts";
+import { wrap } from "../text/wrap.ts";
+import { causeOf, hasPassed, isToldByRow, tableLines } from "./suite-table.ts";
+
+/** Several runs that have ended. */
+export interface EndedSuite extends Pick<Document, "runs" | "exitCode" | "composed"> {
+  readonly seconds: number;
+  /** How many more runs were planned, and never began. */
+  readonly missing?: number;
+  /** The runs that have failed a gate of `muchado ci`. */
+  readonly gated?: readonly Run[];
+}
+
+/** @param more further results, such as those of mutants and gates */
+export function suiteText(suite: EndedSuite, options: TextOptions, more: readonly string[] = []): string {
+  const { runs, exitCode, composed = [], gated = [] } = suite;
+  const { width = Infinity, paint, isVerbose } = options;
+  const wrapped = (lines: readonly string[]): string[] =>
+    lines.flatMap((line) => wrap(printable(line), width, 2));
+  const results = [...(runs.length > 0 || more.length === 0 ? [tally(suite)] : []), ...more].join("; ");
+  const result = exitCode === 0 ? results : `${results} (exit code ${exitCode})`;
+  const lines = [
+    ...(runs.every(isToldByRow) && !isVerbose ? [] : [""]),
+    ...tableLines(runs, options, gated),
+    ...wrapped(isVerbose ? composedInFull(composed) : composedBriefly(composed)),
+    ...wrapped([result]).map(exitCode === 0 ? paint.good : paint.bad),
+    ...(exitCode === 0 ? [] : runs.flatMap((run) => (gated.includes(run) ? [] : failureLines(run, width)))),
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+/** `20 of 22 passed in 9 s: 1 violated, 1 inconclusive` */
+function tally({ runs, seconds, missing = 0, gated = [] }: EndedSuite): string {
+  const passed = runs.filter((run) => hasPassed(run) && !gated.includes(run));
+  const statuses = runs.filter((run) => !hasPassed(run)).map(statusOf);
+  const others = [
+    ...[...new Set(statuses)].map(
+      (status) => `${count(statuses.filter((one) => one === status).length)} ${status}`,
+    ),
+    ...(missing > 0 ? [`interrupted, ${plural(missing, "run")} not begun`] : []),
+  ];
+  const head = `${count(passed.length)} of ${count(runs.length + missing)} passed in ${duration(seconds)}`;
+  return others.length === 0 ? head : `${head}: ${others.join(", ")}`;
+}
+
+/** What to do about a run that has not passed, by its status. Its report stands further up. */
+const REMEDIES: { readonly [status: string]: string } = {
+  violated: "read its trace above",
+  inconclusive: "raise the limit, or lower its bounds",
+  vacuous: "raise its bounds, or find out why that cannot happen",
+  false: "raise its bounds, or find out why that cannot happen",
+};
+
+/** The command stays in one piece, so that it can be copied. */
+function failureLines(run: Run, width: number): string[] {
+  if (hasPassed(run) || run.limit === "interrupted" || run.limit === "runs") return [];
+  const status = statusOf(run);
+  const cause = run.failure?.message.split("\n")[0] ?? causeOf(run) ?? run.vacuous[0];
+  const head = `${status} ${run.target}${cause === undefined ? "" : `: ${cause}`}`;
+  const remedy = (cause === undefined ? undefined : REMEDIES[status]) ?? "read its report above";
+  return [...wrap(printable(head), width, 4), printable(`  ${remedy}; repeat: ${run.repeat}`)];
+}
+
+function composedBriefly(composed: readonly Composed[]): string[] {
+  if (composed.length <= 1) return composedInFull(composed);
+  const programs = plural(new Set(composed.map(({ program }) => program)).size, "theorem");
+  const protocols = plural(new Set(composed.map(({ protocol }) => protocol)).size, "protocol");
+  const assuming = new Set(composed.flatMap((one) => (one.assumesNoLateRequests ? one.program : []))).size;
+  const condition = assuming === 0 ? "" : `, ${assuming} only if no request arrives late`;
+  return [
+    `By refinement, the claims of ${programs} also hold over ${protocols}${condition} (--verbose says which)`,
+  ];
+}
+
+/** The theorems that follow from a run of a program and a run of a protocol. */
+function composedInFull(composed: readonly Composed[]): string[] {
+  if (composed.length === 0) return [];
+  const scope = (fixed: Composed["bounds"], free: readonly string[] = []): string =>
+    [...free.map((name) => `${name}=any`), assignmentsText(fixed)].filter(Boolean).join(", ");
+  const isProved = composed.every(({ free, clusterFree }) => free && clusterFree);
+  return [
+    `It follows, with each object on a cluster of its own, for every run ${isProved ? "at all these sizes" : "within the bounds of both"}:`,
+    ...composed.map(
+      ({ theorem, bounds, free, clusterBounds, clusterFree, assumesNoLateRequests }) =>
+        `  ${theorem} (${scope(bounds, free)}; each cluster: ${scope(clusterBounds, clusterFree)})${assumesNoLateRequests ? ", if no request arrives late" : ""}`,
+    ),
+    ...(isProved ? [RESTS_ON] : []),
+  ];
+}
+
+const RESTS_ON =
+  "This rests on both proofs and their assumptions, and on an argument that is tested but not machine-checked: the rounds of a cluster that refines the ADO sort into a run of the published ADO.";

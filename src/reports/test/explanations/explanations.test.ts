@@ -1,0 +1,40 @@
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { packageFolder } from "../../../modelling/model/stack.ts";
+import { explainText, topicsText, unknownTopicText } from "../../explanations/explain-text.ts";
+import { TOPICS, topicNamed } from "../../explanations/topics.ts";
+import { painter } from "../../text/paint.ts";
+import { explanationsPage } from "../fixtures/explanations-page.ts";
+
+const layout = { width: 100, paint: painter(false) };
+
+test("docs/reference/explanations.md is current; `vitest -u` writes it again", async () => {
+  await expect(explanationsPage()).toMatchFileSnapshot(join(packageFolder, "docs/reference/explanations.md"));
+});
+
+test("each topic is found by its id in any case, and has all its parts", () => {
+  for (const topic of TOPICS) {
+    expect(topicNamed(topic.id.toUpperCase())).toBe(topic);
+    expect(topic.parts.filter(({ text }) => text).length + topic.members.length).toBeGreaterThan(2);
+  }
+});
+
+test("a contract lists its assumptions", () => {
+  expect(explainText([topicNamed("rust")!], layout)).toMatch(
+    /^rust: .*\n {2}whole-dump +the dump shows .*\n {2}rust-state /,
+  );
+});
+
+test("every text fits the terminal, and the list two screens", () => {
+  const text = explainText(TOPICS, { ...layout, width: 70 }) + topicsText({ ...layout, width: 70 });
+  expect(text.split("\n").filter((line) => line.length > 70)).toEqual([]);
+  expect(topicsText(layout).split("\n").length).toBeLessThan(60);
+});
+
+test.for([
+  ["pulpre", "did you mean `PullPre`?"],
+  ["snapshot", "did you mean `whole-snapshot`?"],
+  ["zebra", "`muchado explain` lists what has one"],
+] as const)("the unknown id %s gets advice", ([word, advice]) => {
+  expect(unknownTopicText(word)).toBe(`there is no explanation of "${word}": ${advice}`);
+});

@@ -1,0 +1,103 @@
+import { describe, expect, test } from "vitest";
+import { type AssumptionId, assume, assumeOf } from "../../../base/explanations/assumptions.ts";
+import { remarkOn } from "../../../base/explanations/remarks.ts";
+import type { Run } from "../../../verdicts/judge/run.ts";
+import { bareRun } from "../../../verdicts/judge/test/fixtures/run.ts";
+import { caveatsOf } from "../../caveats/caveats.ts";
+import { runText } from "../../runs/run-text.ts";
+import { painter } from "../../text/paint.ts";
+import type { TextOptions } from "../../text/text-options.ts";
+
+const all = (...ids: AssumptionId[]): string[] => ids.map((id) => assume(id));
+const library: Run = {
+  ...bareRun,
+  target: "kv.ts",
+  bounds: { nodes: 3 },
+  faults: { crash: 0 },
+  otherFaults: ["duplicate"],
+  properties: [{ name: "agreement", kind: "always", verdict: "holds", why: null, trace: null }],
+  states: 46,
+  transitions: 69,
+  depth: 5,
+  seconds: 1,
+  assumptions: all("js-state", "js-time", "observing", "applied-log", "early-answers"),
+  remarks: [remarkOn("bounds-off", { names: "reads, snapshot, transfer, preVote" })],
+  repeat: "muchado check kv.ts",
+};
+const HEAD = "holds kv.ts (nodes=3; faults: crash=0): 46 states, 69 steps, depth 5, 1.00 s";
+
+const text = (run: Partial<Run>, options: Partial<TextOptions> = {}): string =>
+  runText(
+    { ...library, ...run },
+    { width: undefined, paint: painter(false), hasCoverage: false, ...options },
+  );
+
+const crowded: Partial<Run> = {
+  assumptions: [
+    ...library.assumptions!,
+    ...assumeOf("lost-in-json", ["a", "b", "c", "d", "e"]),
+    ...assumeOf("entry-fields", ["type"]),
+    "disks never lie",
+  ],
+  remarks: [remarkOn("inputs", { most: 3 }), remarkOn("prepared", { script: "election at n1" })],
+};
+
+describe("a pass", () => {
+  test("says what was checked, what was not tried, what can be acted on, and where the rest is explained", () => {
+    expect(text({})).toBe(`${HEAD}
+  within these bounds: agreement
+  not tried: --faults crash=1,duplicate=1; --bound reads=1, likewise snapshot and 2 more
+  not observed: what nodes apply; observe a list \`applied\`
+  rests on 5 assumptions: muchado explain javascript nodes applied-log early-answers
+`);
+  });
+
+  test("keeps its restrictions, and counts the notes that do not fit", () => {
+    const lines = text(crowded).trimEnd().split("\n");
+    expect(lines).toHaveLength(6);
+    expect(lines.join(" ").split(/ +/).length).toBeLessThanOrEqual(80);
+    expect(lines[3]).toBe("  only runs with inputs limited to 3, and a prepared start");
+    expect(lines[5]).toMatch(/ entry-fields inputs prepared; --verbose prints 3 more notes$/);
+  });
+
+  test("prints a model's own restrictions, and a doubt about it, however long they are", () => {
+    const remarks = [`only runs ${"far ".repeat(80)}away`, "the built-in property one-leader is not checked"];
+    for (const remark of remarks) expect(text({ remarks })).toContain(`\n  ${remark}\n`);
+  });
+
+  test("prints every sentence with --verbose", () => {
+    const verbose = text(crowded, { isVerbose: true, isQuiet: true });
+    for (const one of [...crowded.assumptions!, ...crowded.remarks!, "with one worker", "repeat: "])
+      expect(verbose.split(one)).toHaveLength(2);
+  });
+
+  test("is one line with --quiet, warnings aside, which still has its caveats", () => {
+    expect(text({ warnings: ["too few"] }, { isQuiet: true })).toBe(
+      `${HEAD}; assumes javascript, nodes, applied-log, early-answers\n  warning: too few\n`,
+    );
+    expect(text({ assumptions: ["disks never lie"] }, { isQuiet: true })).toBe(
+      `${HEAD}; assumes 1 of its own\n`,
+    );
+  });
+});
+
+test("the caveats of a row have a few words each", () => {
+  const ranOut = remarkOn("ran-out", { one: "time", steps: 7, bound: "times", flag: "" });
+  expect(caveatsOf({ ...library, ...crowded, remarks: [...crowded.remarks!, ranOut, "odd"] })).toEqual([
+    "only runs with inputs limited to 3, and a prepared start",
+    "times ran out",
+    "one remark (--verbose)",
+    "assumes javascript, nodes, applied-log, early-answers, 3 more",
+  ]);
+  expect(caveatsOf({ ...library, assumptions: [], remarks: [] })).toEqual([]);
+});
+
+test.for<Partial<Run>>([{ verdict: "inconclusive", limit: "time" }, { vacuous: ["no leader"] }])(
+  "a run that does not pass names its assumptions too, and how to repeat it",
+  (run) => {
+    expect(text(run, { isQuiet: true })).toMatch(
+      /\n {2}rests on 5 assumptions: muchado explain .*\n {2}repeat: .*\n$/,
+    );
+    expect(text(run)).not.toContain("assumed: ");
+  },
+);

@@ -1,0 +1,51 @@
+/** Prints the cache tree of an abstract object, with its committed log and the owner of the latest round. */
+
+import type { CacheTree, DrawnCache, DrawnObject } from "../../modelling/model/property.ts";
+
+/** Prints one of several objects: its committed state and owner, then its uncommitted branches. */
+export function objectLines({ name, owner, tree: { caches, log } }: DrawnObject): string[] {
+  const owned = owner === null ? "" : `, owned by ${owner}`;
+  return [`${name}: ${log.join(", ") || "nothing committed"}${owned}`, ...allBranches(caches)];
+}
+
+export function treeLines({ caches, log, answers }: CacheTree): string[] {
+  const latest = caches.filter(({ kind }) => kind === "election").at(-1);
+  return [
+    ...allBranches(caches),
+    ...(latest === undefined ? [] : [`latest: round ${latest.round}, of ${latest.owner}`]),
+    `committed: [${log.join(", ")}]`,
+    ...(answers.length === 0 ? [] : [`answered OK: ${answers.join(", ")}`]),
+  ];
+}
+
+function allBranches(caches: readonly DrawnCache[]): string[] {
+  const ids = new Set(caches.map(({ id }) => id));
+  const isRoot = ({ id, parent }: DrawnCache): boolean =>
+    parent === null || parent === id || !ids.has(parent);
+  return branches(caches, caches.filter(isRoot), new Set());
+}
+
+/** Prints caches and their descendants, one per line. `above` holds their ancestors. */
+function branches(
+  all: readonly DrawnCache[],
+  siblings: readonly DrawnCache[],
+  above: ReadonlySet<string>,
+): string[] {
+  return siblings.flatMap((cache, i) => {
+    const isLast = i === siblings.length - 1;
+    const below = new Set([...above, cache.id]);
+    const children = all.filter(({ id, parent }) => parent === cache.id && !below.has(id));
+    return [
+      `${isLast ? "└" : "├"} ${cacheText(cache)}`,
+      ...branches(all, children, below).map((line) => `${isLast ? " " : "│"} ${line}`),
+    ];
+  });
+}
+
+/** A cache whose parent is missing has no place in the tree, so its text names the parent. */
+function cacheText({ kind, label, round, owner, parent, isCommitted }: DrawnCache): string {
+  const election =
+    label === "" ? `round ${round} of ${owner} on ${parent ?? "the empty log"}` : `${label} by ${owner}`;
+  const what = kind === "election" ? election : label;
+  return isCommitted ? `${what} ✓` : what;
+}

@@ -1,0 +1,145 @@
+/**
+ * `distribute` runs one search on several machines. Each machine owns a *partition* of the states, and runs an ordinary search on it
+ * (`partition.ts`). `gateway.ts` sends the successors that belong to other partitions over the network. This file is the coordinator: it
+ * leads the partitions from level to level with the orders of `messages.ts`, and merges their reports (`partition-reports.ts`).
+ * `gather-paths.ts` then fetches the paths to violations and witnesses. The caller supplies the network, as a *link*.
+ *
+ * No partition begins a level before all have looked up the successors of the previous one. So the search stays breadth first, and its
+ * result is that of one machine.
+ */
+
+import { type Instance, internedTypes, propertiesNamed } from "../../modelling/model/instance.ts";
+import { isOfRuns } from "../../modelling/model/property.ts";
+import { addCounts, addEvents, uniteAccessPatterns } from "../explore/breadth-first/report.ts";
+import type { Ending, Exploration, ExploreOptions } from "../explore/explore.ts";
+import { leastFindings } from "../explore/properties/finding.ts";
+import { gatherPaths } from "./gather-paths.ts";
+import type { CoordinatorLink, Order, PartitionFindings, Report, Settled } from "./messages.ts";
+import { type Observers, PartitionReports, sumOf } from "./partition-reports.ts";
+
+export interface CoordinatorOptions
+  extends Observers,
+    Pick<ExploreOptions, "maxStates" | "maxDepth" | "pastViolations" | "groups"> {
+  readonly link: CoordinatorLink;
+  readonly partitions: number;
+  /** Its abort ends the search; a reason of `"time"` is the time limit, anything else an interrupt. */
+  readonly signal: AbortSignal;
+  /** Its abort gives up fetching the paths to violations and witnesses. */
+  readonly patience: AbortSignal;
+  /** `onSaved` is called when all partitions have written a checkpoint at the end of a level. */
+  readonly checkpoints?: { readonly everySeconds: number; onSaved(depth: number): void } | undefined;
+}
+
+/** Why a search cannot be distributed; `undefined` if it can. */
+export function obstacleTo(instance: Instance, properties: readonly string[]): string | undefined {
+  const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isOfRuns(property));
+  if (ofRuns !== undefined)
+    return `${ofRuns[0]} is a liveness property, which needs all states on one machine; choose other properties with --property`;
+  if (internedTypes(instance).length > 0)
+    return "its states have interned values, as those of all programs do, and each machine would number them differently";
+  return undefined;
+}
+
+/**
+ * Coordinates a search. The result is that of one machine, but its memory holds only the paths to violations and
+ * witnesses.
+ * @returns `undefined` if the search must restart; `instance.accessPatterns` has then been updated
+ * @throws Error if a partition fails or a piece is lost, and what the link throws
+ */
+export async function coordinate(
+  instance: Instance,
+  options: CoordinatorOptions,
+): Promise<Exploration | undefined> {
+  const { link, partitions, patience, groups = [] } = options;
+  const reports = new PartitionReports(link, partitions, options);
+  const ordered = await leadLevels(reports, options);
+  const ends = await reports.stop({ kind: "stop", ending: ordered });
+  Object.assign(instance.accessPatterns, uniteAccessPatterns([instance, ...ends]));
+  const outcomes = ends.flatMap(({ outcome }) => outcome ?? []);
+  if (outcomes.length < ends.length) return undefined;
+  const outcome = uniteOutcomes(instance, outcomes, ordered);
+  const memory = await gatherPaths(instance, outcome, async (depth, targets) => {
+    // Initial states need no paths, so there is no reason to wait for a missing machine.
+    if (ends.length < partitions && outcome.depth <= 0) return undefined;
+    const answers = await reports.ask({ kind: "retrace", depth, targets }, "retraced", patience);
+    return answers?.flatMap(({ predecessors }) => predecessors);
+  });
+  return { ...outcome, memory, groups, order: undefined, snapshot: undefined };
+}
+
+/** Runs the protocol level by level.  @returns why the search should stop */
+async function leadLevels(reports: PartitionReports, options: CoordinatorOptions): Promise<Ending> {
+  const { signal, checkpoints, maxStates = Infinity } = options;
+  const hasTooMany = (): boolean => reports.progress.states > maxStates;
+  const ask = <Kind extends Report["kind"]>(order: Order | undefined, kind: Kind) =>
+    reports.ask(order, kind, signal, () => reports.hasEnded || (kind !== "saved" && hasTooMany()));
+  let advance: Order | undefined;
+  let savedAt = performance.now();
+  while (await ask(advance, "expanded")) {
+    const level = await ask({ kind: "settle" }, "settled");
+    if (level === undefined) break;
+    if (sumOf(level, "balance") !== 0) throw new Error("states were lost between the machines");
+    const ending = endingAfter(level, options);
+    if (ending === "complete" || ending === "violation") return ending;
+    const { depth, stateMask } = level[0]!;
+    const isDue = checkpoints && (ending || performance.now() - savedAt >= 1000 * checkpoints.everySeconds);
+    if (isDue && depth >= 0) {
+      if (!(await ask({ kind: "save" }, "saved"))) break;
+      checkpoints.onSaved(depth);
+      savedAt = performance.now();
+    }
+    if (ending !== undefined) return ending;
+    const readAnywhere = stateMask.map((_, i) => level.reduce((bits, one) => bits | one.stateMask[i]!, 0));
+    advance = { kind: "advance", stateMask: readAnywhere };
+  }
+  if (hasTooMany()) return "states";
+  return signal.reason === "time" ? "time" : "interrupted";
+}
+
+function endingAfter(
+  level: readonly Settled[],
+  { maxStates = Infinity, maxDepth = Infinity, pastViolations }: CoordinatorOptions,
+): Ending | undefined {
+  if (!pastViolations && level.some(({ isViolated }) => isViolated)) return "violation";
+  if (!level.some(({ hasNewStates }) => hasNewStates)) return "complete";
+  if (sumOf(level, "states") > maxStates) return "states";
+  return level[0]!.depth + 1 >= maxDepth ? "depth" : undefined;
+}
+
+/** The endings that a partition can reach without an order, the most serious first. */
+const UNORDERED: readonly Ending[] = ["fault", "memory", "depth"];
+
+function uniteOutcomes(
+  instance: Instance,
+  all: readonly PartitionFindings[],
+  ordered: Ending,
+): PartitionFindings {
+  const [fault] = all.flatMap(({ fault }) => fault ?? []).sort((a, b) => a.depth - b.depth);
+  // Endless code has no depth, and rebuilding paths would run it again.
+  const least = (kind: "violations" | "witnesses") =>
+    fault !== undefined && fault.depth < 0
+      ? []
+      : leastFindings(
+          instance,
+          all.flatMap((one) => one[kind]),
+        );
+  return {
+    ending: UNORDERED.find((ending) => all.some((one) => one.ending === ending)) ?? ordered,
+    workers: sumOf(all, "workers"),
+    states: sumOf(all, "states"),
+    transitions: sumOf(all, "transitions"),
+    bytes: sumOf(all, "bytes"),
+    depth: Math.max(...all.map(({ depth }) => depth)),
+    fired: addCounts(
+      instance,
+      all.map(({ fired }) => fired),
+    ),
+    events: addEvents(all.map(({ events }) => events)),
+    ends: addEvents(all.map(({ ends }) => ends)),
+    told: addEvents(all.map(({ told }) => told)),
+    hasCompared: all.some(({ hasCompared }) => hasCompared),
+    violations: least("violations"),
+    witnesses: least("witnesses"),
+    fault,
+  };
+}

@@ -1,0 +1,78 @@
+/**
+ * The protocol between the machines of a distributed search. A coordinator leads all partitions through each level:
+ *
+ *     advance   →  each partition expands its states, and sends successors to their owners  →  expanded
+ *     settle    →  this order arrives after all of those; each partition looks them up      →  settled
+ *     save      →  now and then, each partition writes a checkpoint                         →  saved
+ *
+ * The initial states take the place of the first `advance`. After `stop`, the partitions keep their states and answer
+ * `retrace`.
+ */
+
+import type { AccessPatterns } from "../../modelling/schema/drafts/replaced.ts";
+import type { Ending, Exploration, Progress } from "../explore/explore.ts";
+
+export type Order =
+  | { readonly kind: "advance"; readonly stateMask: Int32Array }
+  | { readonly kind: "settle" }
+  | { readonly kind: "save" }
+  | { readonly kind: "stop"; readonly ending: Ending }
+  | { readonly kind: "retrace"; readonly depth: number; readonly targets: readonly Int32Array[] };
+
+export interface Piece {
+  readonly kind: "piece";
+  readonly piece: Int32Array;
+}
+
+/** A partition at the end of a level. */
+export interface Settled {
+  readonly kind: "settled";
+  readonly depth: number;
+  readonly states: number;
+  readonly hasNewStates: boolean;
+  readonly isViolated: boolean;
+  /** The bits that properties of states have read. */
+  readonly stateMask: Int32Array;
+  /** Pieces sent less pieces received: over all partitions, this must add up to 0. */
+  readonly balance: number;
+}
+
+/** What a partition has found. */
+export type PartitionFindings = Omit<Exploration, "memory" | "snapshot" | "groups" | "order">;
+
+export interface Ended {
+  readonly kind: "ended";
+  /** Missing if the search must restart with these `accessPatterns`. */
+  readonly outcome: PartitionFindings | undefined;
+  readonly accessPatterns: AccessPatterns;
+}
+
+export type Report =
+  | { readonly kind: "progress"; readonly progress: Progress }
+  | { readonly kind: "expanded" }
+  | Settled
+  | { readonly kind: "saved" }
+  | Ended
+  /** The least predecessor of each target, by the target's position. */
+  | { readonly kind: "retraced"; readonly predecessors: readonly (readonly [number, Int32Array])[] }
+  | { readonly kind: "failed"; readonly why: string };
+
+export interface Reported {
+  readonly from: number;
+  readonly report: Report;
+}
+
+/** A partition's end of the network. Each machine has one inbox, which keeps the order in which messages arrive. */
+export interface PartitionLink {
+  /** Resolves when the piece is in the inbox of partition `to`, and that inbox has room for more. */
+  send(to: number, piece: Piece): Promise<void>;
+  report(report: Report): Promise<void>;
+  receive(): Promise<Order | Piece>;
+}
+
+/** The coordinator's end. */
+export interface CoordinatorLink {
+  /** Puts an order into all inboxes at the same moment, so that no piece that it causes can overtake it. */
+  order(order: Order): Promise<void>;
+  receive(): Promise<Reported>;
+}

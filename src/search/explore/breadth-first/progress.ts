@@ -1,0 +1,38 @@
+/** Reads the progress of a running search from its shared memory. */
+
+import { type Instance, internedTypes } from "../../../modelling/model/instance.ts";
+import { BLOCK, bytesUsed, Control, currentLevel, type Memory } from "../kernel/memory.ts";
+import type { SearchReport } from "./report.ts";
+
+/** How far a search has come. */
+export interface Progress {
+  readonly states: number;
+  readonly transitions: number;
+  readonly depth: number;
+  /** States of the current level that are not expanded yet. */
+  readonly frontier: number;
+  readonly bytes: number;
+  /** The field that seems to make the state space grow without end, if there is one. */
+  readonly growing?: string;
+  /** How often the search has begun again because a value was not dead. */
+  readonly restarts?: number | undefined;
+}
+
+/** The progress of the search in `memory`, including what was found `earlier`. */
+export function progressOf(
+  instance: Instance,
+  memory: Memory,
+  earlier: SearchReport | undefined,
+  growing: string | undefined,
+): Progress {
+  const { control, transitions } = memory;
+  const [start, end] = currentLevel(memory);
+  return {
+    states: control[Control.states]!,
+    transitions: [...transitions, ...(earlier?.fired ?? [])].reduce((sum, count) => sum + count, 0),
+    depth: Math.max(0, control[Control.depth]!),
+    frontier: Math.max(0, end - start - control[Control.taken]!) * BLOCK,
+    bytes: bytesUsed(memory, internedTypes(instance)),
+    ...(growing !== undefined && { growing }),
+  };
+}

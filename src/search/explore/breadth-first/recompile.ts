@@ -1,0 +1,26 @@
+/** Decides whether a search begins again with a kernel that is compiled for how bodies use their drafts. */
+
+import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced.ts";
+
+/**
+ * A restart for speed pays only in between: a smaller search may end before the kernel is recompiled, a larger one
+ * loses too much.
+ */
+const [FEW_STATES, MANY_STATES] = [4096, 65_536];
+
+/**
+ * That is necessary if bodies replace records. If bodies or properties index arrays, it is only faster, and is done while
+ * few `states` would be searched again.
+ * @param tracksReads whether a reduction needs to know which elements properties read
+ */
+export function shouldRecompile(
+  { seen, provided }: { readonly seen: AccessPatterns; readonly provided: AccessPatterns },
+  states: number,
+  tracksReads: boolean,
+): boolean {
+  if (seen.replacesRecords && !provided.replacesRecords) return true;
+  const isFaster =
+    (seen.indexesArrays && !provided.indexesArrays) ||
+    (seen.readsElements && !provided.readsElements && !tracksReads);
+  return isFaster && states > FEW_STATES && states < MANY_STATES;
+}

@@ -1,0 +1,123 @@
+/** The result of one worker, and the merging of several such results. */
+
+import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
+import { eventName } from "../../../modelling/model/property.ts";
+import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced.ts";
+import type { Refutation } from "../dead/rules.ts";
+import { COMPARED, endsOf, type Findings, leastFindings, toldAs } from "../properties/finding.ts";
+import { type Independence, uniteIndependence } from "../reduce/stubborn.ts";
+import type { Fault } from "../steps/fault.ts";
+
+type Events = Findings["events"];
+
+/** What one worker found; it can be sent between threads. */
+export interface SearchReport {
+  /** Steps by transition, in the order of the instance's. */
+  readonly fired: readonly number[];
+  readonly findings: Findings;
+  readonly fault: Fault | undefined;
+  /** Under partial-order reduction, the dependence observed so far. */
+  readonly order: Independence | undefined;
+  /** Under dead-value reduction, where rules have failed. */
+  readonly refutations?: readonly Refutation[] | undefined;
+  /** The access patterns that bodies and properties have shown. */
+  readonly accessPatterns: AccessPatterns;
+  /** The counts from which a resumed search starts. */
+  readonly settled: {
+    readonly fired: readonly number[];
+    readonly events: Events;
+    /** Blocks of the current level that were started, but whose steps and events are not in these counts. */
+    readonly unsettled: readonly number[];
+  };
+}
+
+/** Merges the reports of the workers, and keeps the least finding of each property. */
+export function unite(instance: Instance, reports: readonly SearchReport[]): SearchReport {
+  const faults = reports.flatMap(({ fault }) => fault ?? []);
+  const all = (kind: "violations" | "witnesses") =>
+    leastFindings(
+      instance,
+      reports.flatMap(({ findings }) => findings[kind]),
+    );
+  return {
+    fired: addCounts(
+      instance,
+      reports.map(({ fired }) => fired),
+    ),
+    findings: {
+      violations: all("violations"),
+      witnesses: all("witnesses"),
+      events: addEvents(reports.map(({ findings }) => findings.events)),
+    },
+    fault: faults.sort((a, b) => a.depth - b.depth)[0],
+    order: uniteIndependence(reports.flatMap(({ order }) => order ?? [])),
+    refutations: reports.flatMap(({ refutations = [] }) => refutations),
+    accessPatterns: uniteAccessPatterns(reports),
+    settled: {
+      fired: addCounts(
+        instance,
+        reports.map(({ settled }) => settled.fired),
+      ),
+      events: addEvents(reports.map(({ settled }) => settled.events)),
+      unsettled: reports.flatMap(({ settled }) => settled.unsettled),
+    },
+  };
+}
+
+/** The union of the access patterns in some reports. */
+export function uniteAccessPatterns(
+  reports: readonly { readonly accessPatterns: AccessPatterns }[],
+): AccessPatterns {
+  return {
+    assignsElements: reports.some(({ accessPatterns }) => accessPatterns.assignsElements),
+    replacesRecords: reports.some(({ accessPatterns }) => accessPatterns.replacesRecords),
+    keepsReplaced: reports.some(({ accessPatterns }) => accessPatterns.keepsReplaced),
+    indexesArrays: reports.some(({ accessPatterns }) => accessPatterns.indexesArrays),
+    readsElements: reports.some(({ accessPatterns }) => accessPatterns.readsElements),
+  };
+}
+
+/** Counts by transition, added up. */
+export function addCounts({ transitions }: Instance, counts: readonly (readonly number[])[]): number[] {
+  return transitions.map((_, i) => counts.reduce((sum, each) => sum + each[i]!, 0));
+}
+
+/**
+ * Splits the raw counts into four: events, including the outcomes of actions; the terminal states of each `atEnd`
+ * property; the details that steps have told; and whether anything was compared with a view.
+ */
+export function withOutcomes(
+  instance: Instance,
+  asked: readonly string[],
+  { fired, events }: Pick<SearchReport, "fired"> & { readonly events: Events },
+): { readonly events: Events; readonly ends: Events; readonly told: Events; readonly hasCompared: boolean } {
+  const outcomes = propertiesNamed(instance, asked).flatMap(([name, property]): Events[] => {
+    if (property.kind !== "refines") return [];
+    return Object.entries(property.specification.outcomes ?? {}).map(([action, event]) => {
+      const index = instance.transitions.findIndex((transition) => transition.name === action);
+      return { [eventName(name, event)]: fired[index] ?? 0 };
+    });
+  });
+  const ends = propertiesNamed(instance, asked).flatMap(([name, { kind }]) =>
+    kind === "atEnd" ? [[name, events[endsOf(name)] ?? 0] as const] : [],
+  );
+  const isTold = ([event]: readonly [string, number]): boolean => event.startsWith(toldAs(""));
+  // A snapshot also has counts for `atEnd` properties that are not being checked.
+  const otherKeys = new Set([COMPARED, ...instance.properties.map(([name]) => endsOf(name))]);
+  const counted = Object.entries(events).filter((entry) => !isTold(entry) && !otherKeys.has(entry[0]));
+  const told = Object.entries(events).filter(isTold);
+  return {
+    events: addEvents([Object.fromEntries(counted), ...outcomes]),
+    ends: Object.fromEntries(ends),
+    told: Object.fromEntries(told.map(([event, count]) => [event.slice(toldAs("").length), count])),
+    hasCompared: (events[COMPARED] ?? 0) > 0,
+  };
+}
+
+/** Counts of events, added up. */
+export function addEvents(counts: readonly Events[]): Events {
+  const sum: { [event: string]: number } = {};
+  for (const [event, count] of counts.flatMap((each) => Object.entries(each)))
+    sum[event] = (sum[event] ?? 0) + count;
+  return sum;
+}

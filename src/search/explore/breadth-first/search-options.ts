@@ -1,0 +1,33 @@
+/** What one worker's search is given. */
+
+import type { Memory } from "../kernel/memory.ts";
+import type { Merging } from "../kernel/merging.ts";
+import type { PartitionRouter } from "../kernel/partition-router.ts";
+import type { Independence } from "../reduce/stubborn.ts";
+import type { Limits } from "./limits.ts";
+import type { SearchReport } from "./report.ts";
+
+export interface SearchOptions extends Merging {
+  readonly memory: Memory;
+  readonly limits: Limits;
+  /** Names of the properties to check. */
+  readonly properties: readonly string[];
+  /** The index of this worker. */
+  readonly worker: number;
+  /** When to stop, on the clock of this thread. */
+  readonly until?: number;
+  /** Ends it as `until` does, once this is true. It gets the number of steps so far, where that is known. */
+  readonly isSpent?: ((steps?: number) => boolean) | undefined;
+  /** In a resumed search, the blocks that the stop interrupted. They are expanded first. */
+  readonly unsettled?: readonly number[];
+  /** Called when the search pauses for a snapshot. Without it, the search cannot pause. */
+  readonly onPause?: (report: SearchReport) => void;
+  /** The observed dependence between steps, for partial-order reduction. */
+  readonly order: Independence | undefined;
+  /** All states are audited if that takes at most this much work; see `modelling/model/audit/audit.ts`. */
+  readonly auditWork?: number | undefined;
+  /** Leaves out the tests of symmetry, and takes no step twice. */
+  readonly isTrusting?: boolean | undefined;
+  /** Set if this machine keeps only a partition of the states. */
+  readonly router?: PartitionRouter | undefined;
+}

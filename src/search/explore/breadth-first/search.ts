@@ -1,0 +1,396 @@
+/** One worker's loop of the breadth-first search, level by level. All workers share a {@link Memory}. */
+
+import { Abandoned } from "../../../modelling/model/abandoned.ts";
+import { guarded, now, watching } from "../../../modelling/model/audit/audit.ts";
+import { endRowWatch } from "../../../modelling/model/audit/row-watch.ts";
+import { type Instance, internedTypes, propertiesNamed } from "../../../modelling/model/instance.ts";
+import { packedStepsOf } from "../../../modelling/model/packed-steps.ts";
+import { initialStates, steps } from "../../../modelling/model/plain.ts";
+import { type AccessPatterns, areProvidedFor } from "../../../modelling/schema/drafts/replaced.ts";
+import { evictIfFull } from "../../../modelling/schema/plain/hash-consing.ts";
+import type { InternedType } from "../../../modelling/schema/types/interned.ts";
+import { DeadProof } from "../dead/proof.ts";
+import { BlockQueue } from "../kernel/block-queue.ts";
+import { compileKernel, edgesFor, type Kernel, type Listener } from "../kernel/kernel.ts";
+import {
+  BLOCK,
+  bytesUsed,
+  Control,
+  countOf,
+  countStates,
+  isLevelWide,
+  type Memory,
+  Stop,
+  stop,
+  takeBlock,
+} from "../kernel/memory.ts";
+import type { PartitionRouter } from "../kernel/partition-router.ts";
+import { finish, type Interruptible } from "../paths/interruptible.ts";
+import { Checks } from "../properties/checks.ts";
+import { StubbornSteps } from "../reduce/stubborn.ts";
+import { SymmetryWatch } from "../reduce/symmetry-watch.ts";
+import { Activity } from "../steps/activity.ts";
+import { breach } from "../steps/contract.ts";
+import { type Fault, faultOf } from "../steps/fault.ts";
+import { Barrier } from "./barrier.ts";
+import { HeapWatch } from "./heap.ts";
+import type { Limits } from "./limits.ts";
+import { abandonmentOf, overdueOf } from "./out-of-time.ts";
+import { reasonToStop } from "./reason-to-stop.ts";
+import { shouldRecompile } from "./recompile.ts";
+import type { SearchReport } from "./report.ts";
+import { ResumePoint } from "./resume-point.ts";
+import { SearchAudit } from "./search-audit.ts";
+import type { SearchOptions } from "./search-options.ts";
+import { Slices } from "./slices.ts";
+
+/** How many early states, over all workers, have their steps run twice to check that bodies are deterministic. */
+const AUDITED_STATES = 4096;
+
+/** One worker's part of a search. The generated kernel expands the states, and calls back the methods of {@link Listener}. */
+export class Search implements Listener {
+  readonly #instance: Instance;
+  readonly #memory: Memory;
+  readonly #limits: Limits;
+  readonly #isOverdue: (steps: number) => boolean;
+  readonly #worker: number;
+  readonly #queue: BlockQueue;
+  readonly #barrier: Barrier;
+  readonly #router: PartitionRouter | undefined;
+  readonly #kernel: Kernel;
+  readonly #checks: Checks;
+  readonly #audit: SearchAudit;
+  readonly #activity: Activity;
+  readonly #interned: readonly InternedType<unknown>[];
+  readonly #heap: HeapWatch;
+  readonly #onPause: SearchOptions["onPause"];
+  readonly #resumePoint: ResumePoint;
+  readonly #symmetry: SymmetryWatch | undefined;
+  readonly #stubborn: StubbornSteps | undefined;
+  readonly #proof: DeadProof | undefined;
+  /** Bits that properties have read, except for stable invariants. */
+  readonly #visible: Int32Array;
+  /** The access patterns that the kernel was compiled for. */
+  readonly #accessPatterns: AccessPatterns;
+  readonly #slices = new Slices();
+  #fault: Fault | undefined;
+  /** How many more states this worker expands twice. */
+  #statesToAudit: number;
+  /** The depth of the successors that are being found, which is one more than that of the states being expanded. */
+  #newDepth = 0;
+
+  constructor(instance: Instance, options: SearchOptions) {
+    const { memory, limits, properties, worker, groups, dead, order, onPause, router } = options;
+    this.#instance = instance;
+    const activity = new Activity(memory.activity, worker, instance.words);
+    this.#activity = activity;
+    activity.watchForeignCalls();
+    const proof = dead?.rules.length ? new DeadProof(instance, { ...options, dead }, activity) : undefined;
+    this.#proof = proof;
+    // All elements of an open array count as read, which would weaken these reductions.
+    if (order ?? proof) instance.accessPatterns.readsElements = false;
+    this.#accessPatterns = { ...instance.accessPatterns };
+    this.#memory = memory;
+    this.#limits = limits;
+    this.#isOverdue = overdueOf(options);
+    this.#statesToAudit = options.isTrusting ? 0 : AUDITED_STATES / memory.workers;
+    this.#worker = worker;
+    this.#router = router;
+    this.#stubborn = order && new StubbornSteps(instance, order);
+    this.#visible = new Int32Array(instance.words);
+    // After a stop, the successors that are not yet in the visited table are dropped, unless the search can be resumed.
+    const dropsFrom = onPause === undefined ? Stop.complete : Stop.memory;
+    this.#kernel = compileKernel(instance, {
+      memory,
+      listener: this,
+      edges: edgesFor(propertiesNamed(instance, properties)),
+      router,
+      worker,
+      dropsFrom,
+      groups,
+      dead,
+      proof,
+      stubborn: this.#stubborn,
+    });
+    this.#audit = new SearchAudit(instance, options, this.#kernel.fired, ({ state, depth }) => {
+      this.#kernel.before.set(state);
+      this.#newDepth = depth + 1;
+      this.#activity.takeStepsOf(state);
+    });
+    // The watch on symmetry must be made after the audit, whose constructor resets the sensors.
+    if (groups.length > 0 && !options.isTrusting)
+      this.#symmetry = new SymmetryWatch(instance, options, this.#kernel);
+    this.#queue = new BlockQueue(memory, worker);
+    this.#barrier = new Barrier({ memory, worker, limits, dropsFrom, activity: this.#activity, router });
+    this.#checks = new Checks(
+      instance,
+      properties,
+      { ...this.#kernel, visible: this.#visible, onRead: proof && ((view) => proof.afterProperty(view)) },
+      this.#activity,
+      abandonmentOf(options),
+    );
+    this.#interned = internedTypes(instance);
+    this.#heap = new HeapWatch(() => {
+      this.#checks.forget();
+      for (const type of this.#interned) type.forget();
+    });
+    this.#onPause = onPause;
+    this.#resumePoint = new ResumePoint(options.unsettled ?? [], onPause !== undefined, () => ({
+      fired: [...this.#kernel.fired],
+      events: this.#checks.events,
+    }));
+  }
+
+  /** Merges the workers' masks of the bits that properties read, so that all workers check a new state if it differs in any of them. */
+  #shareStateMask(): void {
+    const { stateMask } = this.#kernel;
+    for (const i of stateMask.keys()) stateMask[i]! |= Atomics.or(this.#memory.stateMask, i, stateMask[i]!);
+  }
+
+  /** Takes part in the search until it ends for all workers. */
+  run(): SearchReport {
+    return guarded(() => finish(this.#run()));
+  }
+
+  /** @throws TimedOut if expanding a few states takes more than `patience` milliseconds */
+  runInSlices(patience: number): Interruptible<SearchReport> {
+    this.#slices.patience = patience;
+    return this.#slices.run(this.#run());
+  }
+
+  *#run(): Interruptible<SearchReport> {
+    const { control } = this.#memory;
+    const { root, address } = this.#instance;
+    const begun = now();
+    const onPlain = (): unknown => [...steps(this.#instance, root.load(this.#kernel.before, address))];
+    this.#barrier.join();
+    if (this.#worker === 0 && control[Control.depth]! < 0) {
+      this.#activity.makeFirstStates();
+      this.#guard(
+        () => this.#kernel.start(),
+        () => initialStates(this.#instance),
+        true,
+      );
+    }
+    do {
+      this.#guard(() => this.#beginLevel(), onPlain);
+      while (this.#slices.isOver) {
+        yield;
+        this.#guard(() => this.#continueLevel(), onPlain);
+      }
+      this.#shareStateMask();
+      if (this.#proof?.isRefuted) control[Control.refuted] = 1;
+      if (this.#barrier.wait(false)) this.#resumePoint.settle();
+      if (control[Control.paused] === 1) {
+        this.#guard(() => this.#kernel.audit(), onPlain);
+        // The audit of the states so far cannot wait, since a search that resumes from the snapshot does not visit them again.
+        const depth = this.#newDepth;
+        this.#guard(() => this.#audit.beforeSnapshot(), onPlain);
+        this.#newDepth = depth;
+        this.#onPause!(this.#report());
+        this.#barrier.pause();
+      }
+    } while (Atomics.load(control, Control.finished) === 0);
+    // The final audit may take long, so it must not be broken off as an endless loop.
+    this.#slices.patience = Infinity;
+    yield;
+    this.#guard(() => this.#kernel.audit(), onPlain);
+    if (
+      !areProvidedFor(this.#instance.accessPatterns, this.#accessPatterns) ||
+      control[Control.refuted] === 1
+    ) {
+      Atomics.store(control, Control.stop, Stop.restart);
+    } else if (control[Control.stop] !== Stop.fault && control[Control.stop] !== Stop.restart) {
+      this.#guard(() => this.#audit.finish(now() - begun), onPlain);
+      // The workers have left the loop, so it is safe to overwrite the reason for which the search stopped.
+      if (this.#fault !== undefined) Atomics.store(control, Control.stop, Stop.fault);
+    }
+    return this.#report();
+  }
+
+  #report(): SearchReport {
+    const { findings } = this.#checks;
+    const order = this.#stubborn?.order;
+    return {
+      accessPatterns: { ...this.#instance.accessPatterns },
+      fired: [...this.#kernel.fired],
+      findings,
+      fault: this.#fault,
+      order,
+      refutations: this.#proof?.refutations,
+      settled: this.#resumePoint.report,
+    };
+  }
+
+  edge(action: number): void {
+    const { before, after } = this.#kernel;
+    this.#checks.edge(action, before, after, this.#newDepth - 1);
+    this.#symmetry?.afterStep();
+    this.#noteViolation();
+  }
+
+  state(): void {
+    this.#checks.state(this.#kernel.after, this.#newDepth);
+    this.#symmetry?.afterNewState();
+    this.#noteViolation();
+  }
+
+  #noteViolation(): void {
+    if (this.#checks.hasViolation) this.#memory.control[Control.violated] = 1;
+  }
+
+  nextBlock(): number {
+    const block = takeBlock(this.#memory, this.#limits.maxBytes, this.#interned);
+    if (block < 0) this.#stop(Stop.memory);
+    return block;
+  }
+
+  batchDone(): void {
+    const { disk, transitions } = this.#memory;
+    let steps = 0;
+    for (const count of this.#kernel.fired) steps += count;
+    transitions[countOf(this.#worker)] = steps;
+    const patterns = { seen: this.#instance.accessPatterns, provided: this.#accessPatterns };
+    const tracksReads = (this.#stubborn ?? this.#proof) !== undefined;
+    const states = this.#memory.control[Control.states]!;
+    const runsBodies = packedStepsOf(this.#instance) === undefined;
+    if (countStates(this.#memory) > this.#limits.maxStates) this.#stop(Stop.states);
+    else if (
+      (runsBodies && endRowWatch(this.#instance, states)) ||
+      shouldRecompile(patterns, states, tracksReads)
+    )
+      this.#stop(Stop.restart);
+    if (this.#isOverdue(steps)) this.#stop(Stop.time);
+    // A search in memory checks this limit when it allocates a block.
+    if (disk && bytesUsed(this.#memory, this.#interned) > this.#limits.maxBytes) this.#stop(Stop.memory);
+    if (this.#barrier.isDue) this.#barrier.wait(true);
+    this.#barrier.admitOthers();
+    this.#barrier.waitWhileHeld();
+  }
+
+  makeRoom(): boolean {
+    return this.#barrier.makeRoom();
+  }
+
+  waitForRoom(): void {
+    this.#barrier.waitForRoom();
+  }
+
+  taken(action: number): void {
+    this.#audit.determinism?.note(action, this.#kernel.after);
+  }
+
+  told(told: readonly string[]): void {
+    for (const what of told) this.#checks.told(what);
+  }
+
+  breach(action: number, what: string, than?: Int32Array): void {
+    breach(this.#instance, action, what, than, this.#kernel.after);
+  }
+
+  /** Works on the current level until this worker has nothing left to do for now. */
+  #beginLevel(): void {
+    const depth = this.#memory.control[Control.depth]! + 1;
+    if (depth > this.#newDepth) this.#kernel.endLevel(isLevelWide(this.#memory));
+    this.#newDepth = depth;
+    this.#shareStateMask();
+    this.#continueLevel();
+  }
+
+  #continueLevel(): void {
+    this.#takeBlocks();
+    if (this.#slices.isOver) return;
+    this.#kernel.clear();
+    this.#audit.afterQuestions(this.#newDepth - 1);
+    this.#router?.flush();
+    this.#restartIfOutdated();
+  }
+
+  #takeBlocks(): void {
+    const { control } = this.#memory;
+    while (control[Control.stop] === Stop.none && control[Control.pause] === 0) {
+      if (this.#router?.takeIn(this.#kernel.accept) === false) {
+        // The network is behind, and other workers may need this one meanwhile.
+        this.#activity.idle();
+        this.#kernel.clear();
+        this.waitForRoom();
+        continue;
+      }
+      if (this.#slices.look()) return;
+      const block = this.#resumePoint.next() ?? this.#queue.take();
+      if (block < 0) return;
+      this.#resumePoint.begin(block);
+      // Shared values may be evicted only here, between blocks, where no code holds a value of a state.
+      evictIfFull();
+      if (!this.#heap.hasRoom(this.#activity.propertyCalls)) this.#stop(Stop.memory);
+      if (!this.#expandBlock(block)) return;
+      this.#restartIfOutdated();
+      this.#resumePoint.end();
+    }
+  }
+
+  /** @returns `false` if the search has stopped before its last state */
+  #expandBlock(block: number): boolean {
+    const { control, fill } = this.#memory;
+    const asks = this.#checks.asksAboutSteps;
+    for (let index = block * BLOCK, end = index + fill[block]!; index < end; index++) {
+      if (control[Control.stop] !== Stop.none) return false;
+      this.#activity.takeSteps(index);
+      this.#kernel.load(index);
+      if (asks) this.#checks.source(this.#kernel.before);
+      const expand =
+        this.#statesToAudit-- > 0 && !this.#instance.isPure ? this.#expandTwice : this.#kernel.expand;
+      if (this.#proof === undefined) expand();
+      else if (!this.#proof.holdsDuring(expand)) continue;
+      if (asks) this.#afterSteps();
+      this.#audit.afterSteps(this.#kernel.before, this.#newDepth - 1);
+      this.#symmetry?.afterSteps();
+    }
+    return true;
+  }
+
+  readonly #expandTwice = (): void => {
+    this.#audit.determinism?.begin(this.#kernel.before, this.#newDepth - 1);
+    this.#kernel.expandAudited();
+  };
+
+  /** Called when all steps of the state in `before` have been reported. */
+  #afterSteps(): void {
+    this.#checks.afterSteps(this.#kernel.before, this.#newDepth - 1);
+    this.#noteViolation();
+  }
+
+  /** Restarts the search if partial-order reduction has relied on observations that are now outdated. */
+  #restartIfOutdated(): void {
+    this.#stubborn?.addVisible(this.#visible);
+    if (this.#stubborn?.isOutdated) this.#stop(Stop.restart);
+  }
+
+  #stop(reason: number): void {
+    stop(this.#memory, reason);
+  }
+
+  /**
+   * Runs model code. An exception stops all workers and becomes the model's fault. `onPlain` repeats the work on plain data, to find the
+   * step that threw.
+   */
+  #guard(code: () => void, onPlain: () => unknown, isFirst = false): void {
+    try {
+      watching(code);
+    } catch (error) {
+      if (error instanceof Abandoned) return;
+      const reason = reasonToStop(error, this.#instance);
+      if (reason !== undefined) {
+        this.#stop(reason);
+        return;
+      }
+      const call = this.#checks.openCall;
+      const state = this.#kernel.before;
+      const depth = Math.max(0, this.#newDepth - 1);
+      this.#fault ??= faultOf(error, this.#instance, { call, state, depth, isFirst, onPlain });
+      this.#stop(Stop.fault);
+    } finally {
+      this.#activity.idle();
+    }
+  }
+}

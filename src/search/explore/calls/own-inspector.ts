@@ -1,0 +1,110 @@
+/** Asks the inspector of this thread what reflection cannot tell. Each answer takes long. */
+
+import { type Debugger, type Runtime, Session } from "node:inspector";
+import { runInThisContext } from "node:vm";
+import { entry } from "../../../base/entry.ts";
+import { MappedScript } from "./source-position.ts";
+
+/** The remote objects of this group are released after each question. */
+export const objectGroup = "muchado";
+/** Values pass to and from the inspector through it. */
+const slot: { value?: unknown } = {};
+let connection: { readonly session: Session; readonly slotId: string } | undefined;
+
+/** Calls `use` with the inspector's name for `value`. Only `use` may call {@link post} and {@link valuesOf}. */
+export function inspecting<T>(value: object, use: (objectId: string) => T): T {
+  connection ??= connect();
+  slot.value = value;
+  try {
+    return use(callOnSlot("function () { return this.value; }", []).objectId!);
+  } finally {
+    slot.value = undefined;
+    post("Runtime.releaseObjectGroup", { objectGroup });
+  }
+}
+
+function connect(): NonNullable<typeof connection> {
+  const session = new Session();
+  session.connect();
+  // The inspector sees the global object of the main context, which a test runner may hide.
+  const scope: object = runInThisContext("globalThis");
+  Reflect.set(scope, "$slot", slot);
+  const { result } = post<Runtime.EvaluateReturnType>("Runtime.evaluate", { expression: "$slot" }, session);
+  Reflect.deleteProperty(scope, "$slot");
+  return { session, slotId: result.objectId! };
+}
+
+/** The values that remote objects stand for. */
+export function valuesOf(remote: readonly Runtime.RemoteObject[]): unknown[] {
+  const given = remote.map(({ objectId, value, unserializableValue }) => ({
+    objectId,
+    value,
+    unserializableValue,
+  }));
+  callOnSlot("function (...values) { this.value = values; }", given);
+  return slot.value as unknown[];
+}
+
+function callOnSlot(functionDeclaration: string, given: readonly object[]): Runtime.RemoteObject {
+  const call = { objectId: connection!.slotId, functionDeclaration, arguments: given, objectGroup };
+  return post<Runtime.CallFunctionOnReturnType>("Runtime.callFunctionOn", call).result;
+}
+
+/** A session on its own thread answers at once. */
+export function post<Answer>(method: string, params: object = {}, session = connection!.session): Answer {
+  let [failure, answer]: [Error | null, unknown] = [null, undefined];
+  session.post(method, params, (...given) => {
+    [failure, answer] = given;
+  });
+  if (failure !== null) throw failure;
+  return answer as Answer;
+}
+
+/** What V8 knows of a function. */
+export interface FunctionFacts {
+  /** Where an arrow function starts, or the parameters of any other function. */
+  readonly start: (Debugger.Location & { readonly columnNumber: number }) | undefined;
+  /** The enclosing scopes, innermost first, without the global one. */
+  readonly scopes: readonly { readonly [name: string]: unknown }[];
+  /** Whether it stands in a `with` statement, whose scope lacks the names that its object inherits. */
+  readonly isInWith: boolean;
+}
+
+export function factsOf(code: object): FunctionFacts {
+  type Scope = { readonly description: string; readonly object: FunctionFacts["scopes"][number] };
+  return inspecting(code, (objectId) => {
+    const asked = { objectId, ownProperties: true };
+    const { internalProperties = [] } = post<Runtime.GetPropertiesReturnType>("Runtime.getProperties", asked);
+    const [list, location] = ["[[Scopes]]", "[[FunctionLocation]]"].map(
+      (name) => internalProperties.find((one) => one.name === name)?.value,
+    );
+    const scopes = list ? Array.from(valuesOf([list])[0] as ArrayLike<Scope>) : [];
+    return {
+      start: location?.value,
+      scopes: scopes.filter(({ description }) => description !== "Global").map(({ object }) => object),
+      isInWith: scopes.some(({ description }) => description.startsWith("With Block")),
+    };
+  });
+}
+
+const scripts = new Map<string, MappedScript | null>();
+
+/** The script in which a function starts, unless it has no name. The debugger only tells of all at once, so they are kept. */
+export function scriptAt(start: FunctionFacts["start"]): MappedScript | undefined {
+  if (start === undefined) return undefined;
+  if (!scripts.has(start.scriptId)) {
+    const { session } = connection!;
+    session.on("Debugger.scriptParsed", ({ params: { scriptId, url, sourceMapURL = "" } }) => {
+      const isNamed = url !== "" && URL.canParse(url, "file:///");
+      entry(scripts, scriptId, () =>
+        isNamed ? new MappedScript(new URL(url, "file:///"), sourceMapURL) : null,
+      );
+    });
+    // A watching debugger may pause this thread here. V8 resumes it only once no debugger accepts the pause.
+    post("Debugger.setSkipAllPauses", { skip: true });
+    post("Debugger.enable");
+    post("Debugger.disable");
+    session.removeAllListeners();
+  }
+  return scripts.get(start.scriptId) ?? undefined;
+}

@@ -1,0 +1,73 @@
+/**
+ * Prepares dead-value reduction before a search: takes the model's declarations, and guesses further rules from random
+ * walks. The search proves the rules, and begins again with better ones if that fails.
+ */
+
+import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
+import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
+import { isProgram } from "../../../modelling/model/packed-steps.ts";
+import { isOfRuns } from "../../../modelling/model/property.ts";
+import type { IdGroup } from "../reduce/symmetry.ts";
+import { TimedOut } from "../steps/within-time.ts";
+import { withoutImages } from "./applied-rules.ts";
+import { declaredRules, WrongDeclaration } from "./declared-rules.ts";
+import { guessRules } from "./guess-rules.ts";
+import type { DeadValues } from "./rules.ts";
+import { stateMapOf } from "./state-map.ts";
+import { gatherEvidence } from "./walks.ts";
+import { PATIENCE_MILLISECONDS } from "./watched-call.ts";
+
+/** The analysis takes time in proportion to the words of a state, and more. */
+const MAX_WORDS = 1024;
+
+/** Dead-value reduction is not possible: the message says why. */
+export class NoDeadValues extends Error {
+  override readonly name = "NoDeadValues";
+  /** Whether the model has a mistake, so that the run must not go on without the reduction. */
+  readonly isMistake: boolean;
+
+  constructor(message: string, isMistake = false) {
+    super(message);
+    this.isMistake = isMistake;
+  }
+}
+
+/**
+ * The rules for a search with these properties and interchangeable ids.
+ * @throws NoDeadValues for liveness properties, programs and black-box nodes, and for a declaration that is no rule
+ */
+export function findDeadValues(
+  instance: Instance,
+  properties: readonly string[] = instance.defaultProperties,
+  groups: readonly IdGroup[] = [],
+  sampledStates?: number,
+): DeadValues {
+  const { name } = instance.model;
+  const obstacle = obstacleIn(instance, properties);
+  if (obstacle !== undefined) throw new NoDeadValues(`${name}: --reduce dead is not possible${obstacle}`);
+  const map = stateMapOf(instance);
+  for (let patience = PATIENCE_MILLISECONDS; ; ) {
+    try {
+      const declared = declaredRules(map);
+      const evidence = gatherEvidence(map, properties, sampledStates, patience);
+      const guessed = guessRules(map, evidence, declared).slice(declared.length);
+      const receivers = map.draws.flatMap(({ action }) => (evidence.hasFired[action] ? action : []));
+      return { rules: [...declared, ...withoutImages(map, guessed, groups)], receivers, restarts: 0 };
+    } catch (error) {
+      if (!(error instanceof TimedOut))
+        throw error instanceof WrongDeclaration ? new NoDeadValues(`${name}: ${error.message}`, true) : error;
+      // Right code may loop for ever on a value that it never gets. Real states alone give coarser guesses.
+      patience = error.busyMilliseconds > PATIENCE_MILLISECONDS / 3 ? 0 : 3 * patience;
+    }
+  }
+}
+
+/** The reason why the reduction cannot be used, as the end of a sentence. */
+export function obstacleIn(instance: Instance, properties: readonly string[]): string | undefined {
+  const ofRuns = propertiesNamed(instance, properties).find(([, property]) => isOfRuns(property));
+  if (ofRuns !== undefined)
+    return ` with ${ofRuns[0]}, a liveness property; choose other properties with --property`;
+  if (hasBlackBoxes(instance)) return ": black-box nodes drop their ignored messages in every search";
+  if (isProgram(instance)) return ": a program forgets its dead variables in every search";
+  return instance.words > MAX_WORDS ? `: a state has more than ${MAX_WORDS} words` : undefined;
+}

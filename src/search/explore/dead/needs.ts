@@ -1,0 +1,53 @@
+/** Collects the evidence about one part: where it is needed, and which cells may be its guards. */
+
+import { meets } from "../../../modelling/schema/drafts/bits.ts";
+import type { Cell } from "./cells.ts";
+import type { ResetPart } from "./rules.ts";
+import { overlap, type StateMap } from "./state-map.ts";
+import type { Evidence } from "./walks.ts";
+
+export interface Needs {
+  /** The numbers of the sampled states in which a step or a property needs the part. */
+  readonly needed: ReadonlySet<number>;
+  /** Those in which a step does. */
+  readonly inSteps: readonly number[];
+  /** The cells that were most often read with it. */
+  readonly cells: readonly Cell[];
+}
+
+/** So many cells with at most so many codes each can be guards. Their valuations must be exact numbers. */
+const [MAX_CELLS, MAX_CODES] = [7, 128];
+const MAX_LOOKS_WEIGHED = 64;
+
+export function needsOf(map: StateMap, { needs, looks }: Evidence, part: ResetPart): Needs {
+  const needed = new Set<number>();
+  const weights = new Map<number, number>();
+  const weigh = (cell: number, weight: number): void =>
+    void weights.set(cell, (weights.get(cell) ?? 0) + weight);
+  for (const { states, beside } of needs.filter((need) => concerns(need.part, part))) {
+    for (const state of states) needed.add(state);
+    for (const [cell, times] of beside) weigh(cell, times);
+  }
+  const [inSteps, bits] = [[...needed], map.bitsOf(part)];
+  const read = looks.filter(({ touched }) => meets(bits, touched));
+  for (const { states } of read) for (const state of states) needed.add(state);
+  for (const { touched, states } of read.slice(0, MAX_LOOKS_WEIGHED)) {
+    const cells = [...map.cells.keys()].filter(
+      (cell) => (touched[map.cells[cell]!.word]! & map.cells[cell]!.mask) !== 0,
+    );
+    // A property reads the fields of all nodes, and most of them are no guards of this part.
+    for (const cell of cells) weigh(cell, states.length / cells.length);
+  }
+  const { pattern } = map.leaves[part.leaf]!;
+  const cells = [...weights]
+    .sort(([, a], [, b]) => b - a)
+    .map(([cell]) => map.cells[cell]!)
+    .filter(({ leaf, size }) => leaf.pattern !== pattern && size <= MAX_CODES);
+  return { needed, inSteps, cells: cells.slice(0, MAX_CELLS) };
+}
+
+/** Whether a need for one part is a need for some of the other. */
+export function concerns(one: ResetPart, other: ResetPart): boolean {
+  if (one.leaf !== other.leaf || one.kind !== other.kind) return false;
+  return one.kind !== "messages" || other.kind !== "messages" || overlap(one.fields, other.fields);
+}

@@ -1,0 +1,84 @@
+/** Generates the code that finds the dead parts of a state, and resets them. */
+
+import { entry } from "../../../base/entry.ts";
+import { Unit } from "../../../modelling/schema/drafts/unit.ts";
+import { codeMap, mapSource } from "../../../modelling/schema/exchange.ts";
+import { SetPlace } from "../../../modelling/schema/types/set.ts";
+import type { Elements } from "../../../modelling/schema/types/set-drafts.ts";
+import type { AppliedRule } from "./applied-rules.ts";
+import type { FieldValues } from "./rules.ts";
+import { overlap, type StateMap } from "./state-map.ts";
+
+export interface Reset {
+  /** Sets each rule's entry of `isDead` to 1 if its part is dead in `state`, and else to 0. */
+  classify(state: Int32Array, isDead: Int32Array): void;
+  /** Resets the dead parts of the state in the words. No guard is reset, so the same parts are dead afterwards. */
+  reset(): void;
+}
+
+/** The rules of one set are the bits of a number, so many at a time. */
+const TOGETHER = 30;
+
+export function compileReset(map: StateMap, rules: readonly AppliedRule[], words: Int32Array): Reset {
+  const unit = new Unit(words);
+  const testIn = (state: string, { guards, table }: AppliedRule): string => {
+    const valuation = guards.reduce(
+      (sum, { word, shift, mask, size }) =>
+        `(${sum}) * ${size} + ((${state}[${word}] & ${mask}) >>> ${shift})`,
+      "0",
+    );
+    return `${unit.bind(table, "table")}[${valuation}]`;
+  };
+  const bySet = new Map<number, AppliedRule[]>();
+  const resets = rules.flatMap((rule) => {
+    const { part, bits } = rule;
+    if (part.kind === "messages" && !hasOwnBits(map, part.leaf)) {
+      entry(bySet, part.leaf, () => []).push(rule);
+      return [];
+    }
+    const code = part.kind === "content" ? 1 << map.fewCodesOf(part.leaf)!.shift : 0;
+    const writes = bits.map(({ word, mask }) => `w[${word}] = (w[${word}] & ${~mask}) | ${code};`);
+    return `if (${testIn("w", rule)} === 1) { ${writes.join(" ")} }`;
+  });
+  for (const [leaf, all] of bySet)
+    for (let at = 0; at < all.length; at += TOGETHER) {
+      const some = all.slice(at, at + TOGETHER);
+      const dead = some.map((rule, i) => `(${testIn("w", rule)} << ${i})`).join(" | ");
+      resets.push(`{ const dead = ${dead}; if (dead !== 0) ${dropSource(unit, map, leaf, some)} }`);
+    }
+  return unit.evaluate(`{
+    classify(state, isDead) { ${rules.map((rule, i) => `isDead[${i}] = ${testIn("state", rule)};`).join("\n")} },
+    reset() { ${resets.join("\n")} },
+  }`);
+}
+
+function hasOwnBits(map: StateMap, leaf: number): boolean {
+  const { type } = map.leaves[leaf]!;
+  return (
+    type instanceof SetPlace && type.sparse === undefined && map.messagesOf(leaf, Infinity) !== undefined
+  );
+}
+
+/** Generates code that drops from a set the messages of those `rules` whose bits are set in `dead`. */
+function dropSource(unit: Unit, map: StateMap, leaf: number, rules: readonly AppliedRule[]): string {
+  const { type, address } = map.leaves[leaf]!;
+  const set = type as SetPlace<FieldValues, Elements<FieldValues>>;
+  const rulesOf = (message: FieldValues): number =>
+    rules.reduce(
+      (bits, { part }, i) =>
+        part.kind === "messages" && overlap(part.fields, message) ? bits | (1 << i) : bits,
+      0,
+    );
+  if (set.sparse !== undefined) {
+    const owners = codeMap(set.item, (code) => rulesOf(set.item.decode(code)));
+    return set.sparse.filterSource(address, (code) => `(${mapSource(unit, owners, code)} & dead) === 0`);
+  }
+  const drop = (words: Int32Array, dead: number): void =>
+    set.store(
+      words,
+      address,
+      set.load(words, address).filter((message) => (rulesOf(message) & dead) === 0),
+      "",
+    );
+  return `${unit.bind(drop, "drop")}(w, dead);`;
+}

@@ -1,0 +1,166 @@
+/** Gathers the evidence for dead values on random walks through the model as written. The walks are the same each time. */
+
+import { entry } from "../../../base/entry.ts";
+import { propertiesNamed } from "../../../modelling/model/instance.ts";
+import type { Property } from "../../../modelling/model/property.ts";
+import { muted } from "../../../modelling/schema/drafts/alarm.ts";
+import { Unforeseen } from "../../../modelling/schema/drafts/replaced.ts";
+import { Interner } from "../steps/interner.ts";
+import { firstStates, randomBelow } from "../steps/sample.ts";
+import { View } from "../steps/view.ts";
+import { withinTime } from "../steps/within-time.ts";
+import { codeIn } from "./cells.ts";
+import type { Need } from "./need-log.ts";
+import { type ObservedStep, Observer } from "./observer.ts";
+import type { ResetPart } from "./rules.ts";
+import type { StateMap } from "./state-map.ts";
+import { PATIENCE_MILLISECONDS } from "./watched-call.ts";
+
+export interface Evidence {
+  readonly states: readonly Int32Array[];
+  /** The steps of each state. */
+  readonly steps: readonly (readonly ObservedStep[])[];
+  readonly needs: readonly Need[];
+  /** Sets of bits that a property has read together, and the states in which it has. */
+  readonly looks: readonly { readonly touched: Int32Array; readonly states: readonly number[] }[];
+  readonly hasFired: readonly boolean[];
+  /** The parts of a leaf that the steps of any state need. */
+  neededIn(state: Int32Array, leaf: number): readonly ResetPart[];
+  /** Runs work that asks {@link neededIn}.  @throws TimedOut */
+  readonly inTime: <T>(work: () => T) => T;
+  /** Whether the walks have found all the states that they can. */
+  readonly isComplete: boolean;
+}
+
+/** The walks end at so many states or reads, or after so many walks in a row that find no new state. */
+const [MAX_STATES, MAX_READS, MAX_IN_VAIN] = [1200, 3_000_000, 40];
+const LONGEST_WALK = 200;
+const MAX_FIRST_STATES = 200;
+
+/**
+ * @param patience how many milliseconds a walk may take on which bodies also get made-up values; with 0, none are made up
+ * @throws TimedOut
+ */
+export function gatherEvidence(
+  map: StateMap,
+  properties: readonly string[],
+  maxStates = MAX_STATES,
+  patience = PATIENCE_MILLISECONDS,
+): Evidence {
+  try {
+    return new Walks(map, properties, patience).take(maxStates);
+  } catch (error) {
+    if (!(error instanceof Unforeseen)) throw error;
+    map.instance.accessPatterns[error.pattern] = true;
+    return gatherEvidence(map, properties, maxStates, patience);
+  }
+}
+
+class Walks {
+  readonly #map: StateMap;
+  readonly #observer: Observer;
+  readonly #properties: readonly Property<unknown>[];
+  readonly #views: readonly [View, View];
+  readonly #numbers: Interner;
+  readonly #states: Int32Array[] = [];
+  readonly #steps: ObservedStep[][] = [];
+  readonly #lookNumbers: Interner;
+  readonly #looks: { readonly touched: Int32Array; readonly states: number[] }[] = [];
+  /** The codes that each cell has had, and the states that first showed one. Half of the walks begin there. */
+  readonly #seen = new Map<number, Set<number>>();
+  readonly #novel: Int32Array[] = [];
+  readonly #random = randomBelow();
+  readonly #patience: number;
+
+  constructor(map: StateMap, properties: readonly string[], patience: number) {
+    this.#patience = patience;
+    const { instance } = map;
+    this.#map = map;
+    this.#observer = new Observer(map, patience > 0);
+    this.#properties = propertiesNamed(instance, properties).map(([, property]) => property);
+    this.#views = [new View(instance), new View(instance)];
+    this.#numbers = new Interner(instance.words);
+    this.#lookNumbers = new Interner(instance.words);
+  }
+
+  take(maxStates: number): Evidence {
+    const [observer, states] = [this.#observer, this.#states];
+    const first = firstStates(this.#map.instance, MAX_FIRST_STATES);
+    const goesOn = (): boolean => states.length < maxStates && observer.looks < MAX_READS;
+    const inTime = <T>(work: () => T): T => withinTime(this.#patience || Infinity, work);
+    for (let walk = 0, inVain = 0; first.length > 0 && inVain < MAX_IN_VAIN && goesOn(); walk++) {
+      const starts = walk % 2 === 0 || this.#novel.length === 0 ? first : this.#novel;
+      const known = states.length;
+      inTime(() => this.#walk(starts[this.#random(starts.length)]!, goesOn));
+      inVain = states.length > known ? 0 : inVain + 1;
+    }
+    return {
+      states,
+      steps: this.#steps,
+      needs: observer.log.needs,
+      looks: this.#looks,
+      hasFired: observer.hasFired,
+      neededIn: (state, leaf) => (this.#patience > 0 ? observer.neededIn(state, leaf) : []),
+      inTime,
+      isComplete: goesOn(),
+    };
+  }
+
+  /** Each walk prefers other actions, since one that often times out or crashes never gets far. */
+  #walk(start: Int32Array, goesOn: () => boolean): void {
+    const weights = this.#map.instance.transitions.map(() => 4 ** this.#random(4));
+    for (let length = 0, at = this.#visit(start); length < LONGEST_WALK && goesOn(); length++) {
+      const steps = this.#steps[at]!;
+      if (steps.length === 0) return;
+      let lot = this.#random(steps.reduce((sum, { action }) => sum + weights[action]!, 0));
+      const { after } = steps.find(({ action }) => {
+        lot -= weights[action]!;
+        return lot < 0;
+      })!;
+      at = this.#visit(after, at);
+    }
+  }
+
+  /** @returns the number of the state */
+  #visit(state: Int32Array, from?: number): number {
+    const number = this.#numbers.intern(state);
+    if (number < this.#states.length) return number;
+    this.#states.push(state);
+    this.#steps.push(this.#observer.stepsOf(state, number));
+    const known = (cell: number): Set<number> => entry(this.#seen, cell, () => new Set());
+    const fresh = this.#map.cells.filter((cell, i) => known(i).size < known(i).add(codeIn(state, cell)).size);
+    if (fresh.length > 0) this.#novel.push(state);
+    for (const property of this.#properties) this.#ask(property, number, from ?? number);
+    return number;
+  }
+
+  /** Notes what a property reads in a state, or on the step that has led there. */
+  #ask(property: Property<unknown>, number: number, from: number): void {
+    const [view, earlier] = this.#views;
+    const { transitions } = this.#map.instance;
+    const isEnd = (): boolean =>
+      this.#steps[number]!.every(({ action }) => transitions[action]!.budget !== undefined);
+    for (let part = 0; part < (property.kind === "always" ? property.parts : 1); part++) {
+      view.show(this.#states[number]!);
+      if (property.kind === "step") earlier.show(this.#states[from]!);
+      try {
+        muted(() => {
+          if (property.kind === "always") property.test(view.draft, part);
+          else if (property.kind === "refines") property.view(view.draft);
+          else if (property.kind === "step") property.test(earlier.draft, view.draft);
+          else if (property.kind !== "atEnd" || isEnd()) property.test(view.draft);
+        });
+      } catch {
+        // The search will report it.
+      }
+      this.#noteLook(view, number);
+      if (property.kind === "step") this.#noteLook(earlier, from);
+    }
+  }
+
+  #noteLook({ touched }: View, state: number): void {
+    const number = this.#lookNumbers.intern(touched);
+    this.#looks[number] ??= { touched: touched.slice(), states: [] };
+    this.#looks[number].states.push(state);
+  }
+}

@@ -1,0 +1,393 @@
+/**
+ * `explore` visits the reachable states of an instance breadth first, until all are seen, a property is violated, or a limit is reached.
+ * This file reserves the shared memory (`kernel/memory.ts`), runs the search on this thread or on workers (`threads/`), and merges their
+ * reports into an {@link Exploration}. Each worker runs the loop of `search/search.ts`. The loop hands each state to generated code
+ * (`kernel/kernel.ts`), which computes the successors and looks them up in the visited table. `properties/checks.ts` evaluates the
+ * properties. The search records no paths: `paths/find-paths.ts` rebuilds them afterwards.
+ *
+ * No worker begins a level before all have finished the previous one (`search/barrier.ts`), so a state is first found at its least
+ * depth. A search may rest on guesses: how bodies use their drafts, which values are dead (`dead/`), and which steps are independent
+ * (`reduce/`). It checks them as it goes, and starts again with a corrected guess if one is wrong.
+ */
+
+import { guarded } from "../../modelling/model/audit/audit.ts";
+import { warnOfUnknownProperties } from "../../modelling/model/chosen-properties.ts";
+import { type Instance, internedTypes } from "../../modelling/model/instance.ts";
+import { hold } from "./breadth-first/barrier.ts";
+import { GrowthWatch } from "./breadth-first/growing.ts";
+import { type Progress, progressOf } from "./breadth-first/progress.ts";
+import { type SearchReport, unite, withOutcomes } from "./breadth-first/report.ts";
+import { Search } from "./breadth-first/search.ts";
+import type { SearchOptions } from "./breadth-first/search-options.ts";
+import { type Snapshot, takeSnapshot } from "./checkpoints/snapshot.ts";
+import { SnapshotSchedule } from "./checkpoints/snapshot-schedule.ts";
+import { type DeadValues, reviseRules } from "./dead/rules.ts";
+import { stateMapOf } from "./dead/state-map.ts";
+import { PATIENCE_MILLISECONDS } from "./dead/watched-call.ts";
+import {
+  bytesUsed,
+  Control,
+  countOf,
+  countStates,
+  hasNextLevel,
+  type Memory,
+  reserve,
+  Stop,
+  stop,
+} from "./kernel/memory.ts";
+import { readState } from "./kernel/read-state.ts";
+import type { ExploreHereOptions, ExploreOptions, ParallelOptions } from "./options.ts";
+import { finish, type Interruptible } from "./paths/interruptible.ts";
+import type { Finding } from "./properties/finding.ts";
+import type { Independence } from "./reduce/stubborn.ts";
+import type { IdGroup } from "./reduce/symmetry.ts";
+import { Activity } from "./steps/activity.ts";
+import type { Fault } from "./steps/fault.ts";
+import { TimedOut } from "./steps/within-time.ts";
+import { EndlessWatch } from "./threads/endless.ts";
+import { EndlessOnDead } from "./threads/endless-on-dead.ts";
+import { modelTask } from "./threads/model-task.ts";
+import { newThreads } from "./threads/spare-threads.ts";
+import { STEP_SECONDS } from "./threads/watchdog.ts";
+import { WorkerGroup } from "./threads/worker-group.ts";
+
+export type { ExploreHereOptions, ExploreOptions, ParallelOptions, Progress };
+
+/** Why a search ended: it saw everything, or the reason it did not. */
+export type Ending =
+  | "complete"
+  | "violation"
+  | "states"
+  | "depth"
+  | "time"
+  | "memory"
+  | "interrupted"
+  | "fault";
+
+/** Endings that leave nothing to resume. */
+const FINISHED: readonly Ending[] = ["complete", "violation", "fault"];
+
+/** The result of a search, before its traces are rebuilt. */
+export interface Exploration {
+  readonly ending: Ending;
+  /** Threads that took part. */
+  readonly workers: number;
+  readonly states: number;
+  /** If the search had to begin again, the most states that an earlier attempt reached. */
+  readonly earlierStates?: number;
+  readonly transitions: number;
+  /** The depth of the deepest state that was found. */
+  readonly depth: number;
+  readonly bytes: number;
+  /** The number of steps that each transition took, in the order of `instance.transitions`. */
+  readonly fired: readonly number[];
+  readonly violations: readonly Finding[];
+  readonly witnesses: readonly Finding[];
+  /** How many steps showed each event, as `property/event`. */
+  readonly events: { readonly [event: string]: number };
+  /** For each `atEnd` property, the number of terminal states on which it was evaluated. */
+  readonly ends: { readonly [property: string]: number };
+  /** How many steps reported each detail. The empty detail marks steps that were not counted. */
+  readonly told: { readonly [what: string]: number };
+  /** Whether a checked property has compared a node's log or a client's answer with the view of a refinement. */
+  readonly hasCompared: boolean;
+  readonly fault: Fault | undefined;
+  /** The states seen, for rebuilding traces. */
+  readonly memory: Memory;
+  /** Set if the search is resumable and a limit or an interrupt stopped it. */
+  readonly snapshot: Snapshot | undefined;
+  /** The ids that were treated as interchangeable. */
+  readonly groups: readonly IdGroup[];
+  /** The rules by which dead values were reset, if that reduction was on. They were proved in every expanded state. */
+  readonly dead?: DeadValues | undefined;
+  /** The dependence between steps that partial-order reduction used, if it was on. */
+  readonly order: Independence | undefined;
+}
+
+/** A search that has ended, and the instance that it searched. */
+export interface FinishedSearch {
+  readonly instance: Instance;
+  readonly exploration: Exploration;
+}
+
+const GIBIBYTE = 2 ** 30;
+/**
+ * The memory limit of a search whose caller sets none. It is modest because the caller may be another program, and a process that has
+ * reserved most of the memory cannot start other processes.
+ */
+export const DEFAULT_BYTES = 4 * GIBIBYTE;
+const PROGRESS_MILLISECONDS = 100;
+/** The bounds for a worker's heap limit. */
+const MIN_HEAP_BYTES = GIBIBYTE / 2;
+const MAX_HEAP_BYTES = 4 * GIBIBYTE;
+const LOOKS_PER_SECOND = 1000 / PROGRESS_MILLISECONDS;
+const SECONDS_BETWEEN_GROWTH = 10;
+/** How long the workers may take to load the model. It is generous, since loading is slow on a busy machine. */
+const MAX_LOADING_SECONDS = 120;
+
+/**
+ * Explores synchronously on this thread: for small models and for tests.
+ * @throws RangeError if there is no memory, or `order` was observed for other groups
+ */
+export function explore(instance: Instance, options: ExploreHereOptions = {}): Exploration {
+  return guarded(() => finish(exploreInterruptibly(instance, options)));
+}
+
+/** The form of {@link explore} that yields now and then. */
+export function* exploreInterruptibly(
+  instance: Instance,
+  options: ExploreHereOptions,
+): Interruptible<Exploration> {
+  const { until = Infinity, isSpent, auditWork, isTrusting } = options;
+  let earlierStates = 0;
+  for (let attempt = options, patience = PATIENCE_MILLISECONDS; ; ) {
+    const setting = prepareSearch(instance, attempt, 1);
+    const search = new Search(instance, { ...setting, worker: 0, until, isSpent, auditWork, isTrusting });
+    let found: SearchReport;
+    try {
+      found = unite(instance, [yield* search.runInSlices(setting.dead?.rules.length ? patience : Infinity)]);
+    } catch (error) {
+      if (!(error instanceof TimedOut)) throw error;
+      const blamed = new EndlessOnDead(instance, setting).blame();
+      // If no dead-value rule is to blame for the timeout, the model may just be slow, so the next attempt gets more time.
+      patience *= blamed === undefined ? 8 : 1;
+      earlierStates = Math.max(earlierStates, countStates(setting.memory));
+      if (blamed === undefined) continue;
+      found = { ...unite(instance, []), ...blamed };
+    }
+    if (!mustRestart(setting)) return afterAttempts(summarize(instance, setting, found), earlierStates);
+    earlierStates = Math.max(earlierStates, countStates(setting.memory));
+    attempt = { ...options, ...revisedReductions(instance, setting, found) };
+  }
+}
+
+/**
+ * Explores on a pool of worker threads that each build the model again; this thread only watches.
+ * @throws RangeError like {@link explore}, and if `order` is combined with snapshots; Error if a thread dies
+ */
+export async function exploreParallel(instance: Instance, options: ParallelOptions): Promise<Exploration> {
+  for (let attempt = options, earlierStates = 0; ; ) {
+    const explored = await exploreOnce(instance, attempt);
+    if ("ending" in explored) return afterAttempts(explored, earlierStates);
+    earlierStates = Math.max(earlierStates, explored.states);
+    Object.assign(instance.accessPatterns, explored.accessPatterns);
+    // A restart does not resume the snapshot: its states rest on the guess that was wrong, and it may have been overwritten since.
+    const { resume: _, ...anew } = options;
+    attempt = { ...anew, order: explored.order, dead: explored.dead };
+  }
+}
+
+/** Notes in an exploration that an earlier attempt has reached so many states. */
+export function afterAttempts(exploration: Exploration, states: number): Exploration {
+  return states > (exploration.earlierStates ?? 0) ? { ...exploration, earlierStates: states } : exploration;
+}
+
+/** Makes one attempt at a search. If it must restart, the result is a report with what the next attempt needs to know. */
+export async function exploreOnce(
+  instance: Instance,
+  options: ParallelOptions,
+): Promise<Exploration | (SearchReport & RevisedReductions & Pick<Exploration, "states">)> {
+  const { workers, others, signal, onProgress, snapshots, partition, stepSeconds = STEP_SECONDS } = options;
+  if (options.order !== undefined && (snapshots ?? options.resume) !== undefined)
+    throw new RangeError(
+      "partial-order reduction may restart the search, so it cannot be combined with snapshots",
+    );
+  const setting = prepareSearch(instance, options, workers);
+  const { limits, memory } = setting;
+  const { control } = memory;
+  const earlier = options.resume?.(instance, memory, limits.maxBytes);
+  const unsettled = earlier?.settled.unsettled ?? [];
+  const before =
+    earlier === undefined ? [] : [{ ...earlier, settled: { ...earlier.settled, unsettled: [] } }];
+  if (control[Control.depth]! >= limits.maxDepth) stop(memory, Stop.depth);
+  const task = modelTask(instance, options.reference);
+  const heapBytes = Math.min(MAX_HEAP_BYTES, Math.max(MIN_HEAP_BYTES, limits.maxBytes / (2 * workers)));
+  const workerGroup = await WorkerGroup.start(task, {
+    heapBytes,
+    ...setting,
+    unsettled,
+    others,
+    lease: (wanted) => options.spare?.lease(wanted, instance) ?? newThreads(wanted),
+    canPause: partition?.canPause ?? snapshots !== undefined,
+    routers: partition?.routers,
+  });
+  const abortReason = (): number => (signal?.reason === "time" ? Stop.time : Stop.interrupted);
+  const onAbort = (): void => stop(memory, abortReason());
+  signal?.addEventListener("abort", onAbort);
+  if (signal?.aborted) onAbort();
+  const uniteReports = (reports: readonly SearchReport[]): SearchReport =>
+    unite(instance, [...before, ...reports]);
+  const schedule =
+    snapshots &&
+    new SnapshotSchedule(snapshots, workerGroup, LOOKS_PER_SECOND, (found) =>
+      mustRestart(setting) ? undefined : takeSnapshot(instance, setting, uniteReports(found)),
+    );
+  partition?.onStart({
+    memory,
+    snapshot: () =>
+      new Promise((resolve) =>
+        workerGroup.pause((found) => {
+          if (control[Control.stop] === Stop.none)
+            resolve(takeSnapshot(instance, setting, uniteReports(found)));
+        }),
+      ),
+  });
+  const growth = new GrowthWatch(instance, memory, LOOKS_PER_SECOND * SECONDS_BETWEEN_GROWTH);
+  const { activity, words } = memory;
+  const stateAt = (index: number): Int32Array => {
+    try {
+      return readState(memory, index);
+    } catch {
+      // The file of states cannot be read. The worker will report that; a timer that throws would end the process.
+      return new Int32Array(words);
+    }
+  };
+  const endless = new EndlessWatch(instance, task, {
+    seconds: stepSeconds,
+    looks: stepSeconds * LOOKS_PER_SECOND,
+    activities: Array.from(
+      { length: workers },
+      (_, worker) => new Activity(activity, worker, words, stateAt),
+    ),
+    countOf: (worker) => memory.transitions[countOf(worker)]!,
+    signal,
+  });
+  const onDead = new EndlessOnDead(instance, setting);
+  let watch: NodeJS.Timeout | undefined;
+  let looks = 0;
+  const notLoaded = new Promise<never>((_, reject) => {
+    watch = setInterval(() => {
+      onProgress?.({
+        ...progressOf(instance, memory, earlier, growth.look()),
+        restarts: setting.dead?.restarts,
+      });
+      hold(memory, !signal?.aborted && options.isHeld?.() === true);
+      schedule?.look();
+      if (!workerGroup.hasLoaded && ++looks > MAX_LOADING_SECONDS * LOOKS_PER_SECOND)
+        reject(new Error(`some thread did not load the model within ${MAX_LOADING_SECONDS} s`));
+      // Workers that are held make no progress, and are not to be blamed for that.
+      if (control[Control.held] === 1) return;
+      endless.look();
+      onDead.look(Math.min(PATIENCE_MILLISECONDS, 500 * stepSeconds) / PROGRESS_MILLISECONDS);
+    }, PROGRESS_MILLISECONDS);
+  });
+  try {
+    const ended = await Promise.race([
+      workerGroup.run().catch(onDead.excuse),
+      onDead.outcome,
+      endless.outcome,
+      notLoaded,
+    ]);
+    if (ended === "given up") {
+      // The workers may have finished the search and been in their last audit. Their findings are lost with them, so the search counts as
+      // stopped by the limit.
+      if (["complete", "violation"].includes(endingOf(control)))
+        Atomics.store(control, Control.stop, abortReason());
+      return summarize(instance, setting, uniteReports([]));
+    }
+    if ("worker" in ended) {
+      stop(memory, Stop.fault);
+      return summarize(instance, setting, { ...uniteReports([]), fault: ended.fault });
+    }
+    const found = Array.isArray(ended) ? uniteReports(ended) : { ...uniteReports([]), ...ended };
+    if (mustRestart(setting))
+      return { ...found, ...revisedReductions(instance, setting, found), states: countStates(memory) };
+    const isCut = !FINISHED.includes(endingOf(control));
+    return summarize(
+      instance,
+      setting,
+      found,
+      isCut && snapshots ? takeSnapshot(instance, setting, found) : undefined,
+    );
+  } finally {
+    clearInterval(watch);
+    hold(memory, false);
+    signal?.removeEventListener("abort", onAbort);
+    await endless.end();
+    await workerGroup.end(bytesUsed(memory, internedTypes(instance)));
+    await schedule?.done();
+  }
+}
+
+/** What all workers of a run have in common. */
+type Setting = Pick<SearchOptions, "limits" | "properties" | "memory" | "groups" | "dead" | "order">;
+
+/** Whether the search must start again with what it has learnt. */
+function mustRestart({ memory }: Setting): boolean {
+  return memory.control[Control.stop] === Stop.restart || memory.control[Control.refuted] === 1;
+}
+
+type RevisedReductions = Pick<Setting, "order" | "dead">;
+
+/** The reductions for the next attempt: the dependence that this one has observed, and the dead-value rules as corrected by it. */
+function revisedReductions(
+  instance: Instance,
+  { dead, memory }: Setting,
+  { order, refutations = [] }: SearchReport,
+): RevisedReductions {
+  if (dead === undefined || refutations.length === 0) return { order, dead };
+  return {
+    order,
+    dead: reviseRules(dead, refutations, countStates(memory), (rule) => stateMapOf(instance).familyOf(rule)),
+  };
+}
+
+function prepareSearch(instance: Instance, options: ExploreOptions, workers: number): Setting {
+  const {
+    maxStates = Infinity,
+    maxDepth = Infinity,
+    maxBytes = DEFAULT_BYTES,
+    pastViolations = false,
+  } = options;
+  const properties = options.properties ?? instance.defaultProperties;
+  warnOfUnknownProperties(instance, properties);
+  const { groups = [], dead, order, disk } = options;
+  const onDisk = disk && { ...disk, hasInterned: internedTypes(instance).length > 0 };
+  if (order !== undefined && JSON.stringify(order.groups) !== JSON.stringify(groups))
+    throw new RangeError("`order` was observed for other interchangeable ids than those of `groups`");
+  if (order !== undefined && dead !== undefined)
+    throw new RangeError("`order` and `dead` cannot be combined");
+  return {
+    limits: { maxStates, maxDepth, maxBytes, pastViolations },
+    properties,
+    memory: reserve({ ...instance, resetsDead: dead !== undefined }, maxBytes, workers, onDisk),
+    groups,
+    dead,
+    order,
+  };
+}
+
+function summarize(
+  instance: Instance,
+  { memory, properties, groups, dead, order }: Setting,
+  found: SearchReport,
+  snapshot?: Snapshot,
+): Exploration {
+  const { control } = memory;
+  const { fault, findings } = found;
+  // The search keeps no dead messages, so it misses an action that occurs only for them. If that is known to occur, it counts once.
+  const known = control[Control.stop] === Stop.complete ? dead?.receivers : undefined;
+  const fired = found.fired.map((count, action) => (count === 0 && known?.includes(action) ? 1 : count));
+  return {
+    ending: endingOf(control),
+    workers: control[Control.awake]!,
+    states: countStates(memory),
+    transitions: fired.reduce((sum, count) => sum + count, 0),
+    depth: control[Control.depth]! + (hasNextLevel(memory) ? 1 : 0),
+    bytes: bytesUsed(memory, internedTypes(instance)),
+    fired,
+    ...findings,
+    ...withOutcomes(instance, properties, { fired, events: findings.events }),
+    fault,
+    memory,
+    snapshot,
+    groups,
+    dead,
+    order,
+  };
+}
+
+function endingOf(control: Int32Array): Ending {
+  const [ending] = Object.entries(Stop).find(([, code]) => code === control[Control.stop])!;
+  return ending as Ending;
+}

@@ -1,0 +1,349 @@
+/**
+ * Generates the model-specific parts of the kernel: the loops around action bodies, and the handling of each successor.
+ */
+
+import { BROKEN } from "../../../modelling/model/audit/breach.ts";
+import { sourceOf } from "../../../modelling/model/audit/sensors.ts";
+import type { Instance } from "../../../modelling/model/instance.ts";
+import { type PackedSteps, packedStepsOf } from "../../../modelling/model/packed-steps.ts";
+import type { Unit } from "../../../modelling/schema/drafts/unit.ts";
+import type { DeadProof } from "../dead/proof.ts";
+import { watchedCall } from "../dead/watched-call.ts";
+import type { StubbornSteps } from "../reduce/stubborn.ts";
+import { bodyCall, PlainReruns } from "../steps/body-call.ts";
+import { choiceLoops } from "../steps/choice-loops.ts";
+import { answerSource } from "../steps/contract.ts";
+import { each, some } from "../steps/word-source.ts";
+import { LINE, offHeap } from "../steps/words.ts";
+import { List } from "./disk.ts";
+import { foldingSource } from "./folding.ts";
+import { sendSource } from "./mail-source.ts";
+import { BLOCK, type Memory } from "./memory.ts";
+import type { PartitionRouter } from "./partition-router.ts";
+import { storedSource } from "./read-state.ts";
+import { recentTiny, recentWords } from "./recent-source.ts";
+import { entrySource, isTiny, mixExact, mixTiny } from "./visited-table-source.ts";
+
+/**
+ * Actions share one generated function up to this many characters of source, their bodies included. Small actions are
+ * faster together, but V8 takes long to compile a large function, which is slow until then.
+ */
+const TOGETHER = 2500;
+
+/** Which steps to report: none, those that change a bit of `Kernel.edgeMask`, or all. */
+export type Edges = "none" | "changes" | "all";
+
+/** The names that the generated code uses for its data. */
+interface Names {
+  readonly s: string;
+  readonly fired: string;
+  readonly edgeMask: string;
+  readonly stateMask: string;
+  readonly listener: string;
+  readonly edges: Edges;
+  /** Code that replaces the state in `w` with its representative; empty if no states are merged. */
+  readonly canonicalize: string;
+  /** It watches every call of a body. */
+  readonly proof?: DeadProof | undefined;
+  /** Generates code that records the action and choice of a step that changes the state. It runs before `emit`. */
+  readonly note?: (action: number, choice: string) => string;
+}
+
+/** The parts of the kernel's source that depend on the model. */
+export class KernelSource {
+  readonly #reruns: PlainReruns;
+  readonly #unit: Unit;
+  readonly #instance: Instance;
+  readonly #names: Names;
+  /** The result of the first run of an audited step. */
+  readonly #firstOutcome: Int32Array;
+
+  constructor(unit: Unit, instance: Instance, names: Names) {
+    this.#unit = unit;
+    this.#instance = instance;
+    this.#names = names;
+    this.#firstOutcome = new Int32Array(instance.words);
+    this.#reruns = new PlainReruns(unit, instance, true);
+  }
+
+  /** For code beside the search, which needs only the successors: it reports no steps, and merges no states. */
+  static forSuccessors(unit: Unit, instance: Instance, noting: Pick<Names, "note"> = {}): KernelSource {
+    return new KernelSource(unit, instance, {
+      s: unit.bind(offHeap(instance.words), "before"),
+      fired: unit.bind(new Float64Array(instance.transitions.length), "fired"),
+      edgeMask: "",
+      stateMask: "",
+      listener: "",
+      edges: "none",
+      canonicalize: "",
+      ...noting,
+    });
+  }
+
+  get s(): string {
+    return this.#names.s;
+  }
+
+  get #words(): number {
+    return this.#instance.words;
+  }
+
+  /**
+   * Generates functions that take all steps of a state, and their calls. Several actions share one: see
+   * {@link TOGETHER}.
+   */
+  actions(isAudited: boolean): { functions: string; calls: string } {
+    const packed = packedStepsOf(this.#instance);
+    // Packed steps do not report their choice.
+    if (packed !== undefined && this.#names.note === undefined) return this.#packed(packed(this.#instance));
+    const groups: string[] = [];
+    let size = Infinity;
+    for (const [index, transition] of this.#instance.transitions.entries()) {
+      const text = `{ ${this.loops(transition, index, isAudited)} }\n`;
+      const own = text.length + sourceOf(transition.body).length;
+      size += own;
+      if (size > TOGETHER) {
+        groups.push("");
+        size = own;
+      }
+      groups[groups.length - 1] += text;
+    }
+    const names = groups.map(() => this.#unit.fresh("take"));
+    return {
+      functions: groups.map((text, i) => `function ${names[i]}() { ${text} }`).join("\n"),
+      calls: names.map((name) => `${name}();`).join(" "),
+    };
+  }
+
+  #packed(steps: PackedSteps): { functions: string; calls: string } {
+    const { listener } = this.#names;
+    const tell = listener === "" ? "" : `if (told.length > 0) ${listener}.told(told);`;
+    return {
+      functions: `function takePacked(action, told) { ${this.#unit.markWrite} ${this.#step("action", "true", false, { tell })} }`,
+      calls: `${this.#unit.bind(steps, "packed")}.expand(${this.s}, w, takePacked);`,
+    };
+  }
+
+  /** Generates a function that takes the steps of a stubborn set, and its call. */
+  chosen(stubborn: StubbornSteps): { functions: string; calls: string } {
+    const words = this.#words;
+    const [steps, moves] = [this.#unit.bind(stubborn, "stubborn"), this.#unit.bind(stubborn.moves, "moves")];
+    const actions = stubborn.moves.moves.map(({ action }) => action);
+    const functions = `function takeChosen() {
+      ${each(words, (i) => `${moves}.before[${i}] = ${this.s}[${i}];`)}
+      ${steps}.list();
+      const { chosen } = ${steps}, { found, after } = ${moves};
+      for (let j = 0; j < chosen.length; j++) {
+        const at = chosen[j] * ${words}, action = ${this.#unit.bind(actions, "actions")}[found[chosen[j]]];
+        ${each(words, (i) => `w[${i}] = after[at + ${i}];`)} ${this.#unit.markWrite}
+        ${this.#step("action", "true", false)}
+      }
+    }`;
+    return { functions, calls: "takeChosen();" };
+  }
+
+  /** Generates a statement that lets the proof of dead values run actions on the messages that it has dropped. */
+  ghosts(): string {
+    return this.#names.proof?.ghosts.source(this.#reruns, this.s) ?? "";
+  }
+
+  /** Generates an array with a function for each action, which runs it under the proof of dead values and drops its steps. */
+  trials(): string {
+    const { s, proof } = this.#names;
+    if (proof === undefined) return "[]";
+    const trials = this.#instance.transitions.map((transition, action) =>
+      choiceLoops(this.#unit, this.#instance, transition, s, (choice) => {
+        const call = watchedCall(this.#reruns, proof, { action, choice, before: s });
+        return `let given; if (${call} !== false) { ${this.#copy(s, "w")} }`;
+      }),
+    );
+    return `[${trials.map((loops) => `() => { ${loops} }`).join(",\n")}]`;
+  }
+
+  /** Generates nested loops over a transition's parameters around a call of its body; index −1 is `init`. */
+  loops(transition: Instance["init"], index: number, isAudited: boolean): string {
+    const { listener, note, proof } = this.#names;
+    return choiceLoops(this.#unit, this.#instance, transition, this.s, (choice) => {
+      const tell =
+        transition.tells && listener !== ""
+          ? `${listener}.told(${this.#unit.bind(transition, "transition")}.tells(${choice}));`
+          : "";
+      const call =
+        proof && index >= 0
+          ? watchedCall(this.#reruns, proof, { action: index, choice, before: this.s })
+          : bodyCall(this.#reruns, transition, choice, this.s);
+      return this.#step(index, call, isAudited, { tell, note: note?.(index, choice) });
+    });
+  }
+
+  /**
+   * Generates one call of a body and handles the result. `tell` runs for every step, `note` for those that change the
+   * state.
+   */
+  #step(
+    index: number | "action",
+    call: string,
+    isAudited: boolean,
+    { tell = "", note = "" }: { readonly tell?: string; readonly note?: string | undefined } = {},
+  ): string {
+    const { s, fired, edgeMask, listener, edges } = this.#names;
+    const restore = this.#copy(s, "w") + (this.#unit.marksWrites ? "dirty.is = 0;" : "");
+    const changed = this.#unit.differsFrom(s);
+    const wrote = `${listener}.breach(${index}, "${BROKEN.wrote}", ${s});`;
+    if (index === -1)
+      return `let given; if (${call} !== false) { ${this.#again(index, call)} ${listener}.taken(-1); emitFirst(); ${restore} } else if (${changed}) ${wrote}`;
+    const ifRead = edges === "changes" ? `if (${this.#differsUnder(edgeMask)})` : "";
+    const report = edges === "none" ? "" : `${ifRead} ${listener}.edge(${index});`;
+    return `let given;
+    if (${call} !== false) {
+      ${isAudited ? `${this.#again(index, call)} ${listener}.taken(${index});` : ""}
+      ${fired}[${index}]++; ${tell}
+      if (${changed}) {
+        ${report} ${note}
+        emit();
+        ${restore}
+      } ${edges === "all" ? `else ${report}` : ""}
+    } ${listener === "" ? "" : `else if (${changed}) ${wrote}`}`;
+  }
+
+  /** Generates a second run of an enabled body, which must give the same result. */
+  #again(index: number | "action", call: string): string {
+    const first = this.#unit.bind(this.#firstOutcome, "first");
+    const differs = this.#expression(some(this.#words, (i) => `w[${i}] !== ${first}[${i}]`));
+    const { listener } = this.#names;
+    return `${this.#copy("w", first)} ${this.#copy(this.s, "w")}
+      const answer = ${call};
+      ${answerSource("answer", (what) => `${listener}.breach(${index}, "${what}");`)}
+      if (answer === false || ${differs}) {
+        ${listener}.breach(${index}, "${BROKEN.differs}", ${first});
+        ${this.#copy(first, "w")}
+      }`;
+  }
+
+  /** Generates a copy of a state. For a wide state, all steps share one function, which leaves V8 less to compile. */
+  #copy(from: string, to: string): string {
+    const copy = each(this.#words, (i) => `${to}[${i}] = ${from}[${i}];`);
+    return this.#unit.marksWrites ? `${this.#unit.shared("copy", copy)};` : copy;
+  }
+
+  /** Wraps an expression over all words of a state in a shared function, for the same reason. */
+  #expression(source: string): string {
+    return this.#unit.marksWrites ? this.#unit.shared("test", `return ${source};`) : source;
+  }
+
+  /** Generates a test whether `w` differs from the source state in a bit of `mask`. */
+  #differsUnder(mask: string): string {
+    const bits = Array.from(
+      { length: this.#words },
+      (_, i) => `((w[${i}] ^ ${this.s}[${i}]) & ${mask}[${i}])`,
+    );
+    return this.#expression(`(${bits.join(" | ")}) !== 0`);
+  }
+
+  /**
+   * Generates the functions that send a state to be looked up: `emit` for a successor in `w`, `emitFirst` for an
+   * initial state, and `enter` for a state from another machine.
+   */
+  emit(memory: Memory, router?: PartitionRouter): string {
+    const { stateMask, canonicalize } = this.#names;
+    const words = this.#words;
+    const isInSlot = isTiny(memory);
+    const identify = this.identify(memory);
+    const sent = isInSlot ? ["rest"] : this.kept(memory);
+    const recent = isInSlot ? recentTiny(words) : recentWords(this.#all);
+    // Folding has its own cache of recent states, and `recentWords` computes the tag.
+    const first = memory.tuples.length > 0 ? identify : `${recent.pass} ${isInSlot ? identify : ""}`;
+    const isRelevant = this.#differsUnder(stateMask);
+    const exit = (isRelevant: string): string => router?.exitSource(this.#unit, isRelevant) ?? "";
+    const between = canonicalize + exit(isRelevant);
+    const enter = `function enter(piece, at) {
+      ${each(words, (i) => `w[${i}] = piece[at + ${i}];`)}
+      ${identify}
+      ${sendSource(memory, sent, "piece[0] === 1")}
+    }`;
+    // With merging or partitions, the cache of recent states is consulted first, so it holds states as steps left them.
+    return `${recent.declare}
+    function emit() {
+      ${between === "" ? first : `{ ${recent.pass} } ${between} ${identify}`}
+      ${sendSource(memory, sent, isRelevant)}
+    }
+    ${router ? enter : ""}
+    function emitFirst() {
+      ${canonicalize} ${exit("true")}
+      ${identify}
+      ${sendSource(memory, sent, "true")}
+    }`;
+  }
+
+  /** Generates `fold`, `open` and `unfold`, if states are folded. `makeRoom` is called when a dictionary is full. */
+  folding({ tuples }: Memory, makeRoom: () => boolean = () => false, recent = 0): string {
+    const [words, before] = [this.#words, this.s];
+    return tuples.length === 0 ? "" : foldingSource(this.#unit, { tuples, words, before, makeRoom, recent });
+  }
+
+  /**
+   * Generates code that declares the `tag` of the state in `w`, and the `rest` of a tiny one. It returns if folding
+   * skips the state.
+   */
+  identify(memory: Memory): string {
+    const folds = memory.tuples.length > 0 ? "const first = fold(); if (first === 0) return;" : "";
+    return isTiny(memory) ? mixTiny(this.#words) : `${folds} ${mixExact(this.kept(memory))}`;
+  }
+
+  /** Expressions for the stored words of the state in `w`; valid after {@link identify}. */
+  kept(memory: Memory): readonly string[] {
+    return memory.tuples.length > 0 ? ["first", "second"] : this.#all;
+  }
+
+  get #all(): readonly string[] {
+    return Array.from({ length: this.#words }, (_, i) => `w[${i}]`);
+  }
+
+  /**
+   * Generates `append`, which adds the state of a mail entry to the arena and returns its index, or −1 without room.
+   * The state goes to a block of the `worker` that discovered it; in a search on disk, to the list of the `worker` that
+   * owns it.
+   */
+  append(worker: number, memory: Memory): string {
+    const { listener } = this.#names;
+    const { prepare, kept } = entrySource(memory);
+    const { disk } = memory;
+    const findPlace = disk
+      ? `const index = worker * ${disk.listRoom} + ${this.#unit.bind(disk.lists, "lists")}[worker * ${LINE} + ${List.held}]++;`
+      : `
+      const by = keepsApart ? worker : ${worker};
+      if (used[by] === ${BLOCK}) {
+        seal();
+        blocks[by] = ${listener}.nextBlock();
+        if (blocks[by] < 0) return -1;
+        origin[blocks[by]] = by + 1;
+        used[by] = 0;
+      }
+      const index = blocks[by] * ${BLOCK} + used[by]++;`;
+    return `function append(e, worker) {
+      ${findPlace}
+      const to = index * ${memory.kept};
+      ${prepare}
+      ${kept.map((word, i) => `arena[to + ${i}] = ${word};`).join(" ")}
+      return index;
+    }
+    // Not done for every state: the counts of different workers' blocks share cache lines.
+    function seal() { for (let by = 0; by < blocks.length; by++) if (blocks[by] >= 0) fill[blocks[by]] = used[by]; }
+    function reportState(e) {
+      ${prepare}
+      ${memory.tuples.length > 0 ? `unfold(${kept.join()});` : kept.map((word, i) => `w[${i}] = ${word};`).join(" ")}
+      ${listener}.state();
+    }`;
+  }
+
+  /** Generates code that loads the state at `index` into `before` and `w`. */
+  load(memory: Memory, index: string): string {
+    const leave = this.#unit.opensArrays ? "opened.leave();" : "";
+    const { words, at } = storedSource(this.#unit, memory, `${index} * ${memory.kept}`);
+    const copy =
+      memory.tuples.length > 0
+        ? `open(${words}[base], ${words}[base + 1]);`
+        : each(this.#words, (i) => `${this.s}[${i}] = w[${i}] = ${words}[base + ${i}];`);
+    return `${leave} const base = ${at}; ${copy}`;
+  }
+}

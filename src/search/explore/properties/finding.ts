@@ -1,0 +1,66 @@
+/** Violations and witnesses as the search records them, and the order that chooses one of several. */
+
+import { compareStates, type Instance } from "../../../modelling/model/instance.ts";
+import { eventName } from "../../../modelling/model/property.ts";
+
+/** A packed state or step that violates or witnesses a property. A step adds its action and the state it leads to. */
+export interface Finding {
+  readonly property: string;
+  readonly depth: number;
+  readonly state: Int32Array;
+  readonly step: { readonly action: number; readonly after: Int32Array } | undefined;
+}
+
+/** What the properties have found so far, in a form that can be sent between threads. */
+export interface Findings {
+  /** The least violation of each violated property. */
+  readonly violations: readonly Finding[];
+  /** The least first witness of each `sometimes` property, and of each event as `property/event`. */
+  readonly witnesses: readonly Finding[];
+  /**
+   * How many steps showed each event, as `property/event`. For an outcome, the steps of its action that are not
+   * stutters count −1.
+   */
+  readonly events: { readonly [event: string]: number };
+}
+
+/** The key that counts the terminal states on which an `atEnd` property was evaluated: an event with an empty name. */
+export const endsOf = (property: string): string => eventName(property, "");
+
+/**
+ * The key that counts a detail reported by steps: an event of no property. The empty detail marks steps that were not
+ * counted.
+ */
+export const toldAs = (what: string): string => eventName("", what);
+
+/** The key that is above 0 once a property has compared a log or an answer with a view. Unlike an event, it has no slash. */
+export const COMPARED = "compared";
+
+/** Receives a finding. */
+export type Found = (finding: Omit<Finding, "property">) => void;
+/** Adds `times` to the count of an event. `finding` is given if the step may be the event's first occurrence. */
+export type Seen = (event: string, times: number, finding?: Omit<Finding, "property">) => void;
+
+/** Keeps a finding if it is the least of its property. */
+export function keep(instance: Instance, findings: Map<string, Finding>, finding: Finding): void {
+  const known = findings.get(finding.property);
+  if (known === undefined || compareFindings(instance, finding, known) < 0)
+    findings.set(finding.property, finding);
+}
+
+/** Orders findings by depth, action and states, so that the choice does not depend on which worker found them. */
+export function compareFindings(instance: Instance, a: Finding, b: Finding): number {
+  return (
+    a.depth - b.depth ||
+    (a.step?.action ?? -1) - (b.step?.action ?? -1) ||
+    compareStates(instance, a.state, b.state) ||
+    (a.step && b.step ? compareStates(instance, a.step.after, b.step.after) : 0)
+  );
+}
+
+/** The least finding of each property. */
+export function leastFindings(instance: Instance, findings: readonly Finding[]): Finding[] {
+  const least = new Map<string, Finding>();
+  for (const finding of findings) keep(instance, least, finding);
+  return [...least.values()];
+}

@@ -1,0 +1,283 @@
+/**
+ * Keeps testing during a search that the ids which it treats as interchangeable really are.
+ *
+ * Testing everything in every state would cost as much as the unreduced search. But an action or a property is a function of
+ * the fields that it reads, so it is tested only in a case that is new to it (`cases.ts`). One that has too many cases is held
+ * to a share of the search's work. Rare code is tested whatever that costs: an action where it is first enabled, and
+ * everything where a branch runs that has seldom run. Work is counted and not timed, so a verdict does not depend on the machine.
+ */
+
+import { seen, watchBranches } from "../../../modelling/model/audit/sensors.ts";
+import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
+import { isProgram } from "../../../modelling/model/packed-steps.ts";
+import { muted } from "../../../modelling/schema/drafts/alarm.ts";
+import { Asymmetry } from "../steps/fault.ts";
+import { randomBelow } from "../steps/sample.ts";
+import { Cases } from "./cases.ts";
+import { Images } from "./images.ts";
+import { allChanges, countPermutations, neighbours, randomTour, type Tour } from "./permutations.ts";
+import { actionSubjects, type ImageProof, PropertySubject, type Subject } from "./subjects.ts";
+import type { IdGroup } from "./symmetry.ts";
+
+/** What the tests of some subjects may cost. */
+interface Allowance {
+  /** The work that they divide among them at the start, and that which any of them may take when its own is spent. */
+  readonly work: number;
+  readonly reserve?: number;
+  /** For each state of the search, each may be run on so many more images. */
+  readonly share: number;
+}
+
+/** The cases of what actions read, of what they read and write, and of what properties of states and of steps read. */
+type Kind = "reads" | "accesses" | "state" | "step";
+
+const OF_MODEL: { readonly [K in Kind]: Allowance } = {
+  reads: { work: 4_000_000, reserve: 8_000_000, share: 1 / 8 },
+  accesses: { work: 1_000_000, share: 1 / 64 },
+  state: { work: 8_000_000, reserve: 24_000_000, share: 1 },
+  step: { work: 4_000_000, reserve: 24_000_000, share: 1 / 4 },
+};
+/** The type check of a program has shown that its ids are interchangeable, and its bodies are slow. */
+const OF_PROGRAM: Allowance = { work: 0, share: 1 / 512 };
+
+/** Each action is tested in the first so many states in which it is enabled. */
+const [ENABLED_STATES, ENABLED_STATES_OF_PROGRAM] = [100, 3];
+/** Up to so many permutations are all tried in every test, and where a branch first runs. */
+const [FEW_PERMUTATIONS, MAX_PERMUTATIONS] = [24, 720];
+/** With more, whole orbits of cases are tested until this part of the work is left, and then random permutations. */
+const LEFT_AFTER_ORBITS = 3 / 4;
+/** Each branch is tested where it runs for the next so many times. That begins anew whenever the search has doubled. */
+const [BRANCH_RUNS, FIRST_RENEWAL] = [16, 256];
+
+/** What the watch sees of the kernel. */
+interface Watched {
+  readonly before: Int32Array;
+  readonly after: Int32Array;
+  /** Counts of steps by transition. */
+  readonly fired: Float64Array;
+  /** The bits whose change makes a step worth reporting. */
+  readonly edgeMask: Int32Array;
+  readonly imageProof: ImageProof | undefined;
+}
+
+/** The work that further cases of a subject may take. */
+interface Purse {
+  /** Its number among the {@link Cases}, and the mask of the subject that makes a case. */
+  tree: number;
+  readonly accessed: Int32Array;
+  /** The union of what that mask has held. */
+  readonly ever: Int32Array;
+  readonly share: number;
+  readonly start: number;
+  left: number;
+  readonly reserve: { left: number };
+}
+
+interface Account {
+  readonly subject: Subject;
+  /** The first one that finds a case new pays for its test. */
+  readonly purses: readonly Purse[];
+  /** How many images it was run on, and the work that each took on average. */
+  images: number;
+  price: number;
+  /** The count of expanded states up to which its purses have been paid. */
+  paidStates: number;
+  /** For an action: its steps so far, and how many more states with one are tested in any case. */
+  fired: number;
+  scarce: number;
+}
+
+/** Tells what the sensors have seen since it was last asked. */
+class Branches {
+  #reached = seen.branches;
+  #runs = seen.branchRuns;
+
+  take(): "first" | "rare" | undefined {
+    if (seen.branchRuns === this.#runs) return undefined;
+    const isFirst = seen.branches !== this.#reached;
+    [this.#reached, this.#runs] = [seen.branches, seen.branchRuns];
+    return isFirst ? "first" : "rare";
+  }
+}
+
+export class SymmetryWatch {
+  readonly #kernel: Watched;
+  readonly #groups: readonly IdGroup[];
+  readonly #images: Images;
+  readonly #cases: Cases;
+  readonly #actions: readonly Account[];
+  readonly #ofStates: readonly Account[];
+  readonly #ofSteps: readonly Account[];
+  /** All permutations, unless they are too many. */
+  readonly #whole: Tour | undefined;
+  readonly #hasFew: boolean;
+  readonly #random = randomBelow();
+  /** The branches that have run for the current state, and since the latest call of properties. */
+  readonly #ofState = new Branches();
+  readonly #ofCall = new Branches();
+  #states = 0;
+  #renewedTrees = 0;
+  #renewal = FIRST_RENEWAL;
+
+  constructor(
+    instance: Instance,
+    { groups, properties }: { readonly groups: readonly IdGroup[]; readonly properties: readonly string[] },
+    kernel: Watched,
+  ) {
+    const proof = kernel.imageProof;
+    const asked = propertiesNamed(instance, properties).map(
+      (one) => new PropertySubject(instance, one, { proof }),
+    );
+    const subjects = [...actionSubjects(instance, proof), ...asked];
+    const permutations = countPermutations(groups);
+    this.#actions = accountsOf(instance, subjects, "action");
+    this.#ofStates = accountsOf(instance, subjects, "state");
+    this.#ofSteps = accountsOf(instance, subjects, "step");
+    this.#kernel = kernel;
+    this.#groups = groups;
+    this.#cases = new Cases(instance);
+    this.#images = new Images(instance, groups);
+    this.#hasFew = permutations <= FEW_PERMUTATIONS && !isProgram(instance);
+    if (permutations <= MAX_PERMUTATIONS) this.#whole = allChanges(groups).map((exchange) => [exchange]);
+    watchBranches(BRANCH_RUNS);
+  }
+
+  /** Call this after the steps of the kernel's state were counted.  @throws Asymmetry */
+  afterSteps(): void {
+    const { before, fired } = this.#kernel;
+    const branch = this.#ofState.take();
+    this.#ofCall.take();
+    for (let action = 0; action < fired.length; action++) {
+      const account = this.#actions[action]!;
+      const isScarce = account.scarce > 0 && fired[action]! > account.fired;
+      if (isScarce) [account.fired, account.scarce] = [fired[action]!, account.scarce - 1];
+      this.#consider(account, branch ?? (isScarce ? "rare" : undefined), before);
+    }
+    for (const account of this.#ofStates) this.#consider(account, branch, before);
+    // The kernel reports only steps that change what was read, and an image may read more than the state itself.
+    if (this.#states === 0)
+      for (const account of this.#ofSteps) this.#consider(account, "first", before, before);
+    if (++this.#states < this.#renewal) return;
+    this.#renewal *= 2;
+    watchBranches(BRANCH_RUNS);
+  }
+
+  /** Call this after the properties were asked about the kernel's step.  @throws Asymmetry */
+  afterStep(): void {
+    const branch = this.#ofCall.take();
+    for (const account of this.#ofSteps)
+      this.#consider(account, branch, this.#kernel.before, this.#kernel.after);
+  }
+
+  /** Call this after the properties were asked about the kernel's new state.  @throws Asymmetry */
+  afterNewState(): void {
+    const branch = this.#ofCall.take();
+    if (branch !== undefined)
+      for (const account of this.#ofStates) this.#consider(account, branch, this.#kernel.after);
+  }
+
+  /** Tests a subject if rare code has run here, or if the case is new and its test is affordable. */
+  #consider(
+    account: Account,
+    code: "first" | "rare" | undefined,
+    before: Int32Array,
+    after?: Int32Array,
+  ): void {
+    const payer = this.#payerFor(account, before, after);
+    if (payer === undefined && code === undefined) return;
+    const { work } = account.subject;
+    // One permutation of one state may be all that violates an invariant, so these spend their reserve on whole orbits too.
+    const reserve = account.subject.kind === "state" ? (payer?.reserve.left ?? 0) : 0;
+    const whole = this.#hasFew || code === "first" || reserve > 0 ? this.#whole : undefined;
+    const isRich = (): boolean =>
+      payer !== undefined &&
+      payer.left + reserve - (account.subject.work - work) > LEFT_AFTER_ORBITS * payer.start;
+    if (whole === undefined && isRich()) this.#testOrbit(account, payer!, isRich, [before, after]);
+    if (whole !== undefined || !isRich()) {
+      const images = this.#images.make(whole ?? randomTour(this.#groups, this.#random), before, after);
+      this.#test(account, images, images.count);
+    }
+    if (payer === undefined) return;
+    payer.left -= account.subject.work - work;
+    const loan = Math.min(payer.reserve.left, Math.max(0, -payer.left));
+    payer.left += loan;
+    payer.reserve.left -= loan;
+  }
+
+  #payerFor(account: Account, before: Int32Array, after: Int32Array | undefined): Purse | undefined {
+    const { purses } = account;
+    const earned = (this.#states - account.paidStates) * account.price;
+    account.paidStates = this.#states;
+    let payer: Purse | undefined;
+    for (let i = 0; i < purses.length; i++) {
+      const purse = purses[i]!;
+      purse.left += purse.share * earned;
+      if (payer === undefined && purse.left >= 0 && this.#cases.isNew(purse.tree, before, after))
+        payer = purse;
+    }
+    return payer;
+  }
+
+  /** Follows single exchanges from case to case. That covers all permutations, and is quick where many give the same case. */
+  #testOrbit(
+    account: Account,
+    purse: Purse,
+    goesOn: () => boolean,
+    first: readonly [Int32Array, Int32Array | undefined],
+  ): void {
+    const tour = neighbours(this.#images.exchanges.length);
+    const words = first[0].length;
+    const open = [first];
+    for (let next = open.pop(); next !== undefined && goesOn(); next = open.pop()) {
+      if (!this.#cases.isNew(purse.tree, ...next)) continue;
+      const images = this.#images.make(tour, ...next);
+      this.#test(account, images, 1);
+      const { all, count, length } = images;
+      for (let from = length; from < count * length; from += length)
+        open.push([all.slice(from, from + words), next[1] && all.slice(from + words, from + length)]);
+    }
+  }
+
+  /** A permutation that a test has left out may read more. So all reads count, and a new one makes all cases new. */
+  #everAccessed(purse: Purse): Int32Array {
+    const { accessed, ever } = purse;
+    if (accessed.some((bits, i) => (bits & ~ever[i]!) !== 0)) purse.tree = -++this.#renewedTrees;
+    for (let i = 0; i < ever.length; i++) ever[i]! |= accessed[i]!;
+    return ever;
+  }
+
+  /** @param tested how many of the images then count as tested */
+  #test(account: Account, images: Images, tested: number): void {
+    const { subject, purses } = account;
+    const difference = muted(() => subject.difference(images));
+    if (difference !== undefined) throw new Asymmetry(difference);
+    account.images += images.count;
+    account.price = subject.work / account.images;
+    for (const purse of purses) {
+      const accessed = this.#whole === undefined ? this.#everAccessed(purse) : purse.accessed;
+      if (purse.left >= 0) this.#cases.add(purse.tree, images, tested, accessed);
+    }
+    const { edgeMask } = this.#kernel;
+    if (subject.kind === "step") for (let i = 0; i < edgeMask.length; i++) edgeMask[i]! |= subject.reads[i]!;
+  }
+}
+
+function accountsOf(instance: Instance, all: readonly Subject[], kind: Subject["kind"]): Account[] {
+  const subjects = all.filter((subject) => subject.kind === kind);
+  const kinds: readonly Kind[] = kind === "action" ? ["reads", "accesses"] : [kind];
+  const allowances = kinds.map((one) => (isProgram(instance) ? OF_PROGRAM : OF_MODEL[one]));
+  const reserves = allowances.map(({ reserve = 0 }) => ({ left: reserve }));
+  const scarce = isProgram(instance) ? ENABLED_STATES_OF_PROGRAM : ENABLED_STATES;
+  return subjects.map((subject) => {
+    const purses = allowances.map(({ work, share }, i) => ({
+      tree: 2 * all.indexOf(subject) + i,
+      accessed: kinds[i] === "accesses" ? subject.accesses : subject.reads,
+      ever: new Int32Array(instance.words),
+      share,
+      start: work / subjects.length,
+      left: work / subjects.length,
+      reserve: reserves[i]!,
+    }));
+    return { subject, purses, images: 0, price: 0, paidStates: 0, fired: 0, scarce };
+  });
+}

@@ -1,0 +1,40 @@
+/** Reports action bodies that break their contract, for instance by writing to the state and then returning `false`. */
+
+import { actionBreach, BROKEN } from "../../../modelling/model/audit/breach.ts";
+import type { Instance } from "../../../modelling/model/instance.ts";
+import { diff } from "../../../modelling/schema/diff.ts";
+import type { Unit } from "../../../modelling/schema/drafts/unit.ts";
+
+/**
+ * Throws an error that says `what` a transition did wrong; −1 stands for `init`. If `than` and `words` are given, they
+ * are states that should be equal, and the message names the fields that differ.
+ * @throws Breach
+ */
+export function breach(
+  { root, address, transitions, init }: Instance,
+  transition: number,
+  what: string,
+  than?: Int32Array,
+  words?: Int32Array,
+): never {
+  const [expected, found] = [than, words].map((state) => state && root.load(state, address));
+  const fields = expected && found ? diff(root, expected, found) : [];
+  const where = fields.length > 0 ? ` (${fields.join(", ")})` : "";
+  throw actionBreach((transitions[transition] ?? init).name, what + where);
+}
+
+/** Returns a generator of calls of {@link breach}. `than` names the words that `w` should equal. */
+export function breachSource(
+  unit: Unit,
+  instance: Instance,
+): (transition: number, what: string, than?: string) => string {
+  const [name, of] = [unit.bind(breach, "breach"), unit.bind(instance, "instance")];
+  return (transition, what, than = "undefined") =>
+    `${name}(${of}, ${transition}, ${JSON.stringify(what)}, ${than}, w);`;
+}
+
+/** Generates a check that a body's `answer` is no promise or generator. `complain` generates the code that reports it. */
+export function answerSource(answer: string, complain: (what: string) => string): string {
+  return `if (${answer} instanceof Promise) ${complain(BROKEN.promise)}
+    if (typeof ${answer} === "object" && ${answer}?.[Symbol.toStringTag] === "Generator") ${complain(BROKEN.generator)}`;
+}

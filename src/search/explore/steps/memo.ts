@@ -1,0 +1,219 @@
+/**
+ * Memoizes the results of properties by the bits that they read.
+ *
+ * A deterministic property reads some bits of a state, and its result can depend on nothing else. The mask is the union
+ * of all bits read so far, so each cached result was computed from bits within it. A state that agrees with an earlier
+ * one under the mask therefore has the same result. When a property reads a bit outside the mask, the mask grows and
+ * the cache is cleared. That is rare, and never wrong.
+ */
+
+import { Breach, KEEPS_ANSWERS } from "../../../modelling/model/audit/breach.ts";
+import type { Instance } from "../../../modelling/model/instance.ts";
+import { Interner } from "./interner.ts";
+import { type View, viewsOf } from "./view.ts";
+
+const KEPT = `a property looked at other parts of the state when it was asked again: ${KEEPS_ANSWERS}`;
+
+/** The first calls of a property are repeated, and then one call in so many. */
+const FIRST_ASKED_TWICE = 256;
+const ASKED_TWICE_IN = 1024;
+
+/**
+ * Detects properties that cache their own results. A pure function reads the same bits when it is called again on the
+ * same state. A caching one reads only its cache key the second time, and its results are wrong if they depend on more
+ * than that key.
+ */
+class RepeatCheck {
+  #asked = 0;
+
+  /** Whether to repeat this call. A call that read new bits is always repeated. */
+  isDue(isNew: boolean): boolean {
+    const asked = this.#asked++;
+    return isNew || asked < FIRST_ASKED_TWICE || asked % ASKED_TWICE_IN === 0;
+  }
+
+  /** Calls `ask` again, and compares the bits in `touched` with those of the first call.  @throws Breach */
+  ask(ask: () => unknown, ...touched: readonly Int32Array[]): void {
+    const before = touched.map((mask) => mask.slice());
+    for (const mask of touched) mask.fill(0);
+    ask();
+    if (touched.some((mask, i) => mask.some((bits, at) => bits !== before[i]![at]))) throw new Breach(KEPT);
+  }
+}
+
+/** The memory limit for the keys of one memo. */
+export const MAX_BYTES = 2 ** 26;
+
+/** Memoizes a function of a state. */
+export class StateMemo<R> {
+  readonly #view: View;
+  readonly #ask: (draft: unknown, words: Int32Array) => R;
+  readonly #mask: Int32Array;
+  /** The indices of the words in which the mask has bits. The others need not be compared. */
+  #places: readonly number[] = [];
+  #classes = new Interner(0);
+  readonly #key: Int32Array;
+  readonly #allRead: readonly Int32Array[];
+  readonly #maxBytes: number;
+  readonly #repeatCheck = new RepeatCheck();
+  #answers: R[] = [];
+  #growths = 0;
+
+  /**
+   * @param ask the function; it gets a draft of the state, and its words.
+   * @param allRead masks to which the bits that `ask` reads are added.
+   * @param maxBytes the memory limit for keys; at the limit, the cache is cleared.
+   */
+  constructor(
+    instance: Instance,
+    ask: (draft: unknown, words: Int32Array) => R,
+    allRead: readonly Int32Array[] = [],
+    maxBytes: number = MAX_BYTES,
+  ) {
+    this.#view = viewsOf(instance).one;
+    this.#ask = ask;
+    this.#key = new Int32Array(instance.words);
+    this.#mask = new Int32Array(instance.words);
+    this.#allRead = allRead;
+    this.#maxBytes = maxBytes;
+  }
+
+  /** How often the cache was cleared, mostly because the mask grew. Each time, classes are numbered anew. */
+  get growths(): number {
+    return this.#growths;
+  }
+
+  /**
+   * The number of the state's class: the states that agree with it under the mask. Valid until {@link growths} changes.
+   */
+  classOf(state: Int32Array): number {
+    for (;;) {
+      const places = this.#places;
+      for (let i = 0; i < places.length; i++) this.#key[i] = state[places[i]!]! & this.#mask[places[i]!]!;
+      const known = this.#classes.size;
+      const id = this.#classes.intern(this.#key);
+      if (id < known) return id;
+      if (this.#classes.bytes > this.#maxBytes && known > 0) {
+        this.forget();
+        continue;
+      }
+      this.#view.show(state);
+      this.#answers[id] = this.#askShown();
+      const grew = growMask(this.#mask, this.#view.touched);
+      if (this.#repeatCheck.isDue(grew)) this.#askAgain();
+      if (!grew) return id;
+      for (const mask of this.#allRead) growMask(mask, this.#mask);
+      this.#places = placesOf(this.#mask);
+      this.forget();
+    }
+  }
+
+  #askShown(): R {
+    const answer = this.#ask(this.#view.draft, this.#view.words);
+    this.#view.close();
+    return answer;
+  }
+
+  // A method of its own, because a function that contains a closure takes longer to call.
+  #askAgain(): void {
+    this.#repeatCheck.ask(() => this.#askShown(), this.#view.touched);
+  }
+
+  /** Clears the cached results, but keeps the mask. */
+  forget(): void {
+    this.#growths++;
+    this.#classes = new Interner(this.#places.length);
+    this.#answers = [];
+  }
+
+  answer(state: Int32Array): R {
+    const id = this.classOf(state);
+    return this.#answers[id]!; // only now: classOf may have begun a new list
+  }
+}
+
+type AskPair<R> = (before: unknown, after: unknown, beforeWords: Int32Array, afterWords: Int32Array) => R;
+
+/** Memoizes a function of two states. */
+export class PairMemo<R> {
+  readonly #before: View;
+  readonly #after: View;
+  readonly #ask: AskPair<R>;
+  readonly #maxBytes: number;
+  /** The indices of the words in which the mask has bits, over both states. */
+  #places: readonly number[] = [];
+  #pairs = new Interner(0);
+  readonly #key: Int32Array;
+  readonly #mask: Int32Array;
+  readonly #repeatCheck = new RepeatCheck();
+  #answers: R[] = [];
+
+  constructor(instance: Instance, ask: AskPair<R>, maxBytes: number = MAX_BYTES) {
+    this.#before = viewsOf(instance).one;
+    this.#after = viewsOf(instance).other;
+    this.#ask = ask;
+    this.#maxBytes = maxBytes;
+    this.#key = new Int32Array(2 * instance.words);
+    this.#mask = new Int32Array(2 * instance.words);
+  }
+
+  answer(before: Int32Array, after: Int32Array): R {
+    const words = before.length;
+    for (;;) {
+      const places = this.#places;
+      for (let i = 0; i < places.length; i++) {
+        const at = places[i]!;
+        this.#key[i] = (at < words ? before[at]! : after[at - words]!) & this.#mask[at]!;
+      }
+      const known = this.#pairs.size;
+      const id = this.#pairs.intern(this.#key);
+      if (id < known) return this.#answers[id]!;
+      if (this.#pairs.bytes > this.#maxBytes && known > 0) {
+        this.forget();
+        continue;
+      }
+      this.#before.show(before);
+      this.#after.show(after);
+      const answer = this.#askShown();
+      this.#answers[id] = answer;
+      const grewBefore = growMask(this.#mask.subarray(0, words), this.#before.touched);
+      const grewAfter = growMask(this.#mask.subarray(words), this.#after.touched);
+      const grew = grewBefore || grewAfter;
+      if (this.#repeatCheck.isDue(grew)) this.#askAgain();
+      if (!grew) return answer;
+      this.#places = placesOf(this.#mask);
+      this.forget();
+    }
+  }
+
+  #askShown(): R {
+    const [before, after] = [this.#before, this.#after];
+    const answer = this.#ask(before.draft, after.draft, before.words, after.words);
+    before.close();
+    after.close();
+    return answer;
+  }
+
+  #askAgain(): void {
+    this.#repeatCheck.ask(() => this.#askShown(), this.#before.touched, this.#after.touched);
+  }
+
+  /** Clears the cached results, but keeps the mask. */
+  forget(): void {
+    this.#pairs = new Interner(this.#places.length);
+    this.#answers = [];
+  }
+}
+
+function placesOf(mask: Int32Array): number[] {
+  return [...mask.keys()].filter((i) => mask[i] !== 0);
+}
+
+function growMask(mask: Int32Array, touched: Int32Array): boolean {
+  let grew = false;
+  for (let i = 0; i < mask.length; i++) {
+    grew ||= (touched[i]! & ~mask[i]!) !== 0;
+    mask[i]! |= touched[i]!;
+  }
+  return grew;
+}

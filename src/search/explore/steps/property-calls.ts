@@ -1,0 +1,71 @@
+/** Calls the code of properties, and remembers the current call in case it throws or never returns. */
+
+import { Abandoned, propertyCall, throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
+import { seen } from "../../../modelling/model/audit/sensors.ts";
+import { alarm, takeError } from "../../../modelling/schema/drafts/alarm.ts";
+import type { Activity } from "./activity.ts";
+
+/** A call of a property on a state or a step. */
+export interface PropertyCall {
+  readonly property: string;
+  readonly before: Int32Array;
+  readonly after: Int32Array | undefined;
+}
+
+/** Runs `answer`, which is the model's code for one property, on a state or a step. */
+export type Ask = <R>(answer: () => R, before: Int32Array, after?: Int32Array) => R;
+
+export class PropertyCalls {
+  readonly #activity: Activity;
+  readonly #isAbandoned: (() => boolean) | undefined;
+  #open: PropertyCall | undefined;
+
+  /** @param isAbandoned once it returns `true`, calls throw {@link Abandoned} */
+  constructor(activity: Activity, isAbandoned?: () => boolean) {
+    this.#activity = activity;
+    this.#isAbandoned = isAbandoned;
+  }
+
+  /** The call that did not return, because its property threw. */
+  get open(): PropertyCall | undefined {
+    return this.#open;
+  }
+
+  /** Returns the function through which a property is called.  @param index the property's index in the instance */
+  to(property: string, index: number): Ask {
+    return (answer, before, after) => {
+      this.#open = { property, before, after };
+      this.#activity.ask(index, before, after);
+      // A property may run while another state is being expanded, so that state's alarm is saved and restored.
+      const { error, wantsAudit } = alarm;
+      alarm.error = undefined;
+      alarm.wantsAudit = false;
+      const given = this.#call(answer);
+      if (alarm.wantsAudit) seen.states.push({ state: before.slice(), hasSteps: after !== undefined });
+      alarm.error = error;
+      alarm.wantsAudit ||= wantsAudit;
+      this.#activity.answered();
+      this.#open = undefined;
+      return given;
+    };
+  }
+
+  /** @throws what the property throws, or has swallowed */
+  #call<R>(answer: () => R): R {
+    propertyCall.isAbandoned = this.#isAbandoned;
+    try {
+      throwIfAbandoned();
+      const given = answer();
+      if (alarm.error !== undefined) throw alarm.error;
+      return given;
+    } catch (error) {
+      if (!(alarm.error instanceof Abandoned)) throw error;
+      // The property is not to blame, whatever it has made of the error.
+      this.#activity.answered();
+      this.#open = undefined;
+      throw takeError();
+    } finally {
+      propertyCall.isAbandoned = undefined;
+    }
+  }
+}

@@ -1,0 +1,87 @@
+import { expect, test } from "vitest";
+import { findCachedAnswers } from "../../../modelling/model/audit/audit.ts";
+import { instantiate } from "../../../modelling/model/instance.ts";
+import { model, system } from "../../../modelling/model/model.ts";
+import { array, range, record } from "../../../modelling/schema/schema.ts";
+import { auditBeforeSearch } from "../explore-briefly.ts";
+import { counters, type Draft } from "./fixtures/counters.ts";
+
+type Guard = (s: Draft) => boolean;
+
+/** A counter that goes back to 0 where `guard` lets it. */
+const returning = (guard: Guard) =>
+  instantiate(
+    counters(({ action }) => ({
+      actions: {
+        back: action({}, (s) => {
+          if (!guard(s)) return false;
+          s.x = 0;
+        }),
+      },
+    })),
+  );
+
+/** A guard that keeps its answers by what `key` makes of the state. */
+function keeping(key: (s: Draft) => string): Guard {
+  const known = new Map<string, boolean>();
+  return (s) => {
+    if (!known.has(key(s))) known.set(key(s), s.y > 1);
+    return known.get(key(s))!;
+  };
+}
+
+test("A body that keeps answers by less than they depend on is found, before a search misses steps by it", () => {
+  const fault = auditBeforeSearch(returning(keeping(({ x }) => `${x}`)))?.exploration.fault;
+  expect(fault?.message).toMatch(/^action back looked at other parts of the state when it was run again/);
+});
+
+test("So is a parameter that is drawn from what was kept", () => {
+  let first: number[] | undefined;
+  const chooser = model({
+    name: "chooser",
+    about: "counts votes",
+    bounds: {},
+    system: () =>
+      system({ votes: array(2, range(0, 3)) }, ({ action, chosen }) => ({
+        actions: {
+          vote: action(
+            { at: chosen(({ votes }) => (first ??= [0, 1].filter((i) => votes[i]! < 3))) },
+            (s, { at }) => {
+              if (s.votes[at] === 3) return false;
+              s.votes[at]!++;
+            },
+          ),
+        },
+      })),
+  });
+  expect(findCachedAnswers(instantiate(chooser))?.message).toMatch(/^action vote looked/);
+});
+
+test("One that keeps answers by all that they depend on, or none, is right", () => {
+  expect(findCachedAnswers(returning(keeping(({ x, y }) => `${x} ${y}`)))).toBeUndefined();
+  expect(findCachedAnswers(returning(({ y }) => y > 1))).toBeUndefined();
+});
+
+test("So is one that puts whole records into arrays", () => {
+  const fields = { turn: range(0, 1), votes: array(2, record({ n: range(0, 3) })) };
+  const instance = instantiate(
+    model({
+      name: "assigning",
+      about: "assigns records",
+      bounds: {},
+      system: () =>
+        system(fields, ({ action }) => ({
+          actions: {
+            take: action({ at: range(0, 1) }, (s, { at }) => {
+              if (s.votes[at]!.n === 3) return false;
+              s.votes[at] = { n: s.votes[at]!.n + 1 };
+            }),
+            swap: action({}, (s) => {
+              [s.votes[0], s.votes[1]] = [s.votes[1]!, s.votes[0]!];
+            }),
+          },
+        })),
+    }),
+  );
+  expect(findCachedAnswers(instance)).toBeUndefined();
+});

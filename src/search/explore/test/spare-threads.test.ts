@@ -1,0 +1,35 @@
+import { expect, test } from "vitest";
+import { type Instance, instantiate } from "../../../modelling/model/instance.ts";
+import { model, system } from "../../../modelling/model/model.ts";
+import { flag } from "../../../modelling/schema/schema.ts";
+import { SpareThreads } from "../threads/spare-threads.ts";
+import { WORKER } from "../threads/worker-group.ts";
+
+const withBody = (body: (s: { on: boolean }) => boolean): Instance =>
+  instantiate(
+    model({
+      name: "m",
+      about: "",
+      bounds: {},
+      system: () => system({ on: flag() }, ({ action }) => ({ actions: { step: action({}, body) } })),
+    }),
+  );
+
+test("reuses threads for other bodies, but not for the same bodies, after a large search, or after the end", async () => {
+  const [one, other] = [withBody((s) => s.on), withBody((s) => !s.on)];
+  const spare = new SpareThreads();
+  const lease = async (instance: Instance) => {
+    const leased = await spare.lease({ module: WORKER, threads: 1 }, instance);
+    // A thread that has refused a task is sure to have loaded.
+    await expect(leased.pool.run({})).rejects.toThrow();
+    return leased;
+  };
+  const first = await lease(one);
+  await first.release(0);
+  const [same, different] = [await lease(one), await lease(other)];
+  expect([same.pool === first.pool, different.pool === first.pool]).toEqual([false, true]);
+  await different.release(2 ** 30);
+  await spare.end();
+  await same.release(0);
+  expect([same.pool.threads, different.pool.threads]).toEqual([[], []]);
+});

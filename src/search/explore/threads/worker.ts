@@ -1,0 +1,37 @@
+/** The entry point of a worker thread: it builds the model again and takes part in the search. */
+
+import { stepsOf } from "../../../modelling/model/plain.ts";
+import type { SearchReport } from "../breadth-first/report.ts";
+import { Search } from "../breadth-first/search.ts";
+import { labelThread } from "../calls/watch-threads.ts";
+import { attach, Control } from "../kernel/memory.ts";
+import { PartitionRouter } from "../kernel/partition-router.ts";
+import { CurrentAttempt, labelOf, type TrialTask } from "./endless.ts";
+import { buildModel } from "./model-task.ts";
+import type { WorkerTask } from "./worker-group.ts";
+
+export default async function work(task: WorkerTask): Promise<SearchReport> {
+  labelThread(labelOf(task));
+  const { port, router, ...options } = task;
+  const memory = attach(task.memory);
+  const instance = await buildModel(task).finally(() => Atomics.add(memory.control, Control.loaded, 1));
+  return new Search(instance, {
+    ...options,
+    memory,
+    router: router && new PartitionRouter(router, instance.words),
+    ...(port !== undefined && { onPause: (report: SearchReport) => port.postMessage(report) }),
+  }).run();
+}
+
+/** Tries every step of one state, and publishes each attempt first. `EndlessWatch` runs it by name. */
+export async function tryAll(task: TrialTask): Promise<void> {
+  const instance = await buildModel(task);
+  const { root, address, init, transitions } = instance;
+  const state = task.state === undefined ? root.initial : root.load(task.state, address);
+  const current = new CurrentAttempt(task.attempt);
+  for (const transition of task.state === undefined ? [init] : transitions) {
+    const action = transitions.indexOf(transition);
+    current.note({ action, step: null });
+    for (const _ of stepsOf(instance, transition, state, ({ text }) => current.note({ action, step: text })));
+  }
+}

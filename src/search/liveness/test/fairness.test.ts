@@ -1,0 +1,20 @@
+import { expect, test } from "vitest";
+import { flag, model, oneOf, option, system } from "../../../index.ts";
+import { instantiate } from "../../../modelling/model/instance.ts";
+import { Constraints } from "../fairness.ts";
+
+test("Values that print alike have a fairness constraint each", () => {
+  const alike = model({
+    name: "alike",
+    about: "two kinds of none",
+    bounds: {},
+    system: () =>
+      system({ isSet: flag() }, ({ action }) => ({
+        actions: {
+          go: action({ to: option(oneOf("none", "null")) }, () => {}, { fair: "weak", per: ["to"] }),
+        },
+      })),
+  });
+  const constraints = new Constraints(instantiate(alike));
+  expect([null, "none", "null"].map((to) => constraints.metBy(0, { to }))).toEqual([0, 1, 2]);
+});

@@ -1,0 +1,49 @@
+/** Simulates black-box nodes. Random runs meet new local states without end, so each round of runs forgets the calls before it. */
+
+import { hasScenarios } from "../../modelling/model/black-box.ts";
+import { type Instance, instantiate } from "../../modelling/model/instance.ts";
+import { addCounts, addEvents } from "../explore/breadth-first/report.ts";
+import { BATCH_RUNS } from "./shared.ts";
+import { type ParallelSimulationOptions, type SimulationResult, simulateParallel } from "./simulate.ts";
+import type { StrategyName } from "./strategy.ts";
+
+/** The calls of this many steps fit well into the dictionaries. */
+const STEPS_OF_ROUND = 50_000;
+
+/** Scenarios share most of their calls. */
+export const runsForTheCostOfOne = (instance: Instance, strategy: StrategyName): number =>
+  strategy === "scenarios" && hasScenarios(instance) ? 8 : 1;
+
+export async function simulateInRounds(
+  instance: Instance,
+  options: ParallelSimulationOptions,
+): Promise<SimulationResult> {
+  const { model, bounds, budgets } = instance;
+  const steps = STEPS_OF_ROUND * runsForTheCostOfOne(instance, options.strategy);
+  const runs = BATCH_RUNS * Math.max(options.workers, Math.ceil(steps / options.steps / BATCH_RUNS));
+  let total: SimulationResult | undefined;
+  for (let from = options.from; from < options.to && (total?.ending ?? "runs") === "runs"; from += runs) {
+    const before = total?.runs ?? 0;
+    const round = await simulateParallel(instantiate(model, bounds, budgets), {
+      ...options,
+      from,
+      to: Math.min(options.to, from + runs),
+      witnessed: total?.witnesses.map(({ property }) => property) ?? [],
+      onProgress: (progress) => options.onProgress?.({ ...progress, runs: before + progress.runs }),
+    });
+    total = total === undefined ? round : sumOf(instance, total, round);
+  }
+  return total!;
+}
+
+function sumOf(instance: Instance, earlier: SimulationResult, later: SimulationResult): SimulationResult {
+  return {
+    ...later,
+    runs: earlier.runs + later.runs,
+    taken: earlier.taken + later.taken,
+    longest: Math.max(earlier.longest, later.longest),
+    fired: addCounts(instance, [earlier.fired, later.fired]),
+    events: addEvents([earlier.events, later.events]),
+    witnesses: [...earlier.witnesses, ...later.witnesses],
+  };
+}

@@ -1,0 +1,65 @@
+/** Generates complete random runs for tests that drive a real system. */
+
+import fc from "fast-check";
+import type { Instance } from "../../modelling/model/instance.ts";
+import { initialStates, isSameState, type PlainStep, steps } from "../../modelling/model/plain.ts";
+import type { Path } from "../explore/paths/find-paths.ts";
+
+export const KEEPS = ["all", "covering"] as const;
+
+export interface KeptRunsOptions {
+  readonly seed: number;
+  readonly runs: number;
+  /** The maximum length of a run. */
+  readonly steps: number;
+  /** Whether to keep `all` runs, or only those that cover a new action or a new pair of consecutive actions. */
+  readonly keep: (typeof KEEPS)[number];
+}
+
+/** Draws runs one at a time. Yields `undefined` for a discarded run. */
+export function* keptRuns(
+  instance: Instance,
+  { seed, runs, steps, keep }: KeptRunsOptions,
+): Generator<Path | undefined> {
+  const firstStates = initialStates(instance);
+  const covered = new Set<string>();
+  for (const random of fc.sample(new Randoms(), { seed, numRuns: runs })) {
+    const first = firstStates[random.nextInt(0, firstStates.length - 1)]!;
+    const run = { first, steps: drawnSteps(instance, first, steps, random) };
+    const actions = run.steps.map(({ label }) => label.action);
+    const before = covered.size;
+    for (const [i, action] of actions.entries()) covered.add(action).add(`${actions[i - 1] ?? ""} ${action}`);
+    yield keep === "all" || covered.size > before ? run : undefined;
+  }
+}
+
+/** Chooses uniformly among the actions that change the state, then among that action's steps. */
+function drawnSteps(instance: Instance, first: object, most: number, random: fc.Random): PlainStep[] {
+  const taken: PlainStep[] = [];
+  for (let state = first; taken.length < most; state = taken.at(-1)!.after) {
+    const enabled = new Map<string, PlainStep[]>();
+    for (const step of steps(instance, state)) {
+      const { action } = step.label;
+      if (!isSameState(step.after, state)) enabled.set(action, [...(enabled.get(action) ?? []), step]);
+    }
+    if (enabled.size === 0) break;
+    const those = [...enabled.values()][random.nextInt(0, enabled.size - 1)]!;
+    taken.push(those[random.nextInt(0, those.length - 1)]!);
+  }
+  return taken;
+}
+
+/** Generators of random numbers, one for each run. */
+class Randoms extends fc.Arbitrary<fc.Random> {
+  override generate(random: fc.Random): fc.Value<fc.Random> {
+    return new fc.Value<fc.Random>(random.clone(), undefined);
+  }
+
+  override canShrinkWithoutContext(_value: unknown): _value is fc.Random {
+    return false;
+  }
+
+  override shrink(): fc.Stream<fc.Value<fc.Random>> {
+    return fc.Stream.nil();
+  }
+}

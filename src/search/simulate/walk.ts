@@ -1,0 +1,168 @@
+/**
+ * Adapts walks to fast-check: an arbitrary draws them, and a model run of commands executes them. A walk is drawn
+ * lazily, because its choices depend on the current state.
+ */
+
+import fc from "fast-check";
+import { hasScenarios } from "../../modelling/model/black-box.ts";
+import type { NamedStep } from "../../modelling/model/plain.ts";
+import { MAX_SEED } from "./shared.ts";
+import { type Choose, chooser, type StrategyName } from "./strategy.ts";
+import type { PackedPath, Walker } from "./walker.ts";
+
+/** The path to a violation or a witness. */
+export interface WalkFinding {
+  readonly property: string;
+  readonly path: PackedPath;
+}
+
+/** A walk that can be executed repeatedly, with the same steps each time. */
+export interface Walk {
+  /** The finding that ended its last execution. */
+  finding: WalkFinding | undefined;
+  /** Whether a violation or witness of this property ends the walk. */
+  isSought(property: string, isViolated: boolean): boolean;
+  /** Index of its first state. */
+  first(walker: Walker): number;
+  commands(walker: Walker): Iterable<StepCommand>;
+}
+
+/**
+ * One step of a model run. In fast-check's terms, the walker is the model (it knows the guards) and the walk is the
+ * real system.
+ */
+type StepCommand = fc.Command<Walker, Walk>;
+
+/** The goal of a walk: any violation, or a witness of one property. */
+export type Goal = "violation" | { readonly witness: string };
+
+/** A walk with predetermined steps. */
+export interface ScriptedWalk {
+  readonly first: number;
+  readonly steps: readonly NamedStep[];
+  /** Whether to replace a disabled step with another choice of the same action. */
+  readonly isLoose?: boolean;
+}
+
+/** Executes predetermined steps, skipping those that are disabled when the walk reaches them. */
+export class GivenWalk implements Walk {
+  finding: WalkFinding | undefined;
+  readonly #goal: Goal;
+  readonly #given: ScriptedWalk;
+
+  constructor(goal: Goal, given: ScriptedWalk) {
+    this.#goal = goal;
+    this.#given = given;
+  }
+
+  isSought(property: string, isViolated: boolean): boolean {
+    return this.#goal === "violation" ? isViolated : !isViolated && property === this.#goal.witness;
+  }
+
+  first(): number {
+    return this.#given.first;
+  }
+
+  *commands(walker: Walker): Iterable<StepCommand> {
+    const { steps, isLoose = false } = this.#given;
+    for (const step of steps) {
+      if (walker.hasEnded) return;
+      yield stepCommand((there) => there.follow(step, isLoose));
+    }
+  }
+}
+
+/** A walk of at most `steps` steps, each chosen when it is taken. */
+class DrawnWalk implements Walk {
+  finding: WalkFinding | undefined;
+  readonly #random: fc.Random;
+  readonly #options: WalkOptions;
+
+  constructor(random: fc.Random, options: WalkOptions) {
+    this.#random = random;
+    this.#options = options;
+  }
+
+  isSought(_property: string, isViolated: boolean): boolean {
+    return isViolated;
+  }
+
+  first({ firstStates }: Walker): number {
+    return firstStates === 1 ? 0 : this.#random.clone().nextInt(0, firstStates - 1);
+  }
+
+  *commands(walker: Walker): Iterable<StepCommand> {
+    const { strategy, steps, isStopped } = this.#options;
+    const random = this.#random.clone();
+    random.nextInt(0, 1); // what the first state was drawn from
+    const goesOn = (): boolean => walker.length < steps && !walker.hasEnded && !isStopped();
+    if (strategy === "scenarios" && hasScenarios(walker.instance)) {
+      for (const step of walker.scenario!(random.nextInt(0, MAX_SEED))) {
+        if (!goesOn()) return;
+        yield stepCommand((there) => there.follow(step, false));
+      }
+      return;
+    }
+    const agents = walker.agents.names.length;
+    const hasFaults = walker.instance.transitions.some(({ budget }) => budget !== undefined);
+    const choose: Choose = chooser(strategy, random, { steps, agents, hasFaults });
+    const chosen = stepCommand((there) => there.take(choose(there, there.length)));
+    while (goesOn() && walker.count > 0) yield chosen;
+  }
+}
+
+/** The walker itself skips a step that is not enabled. */
+const stepCommand = (run: (walker: Walker) => void): StepCommand => ({ check: () => true, run });
+
+export interface WalkOptions {
+  readonly strategy: StrategyName;
+  /** The maximum length of a walk. */
+  readonly steps: number;
+  /** Called before each step; `true` stops the walk. */
+  isStopped(): boolean;
+}
+
+/** The arbitrary of walks. It does not shrink; `minimize` does that. */
+export class Walks extends fc.Arbitrary<Walk> {
+  readonly #options: WalkOptions;
+
+  constructor(options: WalkOptions) {
+    super();
+    this.#options = options;
+  }
+
+  override generate(random: fc.Random): fc.Value<Walk> {
+    return new fc.Value<Walk>(new DrawnWalk(random.clone(), this.#options), undefined);
+  }
+
+  override canShrinkWithoutContext(_value: unknown): _value is Walk {
+    return false;
+  }
+
+  override shrink(): fc.Stream<fc.Value<Walk>> {
+    return fc.Stream.nil();
+  }
+}
+
+/**
+ * Executes a walk as a model run, calling `onWitness` for every witness along the path.
+ * @returns whether it ended without reaching its goal
+ */
+export function runWalk(
+  walker: Walker,
+  walk: Walk,
+  onWitness: (witness: WalkFinding) => void = () => {},
+): boolean {
+  walk.finding = undefined;
+  walker.onFound = ({ violated, witnessed }, path) => {
+    const property =
+      violated.find((name) => walk.isSought(name, true)) ??
+      witnessed.find((name) => walk.isSought(name, false));
+    if (property !== undefined) walk.finding = { property, path };
+    else for (const witness of witnessed) onWitness({ property: witness, path });
+    return property !== undefined;
+  };
+  walker.begin(walk.first(walker));
+  fc.modelRun(() => ({ model: walker, real: walk }), walk.commands(walker));
+  return walk.finding === undefined;
+}

@@ -1,0 +1,181 @@
+/** Interns condensed objects, and converts between their plain values and the trees that operations work on. */
+
+import { entry } from "../../base/entry.ts";
+import { type CacheId, extend, NO_OWNER, parentOf, timeOf } from "./ado-21.ts";
+import type { Method } from "./ado-r.ts";
+import { ANY_TIMES, type Condensed, ownerOf, type RemainingUse } from "./condensed.ts";
+import type { InternedValue, ValueInterner } from "./known-values.ts";
+import {
+  type Branch,
+  flattenUnpushable,
+  type InternedTreeNode,
+  type Pruning,
+  SharedCaches,
+  type TreeNode,
+} from "./shared-caches.ts";
+import { hasPosition, type PullTarget, pullTargetsOf } from "./spots.ts";
+
+/** An object that an operation has changed and that is not condensed yet. */
+export interface UncondensedObject extends Pick<Pruning, "owner" | "open" | "canPush" | "rank"> {
+  readonly committed: InternedValue;
+  readonly left: number;
+  readonly root: TreeNode;
+  readonly invokers: readonly number[];
+  readonly invoked: Condensed["invoked"];
+}
+
+/** An interned condensed object. Its times are renumbered already, so `rank` is the identity. */
+export interface InternedObject extends UncondensedObject {
+  readonly root: InternedTreeNode;
+  readonly plain: Condensed;
+  readonly spots: readonly PullTarget[];
+  /** The cached results of {@link ObjectStore.claimed}, by client and claim. */
+  readonly claimed: (InternedObject | undefined)[];
+}
+
+type Parts = Omit<InternedObject, "plain" | "spots" | "claimed" | "canPush" | "rank">;
+
+const CLAIMS: readonly RemainingUse[] = ["gone", "none", "push", "invoke"];
+
+const sameTime = (time: number): number => time;
+
+export class ObjectStore {
+  /** Whether only the owner of the latest time may still invoke, so that other clients' positions are dropped. */
+  readonly hasOwnersOnly: boolean;
+  readonly #caches = new SharedCaches();
+  readonly #objects = new Map<string, InternedObject>();
+  #known = new WeakMap<Condensed, InternedObject>();
+
+  constructor(hasOwnersOnly: boolean) {
+    this.hasOwnersOnly = hasOwnersOnly;
+  }
+
+  get values(): ValueInterner {
+    return this.#caches.values;
+  }
+
+  /** Empties the store. An object that is interned later is a new one, even if it equals an earlier one. */
+  forget(): void {
+    this.#caches.forget();
+    this.#objects.clear();
+    this.#known = new WeakMap();
+  }
+
+  /**
+   * {@link condense} for an object that is condensed already. It caches the result, since most operations ask for the same
+   * few.
+   */
+  claimed(object: Condensed, client: number, claim: RemainingUse): InternedObject {
+    const before = this.of(object);
+    const at = (client - 1) * CLAIMS.length + CLAIMS.indexOf(claim);
+    before.claimed[at] ??=
+      before.owner === client || hasPosition(before.root, client)
+        ? this.condense(before, client, claim)
+        : before;
+    return before.claimed[at];
+  }
+
+  /** Condenses and interns an object. `claim` says what `client` may still do with it. */
+  condense(object: UncondensedObject, client: number, claim: RemainingUse): InternedObject {
+    const { committed, left, open, rank } = object;
+    const isDropped = claim === "gone" || claim === "none";
+    const owner = claim === "gone" && object.owner === client ? 0 : object.owner;
+    const others = object.invokers.filter((other) => other !== client);
+    const all = claim === "invoke" ? [...others, client].sort((a, b) => a - b) : others;
+    const invokers = this.hasOwnersOnly ? all.filter((other) => other === owner) : all;
+    const pruning: Pruning = {
+      owner,
+      canPush: object.canPush && !(isDropped && client === object.owner),
+      invokers,
+      dropped: isDropped ? client : 0,
+      open,
+      hasTimesLeft: left > 0,
+      rank,
+    };
+    const pruned = this.#caches.prune(object.root, committed, pruning);
+    const root =
+      left === ANY_TIMES ? this.#caches.prune(flattenUnpushable(pruned), committed, pruning) : pruned;
+    const isOwned = owner > 0 && (open > 0 || hasPosition(root, owner));
+    return this.#intern({
+      committed,
+      left,
+      open,
+      owner: isOwned ? owner : 0,
+      root,
+      invokers: invokers.filter((other) => hasPosition(root, other)),
+      invoked: object.invoked.filter(([other]) => hasPosition(root, other)),
+    });
+  }
+
+  #intern(parts: Parts): InternedObject {
+    const { committed, left, open, owner, root, invokers, invoked } = parts;
+    const above = root.above.map(({ number }) => number).join();
+    const key = `${committed.number} ${left} ${open} ${owner} ${above} ${root.next.join()} ${invokers.join()} ${invoked.join()}`;
+    return entry(this.#objects, key, () => {
+      const spots = pullTargetsOf(parts);
+      const plain = plainOf(parts, spots);
+      const shared = {
+        committed,
+        left,
+        open,
+        owner,
+        root,
+        invokers,
+        invoked,
+        canPush: true,
+        rank: sameTime,
+        plain,
+        spots,
+        claimed: [],
+      };
+      this.#known.set(shared.plain, shared);
+      return shared;
+    });
+  }
+
+  /** The interned object for a plain value. */
+  of(object: Condensed): InternedObject {
+    const known = this.#known.get(object);
+    if (known !== undefined) return known;
+    const { committed, left, ado, invokers, invoked } = object;
+    const { values } = this.#caches;
+    const subtreeAt = (at: CacheId): TreeNode => ({
+      above: ado.tree
+        .filter(({ id }) => id !== "" && parentOf(id) === at)
+        .map(({ id, method }): Branch => {
+          const [state, answer] = method as readonly [Method, Method];
+          const owner = Math.max(0, Number(id.slice(id.lastIndexOf("/") + 1, id.lastIndexOf(":"))));
+          const [one, other] = [values.of(state), values.of(answer)];
+          return { time: timeOf(id), owner, state: one, answer: other, ...subtreeAt(id) };
+        }),
+      next: ado.next.flatMap(([client, id]) => (parentOf(id) === at ? [[client, timeOf(id)] as const] : [])),
+    });
+    const owner = ownerOf(object);
+    const open = ado.owners.length - (owner > 0 ? 1 : 0);
+    const uncondensed = { committed: values.of(committed), left, open, owner, canPush: true, rank: sameTime };
+    const shared = this.condense({ ...uncondensed, root: subtreeAt(""), invokers, invoked }, 0, "push");
+    this.#known.set(object, shared);
+    return shared;
+  }
+}
+
+function plainOf(object: Parts, spots: readonly PullTarget[]): Condensed {
+  const { committed, left, open, owner, invokers, invoked } = object;
+  const next: (readonly [number, CacheId])[] = [];
+  for (const spot of spots)
+    for (const [client, time] of spot.next) next.push([client, extend(spot.id, client, time)]);
+  const owners = Array.from({ length: open }, (_, i) => [i + 1, NO_OWNER] as const);
+  const tree = spots.slice(1).map(({ id, state, answer }) => ({ id, method: [state.value, answer!.value] }));
+  return {
+    committed: committed.value,
+    left,
+    ado: {
+      persist: [],
+      tree,
+      next: next.sort(([a], [b]) => a - b),
+      owners: owner > 0 ? [...owners, [open + 1, owner]] : owners,
+    },
+    invokers,
+    invoked,
+  };
+}

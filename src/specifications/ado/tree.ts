@@ -1,0 +1,56 @@
+/** Turns ADO-R into a tree for display. An election is a child of the position it adopted, and its methods follow it. */
+
+import type { CacheTree, DrawnCache } from "../../modelling/model/property.ts";
+import {
+  type AdoR,
+  exists,
+  type Position,
+  roundAt,
+  showLog,
+  showMethod,
+  showOwner,
+  showPosition,
+} from "./ado-r.ts";
+
+/** The tree of the rounds. Index 0 of a round is its election. */
+export function drawTree(rounds: AdoR, answers: readonly string[] = []): CacheTree {
+  const committed = new Set(
+    rounds.flatMap(({ round, committed: index }) => committedUpTo(rounds, { round, index })),
+  );
+  const cache = (
+    position: Position,
+    parent: Position,
+    rest: Pick<DrawnCache, "kind" | "owner" | "label">,
+  ): DrawnCache => ({
+    id: showPosition(position),
+    parent: parent.round === 0 ? null : showPosition(parent),
+    round: position.round,
+    isCommitted: committed.has(showPosition(position)),
+    ...rest,
+  });
+  const caches = rounds.flatMap(({ round, owner: id, parent, methods }) => {
+    const owner = showOwner(id);
+    return [
+      cache({ round, index: 0 }, parent, { kind: "election", owner, label: "" }),
+      ...methods.map((method, i) =>
+        cache(
+          { round, index: i + 1 },
+          { round, index: i },
+          { kind: "method", owner, label: showMethod(method) },
+        ),
+      ),
+    ];
+  });
+  return { caches, log: showLog(rounds), answers };
+}
+
+/** The ids that a commit of `position` covers: all elections and methods on its branch that exist in the tree. */
+function committedUpTo(rounds: AdoR, position: Position): string[] {
+  const covered = new Set<string>();
+  let at = position;
+  while (at.round > 0 && exists(rounds, at) && !covered.has(showPosition(at))) {
+    for (let index = at.index; index >= 0; index--) covered.add(showPosition({ round: at.round, index }));
+    at = roundAt(rounds, at.round)!.parent;
+  }
+  return [...covered];
+}

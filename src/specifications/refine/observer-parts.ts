@@ -1,0 +1,64 @@
+/** What the observer adds to a system: a field of the state, the properties that read it, and the drawing of its tree. */
+
+import type { Instance } from "../../modelling/model/instance.ts";
+import type { Vocabulary } from "../../modelling/model/model.ts";
+import type { DrawnObject, Property, Specification } from "../../modelling/model/property.ts";
+import { InternedType } from "../../modelling/schema/types/interned.ts";
+import { showRound } from "../ado/ado-r.ts";
+import { drawTree } from "../ado/tree.ts";
+import type { AdoView } from "./ado-view.ts";
+import { NOTHING_OBSERVED, type Observed } from "./observed.ts";
+import { adoSpecification } from "./refines-ado.ts";
+
+/** A state with the observer's field. */
+export interface HasObserver {
+  ado: Observed;
+}
+
+class ObserverType extends InternedType<Observed> {}
+
+export const hasObserver = ({ root }: Instance): boolean =>
+  root.fields.some(([name, type]) => name === "ado" && type instanceof ObserverType);
+
+export function observerType(capacity: number): InternedType<Observed> {
+  return new ObserverType(NOTHING_OBSERVED, capacity, ({ rounds }) => rounds.map(showRound).join("; "));
+}
+
+/** An invariant that holds unless the observer has recorded that the last step violates the property `name`. */
+export function unlessObjected<D extends HasObserver>({ always }: Vocabulary<D>, name: string): Property<D> {
+  return always((state) => state.ado.wrong[name] ?? true);
+}
+
+/**
+ * The built-in properties of an observed system, by name.
+ * @param mustCommit whether a run without an invoke and a push is vacuous
+ */
+export function observerProperties<D extends HasObserver>(
+  words: Vocabulary<D>,
+  mustCommit: boolean,
+): { readonly [name: string]: Property<D> } {
+  const specification: Specification<AdoView & { readonly refused: string | null }> = {
+    ...adoSpecification(),
+    initial: () => undefined,
+    invariant: ({ refused }) => refused ?? undefined,
+    // A node may lead from the first state on, and then no step is a pull.
+    events: mustCommit ? ["InvokeOk", "PushOk"] : ["PullOk"],
+  };
+  return {
+    "one-leader": unlessObjected(words, "one-leader"),
+    agreement: unlessObjected(words, "agreement"),
+    "committed-on-quorum": unlessObjected(words, "committed-on-quorum"),
+    "log-match": unlessObjected(words, "log-match"),
+    "refines-ado": words.refines(specification, ({ ado: { rounds, wrong } }) => ({
+      rounds,
+      answers: [],
+      refused: wrong["refines-ado"] ?? null,
+    })),
+  };
+}
+
+/** Draws the observer's tree of rounds. It is an object of the system, so that the trace of any property shows it. */
+export function drawObserved({ ado: { rounds } }: HasObserver): DrawnObject[] {
+  const tree = drawTree(rounds);
+  return [{ name: "ado", owner: tree.caches.at(-1)?.owner ?? null, tree }];
+}

@@ -1,0 +1,40 @@
+/** What a model tells `compiledSystem` about its nodes. */
+
+import { requireOptions } from "../../modelling/schema/arguments.ts";
+import { requireArity } from "../../modelling/schema/drafts/callbacks.ts";
+import type { Bags, Fields, Messages, MessageTypes } from "../../modelling/schema/schema.ts";
+import type { NodeType } from "../../modelling/schema/types/values.ts";
+import { requireSources, type Sources } from "./compile.ts";
+import type { Host } from "./host.ts";
+
+/** The code, the state and the network of a system of compiled nodes. */
+export interface CompiledNodes<F extends Fields, M extends MessageTypes> {
+  /** C sources, or a module of another language. */
+  readonly code: Sources | Uint8Array;
+  readonly nodes: NodeType;
+  /** The name of the struct that holds a node's state; `node` by default. */
+  readonly struct?: string;
+  /** Its fields. Those marked `volatile` are lost in a crash. */
+  readonly state: F;
+  /** Fields that are constant for each node: `{ id: (node) => node }`. */
+  readonly fixed?: { readonly [field: string]: (node: number) => number };
+  /**
+   * The messages, named after their structs. If the struct lacks the field `to`, it is the first argument of the sending
+   * function. If it lacks the field `from`, the handler gets it after the message.
+   */
+  readonly network: Messages<M> | Bags<M>;
+  /** The message type that each imported function sends. By default, `send_vote` sends a `vote`. */
+  readonly senders?: { readonly [name: string]: keyof M & string };
+  /** The imported function that stores part of the state, given its address and size; `persist` by default. */
+  readonly persist?: string;
+  /** Other functions that the code imports. They may depend only on their arguments. */
+  readonly host?: Host;
+}
+
+/** @throws TypeError for an option that would be ignored */
+export function checkCompiledNodes(compiled: CompiledNodes<Fields, MessageTypes>): void {
+  const known = ["code", "nodes", "struct", "state", "fixed", "network", "senders", "persist", "host"];
+  const { code, fixed = {} } = requireOptions("compiledSystem", compiled, known);
+  if (!(code instanceof Uint8Array)) requireSources(code);
+  for (const [field, of] of Object.entries(fixed)) requireArity(of, 1, `fixed.${field}`, "the node", field);
+}

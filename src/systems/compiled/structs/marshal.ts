@@ -1,0 +1,391 @@
+/**
+ * Generates the functions that copy between a model's fields and the bytes of a C struct. The schema and the compiler's layout
+ * are compared once, and an error names the field that does not match.
+ */
+
+import { OutOfRange } from "../../../modelling/schema/drafts/errors.ts";
+import { type AnyType, Scalar } from "../../../modelling/schema/drafts/type.ts";
+import { CellsPlace, RowsPlace } from "../../../modelling/schema/types/array.ts";
+import { RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { RecordValueType } from "../../../modelling/schema/types/record-values.ts";
+import { SubsetType } from "../../../modelling/schema/types/subset.ts";
+import {
+  EnumerationType,
+  FlagType,
+  RangeType,
+  SequenceType,
+} from "../../../modelling/schema/types/values.ts";
+import { unwrapWide } from "../../../modelling/schema/types/wide.ts";
+import { type CField, type CStruct, type CType, isCNumber } from "../debug/c-type.ts";
+import { loadBits, markBits, storeBits } from "./bit-fields.ts";
+import { bitSetOf } from "./bit-sets.ts";
+
+/** Fills a buffer beyond its length. Correct code never reads those bytes. */
+const STALE = 0xa5;
+
+/** Writes a value as the struct at `place`; all its bytes are set. */
+export type Write = (memory: DataView, place: number, value: unknown) => void;
+/** Reads the struct at `place`. The ranges of its numbers are checked later, when the value is stored. */
+export type Read = (memory: DataView, place: number) => unknown;
+/** Copies into a draft the fields in which the struct at `place` differs from that at `before`.  @throws OutOfRange */
+export type Update = (memory: DataView, place: number, before: number, draft: unknown) => void;
+
+/** The fields of a struct that the schema may leave out, or `"any"`. */
+export type Omitted = readonly string[] | "any";
+
+interface Pair {
+  readonly path: string;
+  readonly type: AnyType;
+  readonly c: CType;
+  /** For a sequence, the field that holds its length. */
+  readonly length?: CField;
+  readonly offset: number;
+}
+
+export class Marshal {
+  /** Doubts about the fields that it has paired. */
+  readonly warnings = new Set<string>();
+  readonly #bound: unknown[] = [];
+
+  write(type: AnyType, struct: CStruct, omitted: Omitted = []): Write {
+    const source = this.#pairs(type, struct, omitted)
+      .map(({ name, ...pair }) => this.#write(pair, `p + ${pair.offset}`, `value.${name}`))
+      .join("\n");
+    return this.#evaluate(`(m, p, value) => { clear(m, p, ${struct.size}); ${source} }`);
+  }
+
+  read(type: AnyType, struct: CStruct, omitted: Omitted = []): Read {
+    const fields = this.#pairs(type, struct, omitted).map(
+      ({ name, ...pair }) => `${name}: ${this.#read(pair, `p + ${pair.offset}`)}`,
+    );
+    return this.#evaluate(`(m, p) => ({ ${fields.join(", ")} })`);
+  }
+
+  update(type: RecordPlace<object, unknown>, struct: CStruct, omitted: Omitted = []): Update {
+    const source = this.#pairs(type, struct, omitted).map(({ name, ...pair }) => {
+      const differs = [
+        pair,
+        ...(pair.length ? [{ offset: pair.length.offset, c: pair.length.type }] : []),
+      ].map(({ offset, c }) => `differs(m, p + ${offset}, before + ${offset}, ${c.size})`);
+      return `if (${differs.join(" || ")}) { ${this.#assign(pair, `p + ${pair.offset}`, `draft.${name}`)} }`;
+    });
+    return this.#evaluate(`(m, p, before, draft) => { ${source.join("\n")} }`);
+  }
+
+  /** A mask of the bits that a record's fields occupy in a struct, which may have further fields. */
+  mask(type: AnyType, struct: CStruct): Uint8Array {
+    const mask = new Uint8Array(struct.size);
+    for (const { offset, c, length } of this.#pairs(type, struct, "any")) {
+      // The mask includes inner padding, so that a stored field has exactly the same bytes after a crash.
+      if (isCNumber(c)) markBits(mask, offset, c);
+      else mask.fill(0xff, offset, offset + c.size);
+      if (length) markBits(mask, length.offset, length.type);
+    }
+    return mask;
+  }
+
+  /** Generates the function that encodes a value as the number that a field would hold.  @throws TypeError */
+  number(path: string, type: AnyType, c: CType): (value: unknown) => number {
+    return this.#evaluate(`(value) => ${this.#number(path, type, c, "value")}`);
+  }
+
+  /** Generates the function that writes one numeric field. */
+  writeField(struct: CStruct, name: string): Write {
+    const field = struct.fields.find((one) => one.name === name);
+    if (field === undefined) throw new TypeError(`struct ${struct.name} has no field ${name}`);
+    if (field.type.kind !== "integer" && field.type.kind !== "enum")
+      throw new TypeError(
+        `struct ${struct.name}.${name} is ${nameOf(field.type)} in the code, and a number in the model`,
+      );
+    return this.#evaluate(
+      `(m, p, value) => { ${store({ path: `struct ${struct.name}.${name}`, c: field.type }, `p + ${field.offset}`, "value")} }`,
+    );
+  }
+
+  /** Pairs the model's fields with the struct's.  @throws TypeError naming a field that only one of them has */
+  #pairs(
+    type: AnyType,
+    struct: CStruct,
+    omitted: Omitted,
+    path = `struct ${struct.name}`,
+  ): (Pair & { name: string })[] {
+    const fields = fieldsOf(type).map(([name, field]) => [name, unwrapWide(field)] as const);
+    const used = new Set(omitted === "any" ? [] : omitted);
+    const pairs = fields.map(([name, field]) => {
+      const found = struct.fields.find((one) => one.name === name);
+      if (found === undefined)
+        throw new TypeError(
+          `${path} has no field ${name}; it has ${struct.fields.map((one) => one.name).join(", ")}`,
+        );
+      used.add(name);
+      const length = field instanceof SequenceType ? lengthFieldOf(struct, name, path) : undefined;
+      if (length) used.add(length.name);
+      return {
+        name,
+        path: `${path}.${name}`,
+        type: field,
+        c: found.type,
+        offset: found.offset,
+        ...(length && { length }),
+      };
+    });
+    const stray = struct.fields.find(({ name }) => !used.has(name));
+    if (stray === undefined || omitted === "any") return pairs;
+    const advice = bitField(stray.type)
+      ? ": list bit fields like other fields, or leave those that are padding without a name"
+      : "";
+    throw new TypeError(`${path} has a field ${stray.name} that the model does not have${advice}`);
+  }
+
+  #write({ path, type, c, length, offset }: Pair, place: string, value: string): string {
+    if (type instanceof SequenceType) {
+      const { item, room } = this.#items(path, type, c);
+      const i = this.#name();
+      const items = `for (let ${i} = 0; ${i} < ${value}.length; ${i}++) { ${this.#write(item, `${place} + ${i} * ${item.c.size}`, `${value}[${i}]`)} }`;
+      const from = `${value}.length * ${item.c.size}`;
+      const at = `(${place}) - ${offset} + ${length!.offset}`;
+      return `${items} for (let j = ${from}; j < ${room * item.c.size}; j++) m.setUint8(${place} + j, ${STALE});
+        ${store({ path: `the length of ${path}`, c: length!.type }, at, `${value}.length`)}`;
+    }
+    if (type instanceof CellsPlace || type instanceof RowsPlace) {
+      const { low, item, size } = this.#elements(path, type, c);
+      const i = this.#name();
+      const element = type instanceof CellsPlace ? `${value}.get(${i} + ${low})` : `${value}[${i} + ${low}]`;
+      return `for (let ${i} = 0; ${i} < ${size}; ${i}++) { ${this.#write(item, `${place} + ${i} * ${item.c.size}`, element)} }`;
+    }
+    if (type instanceof RecordPlace || type instanceof RecordValueType) {
+      const inner = this.#pairs(type, asStruct(path, c), [], path);
+      return inner
+        .map(({ name, ...pair }) => this.#write(pair, `${place} + ${pair.offset}`, `${value}.${name}`))
+        .join("\n");
+    }
+    return store({ path, c: asHeld(type, c) }, place, this.#number(path, type, c, value));
+  }
+
+  /** The source of an expression that encodes a value as a number. */
+  #number(path: string, type: AnyType, c: CType, value: string): string {
+    requireNumber(path, type, c);
+    if (type instanceof FlagType) return `(${value} ? 1 : 0)`;
+    if (type instanceof EnumerationType)
+      return `${this.#bind(new Map(namesOf(path, type, c)))}.get(${value})`;
+    if (!(type instanceof SubsetType)) return value;
+    const mask = `${this.#bind(bitSetOf(path, type, widthOf(c)))}.maskOf(${value})`;
+    return c.size === 8 && !bitField(c) ? mask : `Number(${mask})`;
+  }
+
+  #read({ path, type, c, length, offset }: Pair, place: string): string {
+    if (type instanceof SequenceType) {
+      const { item, room } = this.#items(path, type, c);
+      const count = load(length!.type, `(${place}) - ${offset} + ${length!.offset}`);
+      const one = `(p) => ${this.#read({ ...item, offset: 0 }, "p")}`;
+      return `items(m, ${place}, ${count}, ${room}, ${item.c.size}, ${one}, ${JSON.stringify(length!.name)})`;
+    }
+    if (type instanceof RecordPlace || type instanceof RecordValueType) {
+      const inner = this.#pairs(type, asStruct(path, c), [], path);
+      const fields = inner.map(
+        ({ name, ...pair }) => `${name}: ${this.#read(pair, `${place} + ${pair.offset}`)}`,
+      );
+      return `({ ${fields.join(", ")} })`;
+    }
+    requireNumber(path, type, c);
+    if (type instanceof SubsetType)
+      return `${this.#bind(bitSetOf(path, type, widthOf(c)))}.elementsOf(${loadExactly(asHeld(type, c), place)})`;
+    const number = load(asHeld(type, c), place);
+    if (type instanceof FlagType) return `flagOf(${number})`;
+    if (type instanceof EnumerationType) {
+      const all = namesOf(path, type, c);
+      const names = new Map(all.map(([name, code]) => [code, name]));
+      for (const [name, code] of all)
+        if (names.get(code) !== name)
+          this.warnings.add(
+            `${name} has the value of ${names.get(code)}, so the model never sees it in ${path}: list only one of the two`,
+          );
+      return `(${this.#bind(names)}.get(${number}) ?? ${number})`;
+    }
+    return number;
+  }
+
+  /** The source of statements that copy the value at `place` into `draft`. */
+  #assign(pair: Pair, place: string, draft: string): string {
+    const { path, type, c } = pair;
+    if (type instanceof CellsPlace || type instanceof RowsPlace) {
+      const { low, item, size } = this.#elements(path, type, c);
+      const i = this.#name();
+      const at = `${place} + ${i} * ${item.c.size}`;
+      const assign =
+        type instanceof CellsPlace
+          ? `${draft}.set(${i} + ${low}, ${this.#read(item, at)});`
+          : this.#assign(item, at, `${draft}[${i} + ${low}]`);
+      return `for (let ${i} = 0; ${i} < ${size}; ${i}++) { ${assign} }`;
+    }
+    if (type instanceof RecordPlace) {
+      return this.#pairs(type, asStruct(path, c), [], path)
+        .map(({ name, ...inner }) => this.#assign(inner, `${place} + ${inner.offset}`, `${draft}.${name}`))
+        .join("\n");
+    }
+    return `${draft} = ${this.#read(pair, place)};`;
+  }
+
+  #items(path: string, type: SequenceType<unknown>, c: CType): { item: Pair; room: number } {
+    if (c.kind !== "array")
+      throw new TypeError(`${path} is a sequence in the model, and ${nameOf(c)} in the code`);
+    if (c.length < type.max)
+      throw new TypeError(`${path} has room for ${c.length} in the code, and up to ${type.max} in the model`);
+    return { item: { path: `${path}[]`, type: type.item, c: c.item, offset: 0 }, room: c.length };
+  }
+
+  #elements(
+    path: string,
+    type: CellsPlace<unknown> | RowsPlace<unknown, unknown>,
+    c: CType,
+  ): { low: number; item: Pair; size: number } {
+    const { low, size } = type.index;
+    if (c.kind !== "array" || c.length !== size)
+      throw new TypeError(`${path} is an array of ${size} in the model, and ${nameOf(c)} in the code`);
+    const inner = unwrapWide(type instanceof CellsPlace ? type.item : (type.row as AnyType));
+    return { low, size, item: { path: `${path}[]`, type: inner, c: c.item, offset: 0 } };
+  }
+
+  #name(): string {
+    return `i${this.#bind(undefined).slice(6, -1)}`;
+  }
+
+  #bind(value: unknown): string {
+    return `bound[${this.#bound.push(value) - 1}]`;
+  }
+
+  #evaluate<F>(source: string): F {
+    const names = Object.keys(SUPPORT);
+    return new Function("bound", ...names, `return ${source};`)(this.#bound, ...Object.values(SUPPORT)) as F;
+  }
+}
+
+/** The functions that the generated code calls. */
+const SUPPORT = {
+  loadBits,
+  storeBits,
+  clear(memory: DataView, place: number, size: number): void {
+    let at = place;
+    for (; at + 4 <= place + size; at += 4) memory.setInt32(at, 0, true);
+    for (; at < place + size; at++) memory.setUint8(at, 0);
+  },
+  differs(memory: DataView, a: number, b: number, size: number): boolean {
+    let i = 0;
+    for (; i + 4 <= size; i += 4)
+      if (memory.getInt32(a + i, true) !== memory.getInt32(b + i, true)) return true;
+    for (; i < size; i++) if (memory.getUint8(a + i) !== memory.getUint8(b + i)) return true;
+    return false;
+  },
+  items(
+    _memory: DataView,
+    place: number,
+    count: number,
+    room: number,
+    size: number,
+    read: (place: number) => unknown,
+    name: string,
+  ): unknown[] {
+    if (count < 0 || count > room) throw new OutOfRange(name, count, `0..${room}`);
+    return Array.from({ length: count }, (_, i) => read(place + i * size));
+  },
+  flagOf: (number: number): unknown => (number === 0 ? false : number === 1 ? true : number),
+};
+
+function fieldsOf(type: AnyType): readonly (readonly [string, AnyType])[] {
+  if (type instanceof RecordPlace || type instanceof RecordValueType) return type.fields;
+  throw new TypeError("only a record can be a struct");
+}
+
+/** The names that the length field of the buffer `name` may have. */
+const lengthNames = (name: string): string[] => [
+  ...["length", "count", "size", "len"].map((word) => `${name}_${word}`),
+  ...["n", "num"].map((word) => `${word}_${name}`),
+];
+
+function lengthFieldOf(struct: CStruct, name: string, path: string): CField {
+  const names = lengthNames(name);
+  const found = struct.fields.find((field) => names.includes(field.name));
+  if (found === undefined)
+    throw new TypeError(
+      `${path}.${name} is a sequence in the model, and its length is not beside it: name it ${names.slice(0, 2).join(" or ")}`,
+    );
+  return found;
+}
+
+function asStruct(path: string, c: CType): CStruct {
+  if (c.kind !== "struct")
+    throw new TypeError(`${path} is a record in the model, and ${nameOf(c)} in the code`);
+  return c;
+}
+
+function nameOf(c: CType): string {
+  if (c.kind === "integer")
+    return `${c.isSigned ? "" : "un"}signed number of ${widthOf(c)} bits`.replace(
+      /^/,
+      c.isSigned ? "a " : "an ",
+    );
+  if (c.kind === "array") return `an array of ${c.length}`;
+  if (c.kind === "struct") return `a struct ${c.name}`;
+  return c.kind === "enum" ? "an enum" : c.what;
+}
+
+/** Whether a value of the type is encoded as one number. */
+export const isNumber = (type: AnyType): boolean =>
+  [FlagType, EnumerationType, SubsetType, RangeType].some((kind) => type instanceof kind);
+
+/** @throws TypeError unless both types are numbers, and the model's range fits into the C type */
+function requireNumber(path: string, type: AnyType, c: CType): void {
+  if (!isNumber(type) || !(type instanceof Scalar))
+    throw new TypeError(
+      `${path} has a type in the model that no field of a struct can have: use numbers, names, records, sequences and arrays`,
+    );
+  if (c.kind !== "integer" && c.kind !== "enum")
+    throw new TypeError(`${path} is ${type.domain} in the model, and ${nameOf(c)} in the code`);
+  if (!(type instanceof RangeType)) return;
+  const bits = widthOf(c) - (c.isSigned ? 1 : 0);
+  const [low, high] = [c.isSigned ? -(2 ** bits) : 0, 2 ** bits - 1];
+  if (type.low < low || type.high > high)
+    throw new TypeError(`${path} is ${type.domain} in the model, and the code has room for ${low}..${high}`);
+}
+
+/** The names of an enumeration with their numbers, one or more for each. If the C type is a plain integer, they count from 0. */
+function namesOf(path: string, { names }: EnumerationType<string>, c: CType): [string, number][] {
+  if (c.kind !== "enum") return names.map((name, i) => [name, i]);
+  const stray = [...names].find((name) => !c.names.some((one) => one.name === name));
+  const listed = c.names.filter(({ name }) => names.includes(name));
+  const unnamed = c.names.find(({ value }) => !listed.some((one) => one.value === value));
+  if (stray !== undefined || unnamed !== undefined)
+    throw new TypeError(
+      `${path} is ${names.join(" | ")} in the model, and ${c.names.map(({ name }) => name).join(" | ")} in the code`,
+    );
+  return listed.map(({ name, value }) => [name, value]);
+}
+
+/** A flag or a set is a pattern of bits, also in a signed field: `int leads : 1` reads as -1 in C. */
+const asHeld = (type: AnyType, c: CType): CType =>
+  isCNumber(c) && (type instanceof FlagType || type instanceof SubsetType) ? { ...c, isSigned: false } : c;
+
+const widthOf = (c: CType): number => (isCNumber(c) && c.bits ? c.bits.width : 8 * c.size);
+
+const accessor = (c: CType): string => `${isCNumber(c) && c.isSigned ? "Int" : "Uint"}${8 * c.size}`;
+
+/** Source that describes a bit field; `undefined` for other numbers. */
+const bitField = (c: CType, path = ""): string | undefined =>
+  isCNumber(c) && c.bits ? JSON.stringify({ ...c.bits, isSigned: c.isSigned, path }) : undefined;
+
+function store({ path, c }: Pick<Pair, "path" | "c">, place: string, value: string): string {
+  const field = bitField(c, path);
+  if (field) return `storeBits(m, ${place}, ${field}, ${value});`;
+  if (c.size === 8) return `m.setBigInt64(${place}, BigInt(${value}), true);`;
+  return `m.set${accessor(c)}(${place}, ${value}, true);`;
+}
+
+/** The source of a number, which is a `bigint` for a whole field of 64 bits. */
+function loadExactly(c: CType, place: string): string {
+  const field = bitField(c);
+  if (field) return `loadBits(m, ${place}, ${field})`;
+  return `m.get${c.size === 8 ? "Big" : ""}${accessor(c)}(${place}, true)`;
+}
+
+const load = (c: CType, place: string): string =>
+  c.size === 8 ? `Number(${loadExactly(c, place)})` : loadExactly(c, place);

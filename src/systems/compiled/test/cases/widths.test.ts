@@ -1,0 +1,54 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { instantiate } from "../../../../modelling/model/instance.ts";
+import { model, system } from "../../../../modelling/model/model.ts";
+import { array, range } from "../../../../modelling/schema/schema.ts";
+import { compile } from "../../compile.ts";
+import type { WidthFinding } from "../../widths/width-analysis.ts";
+import { sourceWarnings } from "../../widths/width-warnings.ts";
+import { built, calls, counter, long, sources } from "../fixtures/cases/cases.ts";
+
+const lines = readFileSync(
+  new URL("../../../../../../src/systems/compiled/test/fixtures/cases/test-widths.c", import.meta.url),
+  "utf8",
+).split("\n");
+const marked = (mark: string): string[] => lines.filter((line) => line.endsWith(`// ${mark}`)).sort();
+const found = (findings: readonly WidthFinding[], kind: WidthFinding["kind"]): string[] =>
+  findings.flatMap((one) => (one.kind === kind ? lines[Number(one.place.split(":")[1]) - 1]! : [])).sort();
+
+test.each(["width", "sign"] as const)("just the lines that depend on a %s are found", (kind) => {
+  expect(found(compile(sources("widths")).findings.forSmallInputs, kind)).toEqual(marked(kind));
+});
+
+test("more can overflow where the model has large numbers", () => {
+  const { findings } = compile(sources("widths"));
+  expect(found(findings.forAnyInputs, "width")).toEqual(expect.arrayContaining(marked("with large inputs")));
+  expect(sourceWarnings(findings, 2 ** 20)).not.toEqual(sourceWarnings(findings, 3));
+});
+
+test("a warning survives in a larger system, once", () => {
+  const { root, warnings } = instantiate(long);
+  const whole = model({
+    name: "whole",
+    about: "two parts",
+    bounds: {},
+    system: () => system({ parts: array(2, root), other: root }, () => ({ actions: {} })),
+  });
+  expect(warnings).toEqual([expect.stringContaining("test-long.c:10: a value of type unsigned long")]);
+  expect(instantiate(whole).warnings).toEqual(warnings);
+});
+
+test("a module without sources gets a warning for a field of 32 or 64 bits", () => {
+  const checked = counter(
+    {
+      code: built("election"),
+      struct: "Counter",
+      state: { count: range(0, 3) },
+      host: { send_ask() {}, send_vote() {} },
+    },
+    calls("reset"),
+  );
+  expect(instantiate(checked).warnings).toEqual([
+    expect.stringContaining("Counter.count has the type usize; that type has 32 bits"),
+  ]);
+});

@@ -1,0 +1,19 @@
+import { expect, test } from "vitest";
+import { Allocator } from "../../../modelling/schema/drafts/layout.ts";
+import { noAccessPatterns } from "../../../modelling/schema/drafts/replaced.ts";
+import { Unit } from "../../../modelling/schema/drafts/unit.ts";
+import { array, range } from "../../../modelling/schema/schema.ts";
+import { NodePlace, packedBitsOf } from "../node-place.ts";
+
+test("the bits of a node agree with an array that the body has open", () => {
+  const place = new NodePlace({ acks: array(2, range(0, 3)) });
+  const unit = new Unit(new Int32Array(2), undefined, { ...noAccessPatterns(), indexesArrays: true }, true);
+  const address = JSON.stringify(place.allocate(new Allocator(32)));
+  const node = unit.evaluate<{ acks: number[] }>(`${place.accessor(unit)}("node", ${address})`);
+  const [{ acks }, bits, saved] = [node, packedBitsOf(node)!, [0]];
+  acks[0] = 3;
+  bits.load(saved, 0);
+  acks[0] = 1;
+  bits.store(saved, 0);
+  expect(acks[0]).toBe(3);
+});

@@ -1,0 +1,172 @@
+/** Evaluates claims and invariants in the concrete states of an abstract program. */
+
+import { entry } from "../../../base/entry.ts";
+import type { GhostDomain, Term } from "../compile/code.ts";
+import { EvaluationError, evaluate, type PredicateView } from "../compile/evaluate.ts";
+import { entryOf, hashOf, isKind, type MapValue, unset, type Value } from "../compile/values.ts";
+import type { Conjunct, Holder, Place } from "./abstract-program.ts";
+import type { State, Waiting } from "./state.ts";
+import * as tables from "./tables.ts";
+
+/** A state as conjuncts see it: as a whole, or through the eyes of one client or pending invocation. */
+export class Viewpoint {
+  readonly holder: Holder | undefined;
+  readonly place: Place | undefined;
+  /** The client; 0 for the whole state. */
+  readonly me: number;
+  readonly #state: State;
+  readonly #call: Waiting<number, Value> | undefined;
+  #world: PredicateView | undefined;
+
+  private constructor(state: State, holder?: Holder, index = 0) {
+    this.holder = holder;
+    this.#state = state;
+    this.#call = holder && state.waiting(holder, index);
+    this.place = this.#call?.place;
+    this.me = this.#call?.me ?? index;
+  }
+
+  /** The whole state comes first. A client that has lost the answer of a `!` never goes on, and has none. */
+  static allOf(state: State): Viewpoint[] {
+    const canGoOn = ({ place, me }: Viewpoint): boolean =>
+      place?.form !== "!" || state.get(tables.unheardTable(place), me) === false;
+    return [
+      new Viewpoint(state),
+      ...state.clients.map((me) => new Viewpoint(state, "client", me)).filter(canGoOn),
+      ...state.pending.map((one) => new Viewpoint(state, "sent", one)),
+    ];
+  }
+
+  /** Whether a term is true here. One that runs into an error is not. */
+  holds(term: Term): boolean {
+    return this.value(term) === true;
+  }
+
+  /** `undefined` if the term runs into an error. */
+  value(term: Term): Value | undefined {
+    const state = this.#state;
+    this.#world ??= {
+      ...viewOf(state),
+      ghosts: {
+        value: (ghost, operands) => this.#ghost(ghost, operands),
+        members: (domain) => membersOf(state, domain),
+      },
+    };
+    const frame = this.#call?.frame ?? state.getAll(tables.variableTables(state.program), this.me);
+    try {
+      return evaluate(term, frame, { me: this.me, world: this.#world });
+    } catch (error) {
+      if (error instanceof EvaluationError) return undefined;
+      throw error;
+    }
+  }
+
+  #ghost({ name, label, span }: Term & { kind: "ghost" }, [first, second]: readonly Value[]): Value {
+    const state = this.#state;
+    const call = this.#call!;
+    const present = (value: Value | undefined): Value => {
+      if (value === undefined || isKind(value, "unset")) throw new EvaluationError(span, "this has no value");
+      return value;
+    };
+    const issuer = () => entryOf(state.get(tables.ISSUED, 0) as MapValue, first!);
+    switch (name) {
+      case "done":
+        return !isKind(call.answer, "unset");
+      case "answer":
+        return present(call.answer);
+      case "unheard":
+        return state.get(tables.unheardTable(call.place), call.me);
+      case "request":
+        return [call.me, call.frame[state.program.requestSlot] ?? 0];
+      case "calls":
+        return this.#call?.calls ?? state.get(tables.callsTable("client"), this.me);
+      case "specification":
+        return state.getAll(tables.specificationTables(state.program), 0);
+      case "has":
+        return isKind(first!, "map") && entryOf(first, second!) !== undefined;
+      case "issued":
+        return issuer() !== undefined;
+      case "issuer":
+        return present(issuer());
+      case "invocation":
+        return present(partOf(state, first as number, label!));
+    }
+  }
+}
+
+/** What a claim can see of a state. */
+export function viewOf(state: State): PredicateView {
+  const { program } = state;
+  return {
+    objects: program.application.objects.map((_, i) => state.getAll(tables.fieldTables(state.groupOf(i)), i)),
+    clients: state.clients.map((me) => {
+      const isCrashed = state.get(tables.CRASHED, me) === true;
+      const isIdle = !isCrashed && state.get(tables.placeTable("client"), me) === tables.IDLE;
+      return { variables: state.getAll(tables.variableTables(program), me), isCrashed, isIdle };
+    }),
+  };
+}
+
+/** The first of some conjuncts that is false in a state, with the client for which it is. */
+export function firstFalse(
+  conjuncts: readonly Conjunct[],
+  viewpoints: readonly Viewpoint[],
+): { readonly conjunct: Conjunct; readonly me: number | undefined } | undefined {
+  for (const conjunct of conjuncts) {
+    const from = viewpoints.find(
+      (one) => one.holder === conjunct.holder && one.place === conjunct.place && !one.holds(conjunct.term),
+    );
+    if (from !== undefined) return { conjunct, me: from.holder && from.me };
+  }
+  return undefined;
+}
+
+/** A parameter of the method hides a built-in part of that name. */
+function partOf(state: State, invocation: number, name: string): Value {
+  const request = state.requestOf(invocation);
+  const { slots, owned } = state.groupOf(request.object).type.methods.get(request.method)!;
+  const position = slots.indexOf(name, owned) - owned;
+  if (position >= 0 && position < request.arguments.length) return request.arguments[position]!;
+  if (name === "object") return request.object;
+  if (name === "request") return request.request ?? unset;
+  if (name === "pushable") return state.get(tables.IS_PUSHABLE, invocation);
+  return name === "by" ? state.get(tables.SENDER, invocation) : unset;
+}
+
+function membersOf(state: State, { kind, method }: GhostDomain): Value[] {
+  if (kind === "pending")
+    return state.pending.filter((one) => method === undefined || state.requestOf(one).method === method);
+  if (kind !== "request") return [...scalarsIn(state)[kind]];
+  // The specification counts a client's calls, and the objects count its requests.
+  const counters = [
+    tables.callsTable("client"),
+    tables.variableTables(state.program)[state.program.requestSlot],
+  ];
+  return state.clients.flatMap((me) => {
+    const most = Math.max(...state.getAll(counters, me).filter((count) => typeof count === "number"));
+    return Array.from({ length: most + 2 }, (_, count) => [me, count]);
+  });
+}
+
+const scalars = new WeakMap<State, { readonly int: Set<number>; readonly string: Set<string> }>();
+
+/** The numbers and strings that a state has, and a few that it lacks. They stand in for all. */
+export function scalarsIn(state: State): {
+  readonly int: ReadonlySet<number>;
+  readonly string: ReadonlySet<string>;
+} {
+  return entry(scalars, state, () => {
+    const found = { int: new Set([-1]), string: new Set(["", "another"]) };
+    const note = (part: unknown): void => {
+      if (typeof part === "number") found.int.add(part).add(part + 1);
+      else if (typeof part === "string" && found.string.add(part)) found.int.add(hashOf(part));
+      else if (Array.isArray(part)) part.forEach(note);
+      else if (typeof part === "object" && part !== null) {
+        const { kind: _, name: __, ...contents } = part as { kind?: string; name?: string };
+        note("kind" in part ? Object.values(contents) : Object.values(part));
+      }
+    };
+    for (const [, index, value] of state.cells) note([index, value]);
+    return found;
+  });
+}

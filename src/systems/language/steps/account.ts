@@ -1,0 +1,125 @@
+/** The events that a theorem's steps count, and the remarks and vacuity warnings that a complete run derives from the counts. */
+
+import { count } from "../../../base/count.ts";
+import { remarkOn } from "../../../base/explanations/remarks.ts";
+import type { Account } from "../../../modelling/model/model.ts";
+import { type Code, type Instruction, successorsOf } from "../compile/code.ts";
+import type { CompiledTheorem } from "../compile/compile-theorem.ts";
+import { fail, isAborted, isFail, nothingValue, type Value } from "../compile/values.ts";
+import { unchangedVariables } from "./readings.ts";
+import { sendsRequests } from "./workload.ts";
+import { workloadRemarks } from "./workload-gaps.ts";
+
+/** The name of the event that a call or an invocation ends with this answer. */
+export const answerEvent = (what: "call" | "invocation", name: string, answer: Value): string =>
+  `${what} of ${name} ${isFail(answer) ? "failed" : "answered"}`;
+/** The name of the event that a pull fails because a bound, such as `times` or `ballots`, is used up. */
+export const ranOut = (bound: string): string => `${bound} ran out`;
+/** The name of the event that an invocation fails because its client has reached the limit of methods for one pull. */
+export const methodLimitEvent = (name: string): string => `no room for ${name}`;
+
+/** A bound that pulls use up, by its name in the plural. */
+export interface ConsumableBound {
+  readonly bound: string;
+  readonly value: number;
+  readonly max: number;
+}
+
+type Told = { readonly [what: string]: number };
+
+/**
+ * Summarizes the counted events of a complete run. The run is vacuous if a procedure or method never succeeds, unless the
+ * claim is `sometimes`. If a bound was used up, a remark says that a larger one may show more.
+ */
+export function accountOf(
+  theorem: CompiledTheorem,
+  supplies: readonly ConsumableBound[],
+  told: Told,
+): Account {
+  const { application, workloads, claim } = theorem;
+  const procedures = [...new Set(workloads.flat(2).map(({ procedure }) => procedure))];
+  const calls = procedures.map((name) => ({ name, ...countsOf("call", name, told) }));
+  const methods = new Map(application.objects.flatMap(({ type }) => [...type.methods]));
+  const futile = [...methods.keys()].flatMap((name) => {
+    const { answered, failed } = countsOf("invocation", name, told);
+    if (answered > 0) return [];
+    // A client that reached the limit has pulled, so the advice below would be wrong.
+    if (told[methodLimitEvent(name)] !== undefined)
+      return [`${name} ever succeeded: its client may invoke no more methods from one pull to the next`];
+    return failed > 0 ? [`${name} ever succeeded: its client has to pull first, as ${name}(…)! does`] : [];
+  });
+  const unanswered = calls
+    .filter(({ answered }) => answered === 0)
+    .flatMap(({ name }) => {
+      const code = application.procedures.get(name)!;
+      if (canAnswer(code)) return [`no call of ${name} ever succeeded`];
+      // The history omits a procedure that the specification lacks, so that one need not succeed.
+      const isCompared = claim.kind === "implements" && claim.specification.methods.has(name);
+      return isCompared
+        ? [`no call of ${name} ever succeeded: each ends at ${failingEndsOf(code)}, which answers FAIL`]
+        : [];
+    });
+  const undecided = [...methods].filter(
+    ([name, code]) => countsOf("invocation", name, told).answered > 0 && isUndecided(code),
+  );
+  const unchanged = unchangedVariables(theorem, told);
+  const short = supplies.filter(({ bound }) => told[ranOut(bound)] !== undefined);
+  const ends = calls.map(
+    ({ name, answered, failed }) =>
+      `${name} ${count(answered)} with an answer and ${count(failed)} with FAIL`,
+  );
+  return {
+    vacuous:
+      claim.kind === "sometimes" ? [] : [...unanswered, ...futile.map((what) => `no invocation of ${what}`)],
+    remarks: [
+      remarkOn("call-ends", { counts: ends.join("; ") }),
+      ...workloadRemarks(theorem),
+      ...(theorem.protocol && sendsRequests(theorem) ? [remarkOn("late-over-protocol", {})] : []),
+      ...unchanged.map((name) => remarkOn("unchanged", { name })),
+      ...short.map((supply) => shortage(supply, told[ranOut(supply.bound)]!)),
+      ...undecided.map(
+        ([name]) =>
+          `${name} answers a value, and nothing where it says \`return;\`: \`return false;\` says no`,
+      ),
+    ],
+    usedUp: short.map(({ bound }) => bound),
+    unchanged,
+  };
+}
+
+function shortage({ bound, value, max }: ConsumableBound, steps: number): string {
+  const flag = value < max ? ` (--bound ${bound}=${value + 1})` : "";
+  return remarkOn("ran-out", { one: bound.replace(/s$/, ""), steps: count(steps), bound, flag });
+}
+
+function countsOf(what: "call" | "invocation", name: string, told: Told) {
+  const counted = (answer: Value) => told[answerEvent(what, name, answer)] ?? 0;
+  return { answered: counted(null), failed: counted(fail) };
+}
+
+/** Whether a procedure can answer anything but FAIL. */
+const canAnswer = (code: Code): boolean =>
+  returnsOf(code).some(({ value }) => !(value.kind === "literal" && isFail(value.value)));
+
+/** The statements that end a procedure that never answers. */
+function failingEndsOf(code: Code): string {
+  const aborts = returnsOf(code).map(({ value }) => value.kind === "literal" && isAborted(value.value));
+  if (!aborts.includes(true)) return "`return;`";
+  return aborts.includes(false) ? "`return;` or `abort;`" : "`abort;`";
+}
+
+/** Whether a method has both an explicit `return;` and a return with a value. The implicit return at its end does not count. */
+function isUndecided(code: Code): boolean {
+  const returns = returnsOf(code);
+  const isNothing = ({ value }: (typeof returns)[number]): boolean =>
+    value.kind === "literal" && value.value === nothingValue;
+  const end = code.instructions.at(-1);
+  return !returns.every(isNothing) && returns.some((one) => one !== end && isNothing(one));
+}
+
+/** The reachable `return` instructions. */
+function returnsOf({ instructions }: Code): (Instruction & { kind: "return" })[] {
+  const reachable = new Set([0]);
+  for (const at of reachable) for (const next of successorsOf(instructions[at]!, at)) reachable.add(next);
+  return [...reachable].map((at) => instructions[at]!).filter((one) => one.kind === "return");
+}

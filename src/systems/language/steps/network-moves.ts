@@ -1,0 +1,387 @@
+/**
+ * The steps of clients when each object is a cluster that runs a protocol. A pull starts an election, and ends when the client
+ * wins it or gives up. An invocation is local to the leader. A push sends the methods, and ends when the leader learns that
+ * some are committed, or gives up. While a client waits, the other clients and the nodes take steps.
+ */
+
+import type { Cluster, Leadership } from "../../../modelling/model/implementation.ts";
+import type { CompiledTheorem } from "../compile/compile-theorem.ts";
+import type { CompiledObject } from "../compile/flow.ts";
+import { printState } from "../compile/print-state.ts";
+import { type Request, runRequest } from "../compile/run-procedure.ts";
+import { fail, type Value } from "../compile/values.ts";
+import { ProgramError } from "../syntax/errors.ts";
+import { answerEvent, methodLimitEvent, ranOut } from "./account.ts";
+import { answerText, type Kind } from "./answers.ts";
+import { type Attempt, askedText, attempt, type CallEvent, callAttempt, eventOf } from "./attempts.ts";
+import { type Client, type ClientState, type Intent, runtimeErrorText } from "./client.ts";
+import { type Ledger, replay, tenureOf, withCall, without, withTenure } from "./ledger.ts";
+import { Memo } from "./memo.ts";
+import type { Observed, Observer } from "./observer.ts";
+
+/** An object of the program, and its cluster. */
+export interface Site extends CompiledObject {
+  readonly cluster: Cluster<unknown>;
+}
+
+/** The draft that actions and properties receive. Clusters are mutated in place; the other parts are replaced as a whole. */
+export interface NetworkDraft extends Observed {
+  readonly objects: { readonly [name: string]: unknown };
+  readonly ledgers: { [name: string]: Ledger };
+}
+
+/** The kind of a step. `answer` ends a push successfully. */
+export type NetworkKind = "call" | "pull" | "pullFails" | "invoke" | "push" | "answer" | "pushFails";
+
+/** A step of a client, with its effects on the client and on the object that it operates on. */
+export interface NetworkMove {
+  readonly text: () => string;
+  readonly client: number;
+  readonly attempt: Attempt;
+  readonly object?: {
+    readonly index: number;
+    readonly ledger?: Ledger;
+    /** The effect on the cluster. */
+    readonly does?:
+      | { readonly kind: "starts"; readonly round: number }
+      | { readonly kind: "loses" }
+      | { readonly kind: "appends"; readonly count: number };
+  };
+}
+
+type Operation = Intent & { readonly kind: "operation" };
+type Change = NonNullable<NetworkMove["object"]>;
+
+/** A client's next operation, with the parts of the state that decide its outcomes. */
+interface Situation {
+  readonly i: number;
+  readonly intent: Operation;
+  readonly site: Site;
+  readonly index: number;
+  readonly ledger: Ledger;
+  readonly lead: Leadership | undefined;
+  /** For a pull, the rounds that the client may start, or `"candidate"` while it waits for an election. */
+  readonly rounds: readonly number[] | "candidate";
+  /** The name of the bound that is used up, if the client can start no round. */
+  readonly lacks: string | undefined;
+}
+
+/** The outcomes of an operation, by kind. */
+type Outcomes = { readonly [K in NetworkKind]?: readonly NetworkMove[] };
+
+/** The kinds of steps that each operation consists of. */
+const kindsOf: { readonly [K in Request["kind"]]: readonly NetworkKind[] } = {
+  pull: ["pull", "pullFails"],
+  invoke: ["invoke"],
+  push: ["push", "answer", "pushFails"],
+};
+
+/** Computes the steps of the clients. It caches them by situation, so successors share their equal parts. */
+export class NetworkMoves {
+  readonly #theorem: CompiledTheorem;
+  readonly #clients: readonly Client[];
+  /** The clients' field names in a state. */
+  readonly #names: readonly string[];
+  readonly #sites: readonly Site[];
+  readonly #observer: Observer | undefined;
+  readonly #intents: readonly Map<ClientState, readonly Intent[]>[];
+  readonly #outcomes = new Memo<Outcomes>();
+  readonly #won = new Memo<{ readonly ledger: Ledger; readonly made: Attempt }>();
+  readonly #released = new Memo<Ledger>();
+  readonly #crashed = new Memo<ClientState>();
+  #toldOfWin: readonly string[] = [];
+
+  constructor(
+    theorem: CompiledTheorem,
+    parts: { clients: readonly Client[]; sites: readonly Site[]; observer: Observer | undefined },
+  ) {
+    this.#theorem = theorem;
+    this.#clients = parts.clients;
+    this.#names = parts.clients.map(({ me }) => `c${me}`);
+    this.#sites = parts.sites;
+    this.#observer = parts.observer;
+    this.#intents = parts.clients.map(() => new Map());
+  }
+
+  /** The events that the latest won election counted, such as the end of a call. */
+  get toldOfWin(): readonly string[] {
+    return this.#toldOfWin;
+  }
+
+  /** The steps of the given kinds, ordered by kind and then by client. */
+  of(kinds: readonly NetworkKind[], s: NetworkDraft): readonly NetworkMove[] {
+    const moves: NetworkMove[] = [];
+    for (const kind of kinds) {
+      for (let i = 0; i < this.#clients.length; i++) {
+        for (const intent of this.#intentsOf(i, s)) {
+          if (intent.kind !== "operation") {
+            if (kind === "call") moves.push(this.#call(i, intent));
+          } else if (kindsOf[intent.request.kind].includes(kind)) {
+            const made = this.#outcomesOf(this.#situation(s, i, intent))[kind];
+            if (made !== undefined) moves.push(...made);
+          }
+        }
+      }
+    }
+    return moves;
+  }
+
+  take(s: NetworkDraft, { client, attempt: made, object }: NetworkMove): void {
+    if ("broken" in made) throw new ProgramError(made.broken);
+    if (object !== undefined) {
+      const { name, cluster } = this.#sites[object.index]!;
+      const part = s.objects[name];
+      if (object.ledger !== undefined) s.ledgers[name] = object.ledger;
+      if (object.does?.kind === "starts") cluster.startElection(part, client, object.does.round);
+      if (object.does?.kind === "loses") cluster.loseElection(part, client);
+      if (object.does?.kind === "appends") {
+        for (let count = 0; count < object.does.count; count++) cluster.append(part, client);
+      }
+    }
+    this.#settle(s, client, made.client, made.event);
+  }
+
+  /** Ends the pull of client `i` if `elect` lets it win. Returns `false` if not, or if `i` is a server or no candidate. */
+  wins(s: NetworkDraft, index: number, i: number, elect: () => boolean | undefined | void): boolean {
+    const { name, cluster, type } = this.#sites[index]!;
+    if (i >= this.#clients.length || !cluster.isCandidate(s.objects[name], i)) return false;
+    const [intent] = this.#intentsOf(i, s);
+    if (intent?.kind !== "operation") return false;
+    if (elect() === false) return false;
+    const lead = cluster.leadership(s.objects[name], i);
+    if (lead === undefined) throw new Error(`${name}: the winner of an election does not lead`);
+    const before = s.ledgers[name]!;
+    const { ledger, made } = this.#won.getOrMake(intent, before, leadershipKey(lead), () => {
+      const { me } = this.#clients[i]!;
+      const after = withTenure(before, me, { round: lead.round, invoked: 0, told: 0 });
+      const { state } = this.#replay({ type }, after, lead.log);
+      const how = `OK (${printState(type.fields, state)})`;
+      return { ledger: after, made: this.#answered({ i, intent }, "pull", state, how) };
+    });
+    s.ledgers[name] = ledger;
+    if ("broken" in made) throw new ProgramError(made.broken);
+    this.#toldOfWin = made.told;
+    this.#settle(s, i, made.client, made.event);
+    return true;
+  }
+
+  /** Crashes the client, and its nodes lose their volatile state. Returns `false` if it cannot crash. */
+  crashes(s: NetworkDraft, i: number): boolean {
+    const client = this.#clients[i]!;
+    const state = s.clients[this.#names[i]!]!;
+    if (!client.canCrash(state)) return false;
+    s.clients[this.#names[i]!] = this.#crashed.getOrMake(client, state, "", () => client.crashed(state));
+    if (this.#observer) s.seen = this.#observer.crashed(s.seen!, client.me);
+    this.#leave(s, i);
+    return true;
+  }
+
+  #settle(s: NetworkDraft, i: number, after: ClientState, event: CallEvent | undefined): void {
+    const client = this.#clients[i]!;
+    s.clients[this.#names[i]!] = after;
+    if (this.#observer && event !== undefined && this.#observer.sees(event)) {
+      this.#observer.recordEvent(event);
+      s.seen = this.#observer.after(s.seen!, event);
+    }
+    if (client.isOver(after)) this.#leave(s, i);
+  }
+
+  /** Crashes the nodes of a client that has finished or crashed. No claim can observe that, and it saves states. */
+  #leave(s: NetworkDraft, i: number): void {
+    for (const { name, cluster } of this.#sites) {
+      s.ledgers[name] = this.#release(i, s.ledgers[name]!, cluster.leadership(s.objects[name], i));
+      cluster.crash(s.objects[name], i);
+    }
+  }
+
+  #intentsOf(i: number, s: NetworkDraft): readonly Intent[] {
+    const state = s.clients[this.#names[i]!]!;
+    const known = this.#intents[i]!.get(state) ?? this.#clients[i]!.intents(state);
+    this.#intents[i]!.set(state, known);
+    return known;
+  }
+
+  #situation(s: NetworkDraft, i: number, intent: Operation): Situation {
+    const index = intent.request.object;
+    const site = this.#sites[index]!;
+    const { name, cluster } = site;
+    const part = s.objects[name];
+    const pulls = intent.request.kind === "pull";
+    const ledger = s.ledgers[name]!;
+    const lead = cluster.leadership(part, i);
+    const rounds = !pulls ? [] : cluster.isCandidate(part, i) ? "candidate" : cluster.rounds(part, i);
+    const lacks = pulls && rounds.length === 0 ? cluster.lacks?.(part, i) : undefined;
+    return { i, intent, site, index, ledger, lead, rounds, lacks };
+  }
+
+  #outcomesOf(situation: Situation): Outcomes {
+    const { intent, ledger, lead, rounds, lacks } = situation;
+    return this.#outcomes.getOrMake(intent, ledger, `${rounds} ${lacks} ${leadershipKey(lead)}`, () => {
+      const { request } = intent;
+      switch (request.kind) {
+        case "pull":
+          return this.#pull(situation);
+        case "invoke":
+          return { invoke: [this.#invoke(situation, request)] };
+        case "push":
+          return this.#push(situation);
+      }
+    });
+  }
+
+  #release(i: number, ledger: Ledger, lead: Leadership | undefined): Ledger {
+    const client = this.#clients[i]!;
+    return this.#released.getOrMake(client, ledger, leadershipKey(lead), () =>
+      releaseLeadership(ledger, client.me, lead),
+    );
+  }
+
+  #call(i: number, intent: Intent & { kind: "call" | "broken" }): NetworkMove {
+    const made = callAttempt(this.#clients[i]!, intent);
+    return { text: made.text, client: i, attempt: made };
+  }
+
+  #pull(situation: Situation): Outcomes {
+    const { i, index, ledger, lead, rounds, lacks } = situation;
+    if (rounds === "candidate")
+      return {
+        pullFails: [this.#move(situation, "pullFails", fail, "FAIL", { index, does: { kind: "loses" } })],
+      };
+    if (rounds.length === 0) {
+      const told = lacks === undefined ? undefined : ranOut(lacks);
+      return { pull: [this.#move(situation, "pull", fail, "FAIL, no round is left", { index }, told)] };
+    }
+    const left = this.#release(i, ledger, lead);
+    return {
+      pull: rounds.map((round) =>
+        this.#begins(situation, "pull", ` begins with round ${round}`, {
+          index,
+          ledger: left,
+          does: { kind: "starts", round },
+        }),
+      ),
+    };
+  }
+
+  #invoke(situation: Situation, request: Request & { kind: "invoke" }): NetworkMove {
+    const { i, site, index, ledger, lead } = situation;
+    const { me } = this.#clients[i]!;
+    const tenure = tenureOf(ledger, me);
+    const most = Math.min(lead?.most ?? 0, this.#theorem.bounds.methods ?? Number.POSITIVE_INFINITY);
+    const leads = lead !== undefined && tenure !== undefined;
+    if (!leads || tenure.invoked >= most) {
+      const told = leads ? methodLimitEvent(request.method) : answerEvent("invocation", request.method, fail);
+      return this.#move(situation, "invoke", fail, "FAIL", { index }, told);
+    }
+    const { state } = this.#replay(site, ledger, [...lead.log, ...unappendedMethods(lead, tenure.invoked)]);
+    const done = runRequest(site.type, state, me, request);
+    if (done.kind === "fault") {
+      const text = () => `${askedText(this.#clients[i]!, situation.intent)} = ?`;
+      return {
+        text,
+        client: i,
+        attempt: { kind: "invoke", text, broken: runtimeErrorText(this.#theorem, done) },
+      };
+    }
+    const invoked = tenure.invoked + 1;
+    const noted = withCall(ledger, lead.nameOf(invoked), { me, request });
+    const after = withTenure(noted, me, { ...tenure, invoked });
+    const told = answerEvent("invocation", request.method, done.answer);
+    const change = { index, ledger: after };
+    return this.#move(situation, "invoke", done.answer, answerText(done.answer), change, told);
+  }
+
+  #push(situation: Situation): Outcomes {
+    const { i, site, index, ledger, lead } = situation;
+    const { me } = this.#clients[i]!;
+    const tenure = tenureOf(ledger, me);
+    if (lead === undefined || tenure === undefined || tenure.invoked === tenure.told) {
+      const how = "FAIL, there is nothing that it may commit";
+      return { push: [this.#move(situation, "push", fail, how, { index })] };
+    }
+    const count = tenure.invoked - lead.appended;
+    if (count > 0)
+      return {
+        push: [this.#begins(situation, "push", " begins", { index, does: { kind: "appends", count } })],
+      };
+    const answers = Array.from({ length: Math.max(0, lead.committed - tenure.told) }, (_, more) => {
+      const told = tenure.told + more + 1;
+      const log = lead.log.slice(0, lead.log.length - lead.appended + told);
+      const { answer } = this.#replay(site, ledger, log);
+      const after = withTenure(ledger, me, { ...tenure, told });
+      return this.#move(situation, "push", answer, answerText(answer), { index, ledger: after });
+    });
+    return {
+      answer: answers,
+      pushFails: [this.#move(situation, "pushFails", fail, "FAIL", { index })],
+    };
+  }
+
+  /** The step that starts an operation, and perhaps a call with it. The client then waits for the answer. */
+  #begins({ i, intent }: Situation, kind: Kind, how: string, object: Change): NetworkMove {
+    const { me } = this.#clients[i]!;
+    const { began, from } = intent;
+    const text = () => `${askedText(this.#clients[i]!, intent)}${how}`;
+    const event = { me, call: from.call, procedure: from.procedure };
+    const made: Attempt = {
+      kind,
+      text,
+      client: from,
+      told: [],
+      ...(began !== undefined && { event: { ...event, began: began.arguments } }),
+    };
+    return { text, client: i, attempt: made, object };
+  }
+
+  #move(
+    situation: Situation,
+    kind: Kind,
+    answer: Value,
+    how: string,
+    object: Change,
+    told?: string,
+  ): NetworkMove {
+    const made = this.#answered(situation, kind, answer, how, told);
+    return { text: made.text, client: situation.i, attempt: made, object };
+  }
+
+  /** The attempt in which the operation returns `answer`. */
+  #answered(
+    { i, intent }: Pick<Situation, "i" | "intent">,
+    kind: Kind,
+    answer: Value,
+    how: string,
+    told?: string,
+  ): Attempt {
+    const client = this.#clients[i]!;
+    const { began, from } = intent;
+    const text = () => `${askedText(client, intent)} = ${how}`;
+    const progress = client.after(intent, answer);
+    return attempt(kind, text, progress, { event: eventOf(client, from, began, progress), told });
+  }
+
+  #replay({ type }: Pick<Site, "type">, ledger: Ledger, log: readonly string[]) {
+    const done = replay(type, ledger, log);
+    if (done.kind === "fault") throw new ProgramError(runtimeErrorText(this.#theorem, done));
+    return done;
+  }
+}
+
+/** A cache key for a client's leadership. It omits `nameOf`, which depends only on the round. */
+function leadershipKey(lead: Leadership | undefined): string {
+  if (lead === undefined) return "follows";
+  return `${lead.round} ${lead.log} ${lead.appended} ${lead.most} ${lead.committed}`;
+}
+
+/** The names of the methods that the leader has invoked in its round but not yet appended to the cluster's log. */
+export function unappendedMethods({ appended, nameOf }: Leadership, invoked: number): string[] {
+  return Array.from({ length: invoked - appended }, (_, i) => nameOf(appended + i + 1));
+}
+
+/** The ledger after a client stops leading: without its tenure, and without the methods that it has not sent. */
+function releaseLeadership(ledger: Ledger, me: number, lead: Leadership | undefined): Ledger {
+  const tenure = tenureOf(ledger, me);
+  if (tenure === undefined) return ledger;
+  const unsent = lead === undefined ? [] : unappendedMethods(lead, tenure.invoked);
+  return withTenure(without(ledger, unsent), me, undefined);
+}

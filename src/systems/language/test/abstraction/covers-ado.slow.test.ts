@@ -1,0 +1,193 @@
+/**
+ * The abstract machine has no trees and no times. These tests enumerate every run of whole trees of the published ADO, for programs that
+ * record all that they commit and hear, and follow each on the machine.
+ */
+
+import { describe, expect, test } from "vitest";
+import { entry } from "../../../../base/entry.ts";
+import { product } from "../../../../base/product.ts";
+import { sampleOf } from "../../../../test/fixtures/tiers.ts";
+import { abstractProgram } from "../../abstraction/abstract-program.ts";
+import { viewOf } from "../../abstraction/conjuncts.ts";
+import { callsOfWorkload } from "../../abstraction/explore.ts";
+import { movesIn, take } from "../../abstraction/machine.ts";
+import { State } from "../../abstraction/state.ts";
+import { type Step, stepsOf } from "../../abstraction/steps.ts";
+import * as tables from "../../abstraction/tables.ts";
+import { type CompiledTheorem, compileTheorem } from "../../compile/compile-theorem.ts";
+import type { PredicateView } from "../../compile/evaluate.ts";
+import type { MapValue } from "../../compile/values.ts";
+import { worldsByForce } from "../fixtures/reference.ts";
+import { typedProgram } from "../fixtures/typed-program.ts";
+
+function theoremOf(
+  first: string,
+  second: string,
+  times: number,
+  faults = "crashes = 1, lost = 1",
+): CompiledTheorem {
+  const typed = typedProgram(`
+    ADO Log {
+      shared items := [];
+      method add(x) { this.items[len(this.items)] := (me, x, Some(request)); return len(this.items); }
+      method put(x) { this.items[len(this.items)] := (me, x, None); return len(this.items); }
+    }
+    DApp Recorder(log: Log) {
+      var heard : [int] := [];
+      proc note(answer) { if (answer == FAIL) { this.heard[len(this.heard)] := 0; } else { this.heard[len(this.heard)] := answer; } }
+      proc unused() { note(log.add(0)?); }
+      proc first() { ${first} }
+      proc second() { ${second} }
+    }
+    theorem t: always Recorder true given clients = 2, client 1 first(), client 2 second(), times = ${times}, ${faults};`);
+  return compileTheorem(typed, typed.program.declarations.find((one) => one.kind === "theorem")!);
+}
+
+/** The first variable is the program's own. The others count requests, which a call may do at another moment. */
+const textOf = ({ objects, clients }: PredicateView): string =>
+  JSON.stringify([
+    objects,
+    clients.map(({ variables, isCrashed, isIdle }) => [variables[0], isCrashed, isIdle]),
+  ]);
+
+/** The log, and what each client has heard. They only grow. */
+const listsOf = ({ objects, clients }: PredicateView): string[] =>
+  [objects[0]![0], ...clients.map(({ variables }) => variables[0])].map((list) =>
+    JSON.stringify((list as MapValue).entries).slice(0, -1),
+  );
+
+const canLeadTo = (earlier: PredicateView, later: PredicateView): boolean =>
+  listsOf(earlier).every((list, i) => listsOf(later)[i]!.startsWith(list)) &&
+  earlier.clients.every(({ isCrashed }, i) => !isCrashed || later.clients[i]!.isCrashed);
+
+/** Whether the machine, with those of its steps that `isTaken`, can go through the states of each run of the ADO in their order. */
+function isCovered(
+  theorem: CompiledTheorem,
+  { isTaken = (_: Step): boolean => true, hasLateRequests = theorem.bounds.late > 0 } = {},
+): boolean {
+  const program = abstractProgram(theorem.sources(), { hasLateRequests });
+  const steps = stepsOf(program).filter(isTaken);
+  // A machine that retries has no end, so it is cut off where the ADO has long run out of times and of late requests.
+  const limit = theorem.bounds.times! + 1 + Math.max(1, theorem.bounds.late);
+  const isSmall = (state: State): boolean =>
+    [
+      state.get(tables.SENT, 0),
+      ...viewOf(state).clients.map(({ variables }) => variables[program.requestSlot]),
+    ].every((count) => (count as number) <= limit);
+  const [interned, successors] = [new Map<string, State>(), new Map<State, State[]>()];
+  const successorsOf = (state: State): State[] =>
+    entry(successors, state, () =>
+      movesIn(state, steps, callsOfWorkload(theorem, state))
+        .flatMap((move) => take(state, move)?.state ?? [])
+        .filter(isSmall)
+        .map((after) => entry(interned, after.key, () => after)),
+    );
+  /** The machine's states after some run, and the same for each longer run that has been asked for. */
+  interface Belief {
+    readonly states: readonly State[];
+    readonly next: Map<string, Belief>;
+  }
+  const beliefs = new Map<string, Belief>();
+  const follow = ({ states, next }: Belief, world: PredicateView): Belief =>
+    entry(next, textOf(world), () => {
+      const reached = new Set(states);
+      for (const state of reached)
+        for (const after of successorsOf(state)) if (canLeadTo(viewOf(after), world)) reached.add(after);
+      const fitting = [...reached].filter((state) => textOf(viewOf(state)) === textOf(world));
+      return entry(
+        beliefs,
+        fitting
+          .map(({ key }) => key)
+          .sort()
+          .join(),
+        () => ({ states: fitting, next: new Map() }),
+      );
+    });
+  const { worlds, graph } = worldsByForce(theorem);
+  const queue: [number, Belief][] = [
+    [0, { states: [State.first(program, 2, ([fields]) => fields!)], next: new Map() }],
+  ];
+  const seen = worlds.map(() => new Set<Belief>());
+  for (const [at, earlier] of queue) {
+    const belief = follow(earlier, worlds[at]!);
+    if (belief.states.length === 0) return false;
+    if (seen[at]!.size < seen[at]!.add(belief).size)
+      for (const { to } of graph[at]!) queue.push([to, belief]);
+  }
+  return true;
+}
+
+/** Each retry multiplies the runs. */
+const timesFor = (code: string): number => (/!!|\+/.test(code) ? 2 : 3);
+
+const FORMS = ["?", "!", "!!", "+"];
+const call = (form: string, value: number): string => `a := log.add(${value})${form}; note(a);`;
+const [PULL, PUSH] = ["if (log.pull() == FAIL) { note(-1); }", "a := log.push(); note(a);"];
+
+test.for(sampleOf(product([FORMS, FORMS, FORMS]), 9))(
+  "atomic calls cover %s and then %s, beside %s",
+  ([one, next, other]) => {
+    expect(
+      isCovered(theoremOf(call(one!, 1) + call(next!, 2), call(other!, 3), timesFor(one! + next + other))),
+    ).toBe(true);
+  },
+);
+
+const BARE = [
+  `${PULL} log.add(1); log.add(2); ${PUSH} ${PUSH}`,
+  `${PULL} log.add(1); ${PULL} ${PUSH} log.add(2); ${PUSH}`,
+  `${PULL} if (log.add(1) == FAIL) { note(-2); } ${PUSH} log.add(2); ${PUSH}`,
+  `log.add(1); ${PUSH} ${call("?", 2)} ${PUSH}`,
+];
+
+test.for(sampleOf(product([BARE, [`${PULL} log.add(3); ${PUSH}`, `${PULL} ${PUSH}`, call("!!", 3)]]), 5))(
+  "pending invocations cover %s, beside %s",
+  ([first, second]) => {
+    expect(isCovered(theoremOf(first!, second!, timesFor(first! + second)))).toBe(true);
+  },
+);
+
+test.for([
+  ["commit", call("?", 1), call("!", 3)],
+  ["unheard", call("!", 1), call("!", 3)],
+  ["retry", call("+", 1), call("!", 3)],
+  ["withdraw", call("?", 1) + call("?", 2), ""],
+  ["commit", BARE[0]!, ""],
+])("without the step %s, the machine would miss runs of %s", ([kind, first, second]) => {
+  expect(isCovered(theoremOf(first!, second!, 2), { isTaken: (step) => step.kind !== kind })).toBe(false);
+});
+
+describe("with late requests", () => {
+  /** `put` does not read `request`, so the attempts of its `+` are copies of one request. */
+  const REQUESTS = ["add(1)?", "add(1)+", "add(1)!!", "put(1)+"].map((one) => `a := log.${one}; note(a);`);
+  const OWN = call("!", 2);
+  const BARE_CALL = `${PULL} log.add(2); ${PUSH}`;
+
+  test.for(REQUESTS)("atomic calls cover two late attempts of %s and a further call", (request) => {
+    expect(isCovered(theoremOf(request + OWN, "", 2, "late = 2"))).toBe(true);
+  });
+
+  test.for(sampleOf(product([REQUESTS, FORMS]), 4))(
+    "atomic calls cover a late %s and a crash, beside %s",
+    ([request, other]) => {
+      expect(isCovered(theoremOf(request!, call(other!, 3), 2, "late = 1, crashes = 1"))).toBe(true);
+    },
+  );
+
+  test.for(REQUESTS)("pending invocations cover a late %s before bare operations", (request) => {
+    expect(isCovered(theoremOf(request + BARE_CALL, "", 2, "late = 1, crashes = 1"))).toBe(true);
+  });
+
+  test.for(sampleOf(REQUESTS, 2))("pending invocations cover a late %s amid bare operations", (request) => {
+    const first = `${PULL} log.add(2); ${request} ${PUSH}`;
+    expect(isCovered(theoremOf(first, "", 2, "late = 1, lost = 1"))).toBe(true);
+  });
+
+  test.for(product([REQUESTS, [OWN, BARE_CALL]]))(
+    "a machine that has none would miss runs of %s and then %s",
+    ([request, next]) => {
+      const theorem = theoremOf(request! + next, "", 2, "late = 1");
+      expect(isCovered(theorem, { hasLateRequests: false })).toBe(false);
+    },
+  );
+});

@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import { scaled } from "../../../../test/fixtures/tiers.ts";
+import { compareWithManyTimes } from "../fixtures/any-times.ts";
+import { compareOnRandomPrograms } from "../fixtures/client-symmetry.ts";
+import { comparePackedMoves } from "../fixtures/packed-moves.ts";
+import { withLateRequest } from "../fixtures/programs.ts";
+import { compareAnswers } from "../fixtures/times-that-matter.ts";
+import { compareWithWrittenNetwork } from "../fixtures/written-network.ts";
+
+test("a late request reaches what a network reaches that is written out as an object and a client", () => {
+  expect(compareWithWrittenNetwork(scaled(30))).toBeGreaterThan(scaled(3));
+});
+
+test("with a late request, packed steps give the states, counts and findings of plain steps", () => {
+  expect(comparePackedMoves(scaled(15), withLateRequest)).toEqual(["complete", "violation"]);
+});
+
+test("with a late request, a search without times reaches exactly what one with many reaches", () => {
+  expect(compareWithManyTimes(scaled(20), withLateRequest)).toBeGreaterThan(scaled(2));
+});
+
+test("with a late request, a search without what no client can tell answers as one of everything", () => {
+  expect(Math.min(...Object.values(compareAnswers(scaled(25), withLateRequest)))).toBeGreaterThan(0);
+});
+
+test("with a late request, symmetry keeps the verdict and one state for each orbit", () => {
+  compareOnRandomPrograms(scaled(10), { rewrite: withLateRequest });
+});

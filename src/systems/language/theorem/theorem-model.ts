@@ -1,0 +1,383 @@
+/** Builds the model that the checker explores for a compiled theorem. */
+
+import { entry } from "../../../base/entry.ts";
+import { product } from "../../../base/product.ts";
+import type { Assignments } from "../../../modelling/model/assignments.ts";
+import { faultNames } from "../../../modelling/model/chosen-bounds.ts";
+import type { AdoImplementation, Over } from "../../../modelling/model/implementation.ts";
+import {
+  BoundsError,
+  type Model,
+  model,
+  type System,
+  system,
+  type Vocabulary,
+} from "../../../modelling/model/model.ts";
+import { packedSteps } from "../../../modelling/model/packed-steps.ts";
+import { summarizers } from "../../../modelling/model/step-summary.ts";
+import { byNode, byObject, node } from "../../../modelling/schema/schema.ts";
+import { type IdsWithin, InternedType } from "../../../modelling/schema/types/interned.ts";
+import type { NodeType } from "../../../modelling/schema/types/values.ts";
+import type { Method } from "../../../specifications/ado/ado-r.ts";
+import { clientHash, unorderedHash } from "../../../specifications/ado/client-signs.ts";
+import { ANY_TIMES, type Condensed, initialCondensed } from "../../../specifications/ado/condensed.ts";
+import type { Renaming, SharedObjects } from "../../../specifications/ado/shared-objects.ts";
+import type { Restate } from "../compile/client-names.ts";
+import { type CompiledTheorem, restoreOmittedSteps, withoutOpenTimes } from "../compile/compile-theorem.ts";
+import type { CompiledAdo } from "../compile/flow.ts";
+import { toleratesLateAnswers } from "../compile/late-answers.ts";
+import { printObject } from "../compile/print-state.ts";
+import type { Value } from "../compile/values.ts";
+import { generateAccess } from "../steps/access.ts";
+import { accountOf } from "../steps/account.ts";
+import type { Kind } from "../steps/answers.ts";
+import { type Client, clientsOf } from "../steps/client.ts";
+import { Moves, type ProgramStep, type StateParts } from "../steps/moves.ts";
+import type { Observed } from "../steps/observer.ts";
+import { PackedMoves } from "../steps/packed-moves.ts";
+import { type Budget, ReturnSearch } from "../steps/returning.ts";
+import { type ObjectIn, programSummarizer } from "../steps/step-summary.ts";
+import { actionsOf, kindsOfAction, sendsRequests, stepKindsOf } from "../steps/workload.ts";
+import { workloadRemarks } from "../steps/workload-gaps.ts";
+import { MAX_TIMES } from "../syntax/ast.ts";
+import { ProgramError } from "../syntax/errors.ts";
+import { fairActions, isLivenessClaim, renewTimes } from "./calls-return.ts";
+import { propertiesOf, type StateQueries } from "./claim.ts";
+import { drawObject } from "./draw-object.ts";
+import { enoughTimes, shortfalls } from "./enough-times.ts";
+import { networkSystem, protocolBounds } from "./network-model.ts";
+import { noteTheorem } from "./note-theorem.ts";
+import { fixedBounds, type Settings, settingsOf, timesBound } from "./settings.ts";
+
+/** The most distinct values that one part of the state (an object, a client or the observer) can take in a search. */
+const MAX_VALUES = 2 ** 20;
+
+const NOTHING_IS_LATE =
+  "no request can be late: only calls with `?`, `+` or `!!` send one, and the clients make none";
+
+/** The state as bodies and properties get it. Each part is read and replaced whole. */
+interface Draft extends Observed {
+  readonly objects: { [name: string]: Condensed };
+  /** How much is spent of the budgets of faults that may happen. */
+  readonly spent?: { readonly [fault: string]: number };
+}
+
+/**
+ * The model of a theorem, at the bounds that it gives. `over` is the protocol that the theorem names, if there is one. A missing or
+ * unsuitable protocol is reported only when the system is built.
+ */
+export function theoremModel(stated: CompiledTheorem, over?: Over): Model {
+  const models = new Map<string, Model>();
+  const modelFor = (settings: Settings): Model =>
+    entry(models, JSON.stringify(settings), () => {
+      const own: Model = Object.assign(modelWith(stated, settings, over), { at });
+      function at(bounds: Assignments, budgets: Assignments): Model | undefined {
+        const other = modelFor(settingsOf(stated, { bounds, budgets, protocol: protocolOf(over)?.bounds }));
+        return other === own ? undefined : other;
+      }
+      return own;
+    });
+  return modelFor({ numbers: {} });
+}
+
+const protocolOf = (over: Over | undefined): AdoImplementation | undefined =>
+  over?.kind === "implementation" ? over.implementation : undefined;
+
+function modelWith(stated: CompiledTheorem, settings: Settings, over: Over | undefined): Model {
+  const restated = Object.keys(settings.numbers).length === 0 ? stated : stated.restated(settings.numbers);
+  const { late = restated.bounds.late } = settings;
+  const theorem = { ...restated, bounds: { ...restated.bounds, late } };
+  const { name, text: about, protocol } = theorem;
+  const common = {
+    name,
+    about,
+    ...(theorem.expected === "holds" ? { theorem: about } : { expected: "violated" as const }),
+  };
+  const fixed = fixedBounds(theorem, settings);
+  if (protocol !== undefined) {
+    const implementation = protocolOf(over);
+    return model({
+      ...common,
+      bounds: { ...fixed, ...(implementation && protocolBounds(protocol, implementation)) },
+      system(all, budgets = {}) {
+        if (implementation === undefined)
+          throw new BoundsError(`${name}: ${protocolRefusal(protocol.name, over)}`);
+        const given = Object.entries(all).filter(([bound]) => !(bound in fixed));
+        return noteTheorem(
+          networkSystem(theorem, implementation, Object.fromEntries(given), budgets),
+          theorem,
+        );
+      },
+    });
+  }
+  const times =
+    theorem.bounds.times ??
+    (settings.times === "chosen" ? enoughTimes(theorem, settings.budgets) : settings.times && 1);
+  const isBounded = times !== undefined && times !== ANY_TIMES;
+  const whole = restoreOmittedSteps(theorem);
+  return model<string>({
+    ...common,
+    // Only files that earlier releases stored have the omitted steps, and those releases always bounded the times.
+    ...(whole !== theorem && isBounded && { whole: () => theoremModel(restoreOmittedSteps(stated)) }),
+    ...(holdsOverProtocols(theorem) && { composes: "program" }),
+    ...(times === ANY_TIMES && { unbounded: ["times"] }),
+    get asymmetry() {
+      const names = theorem.clientNames();
+      return typeof names === "string" ? names : undefined;
+    },
+    bounds: { ...fixed, ...(isBounded && { times: timesBound(theorem, times) }) },
+    system: (bounds, budgets = {}) =>
+      systemOf(theorem, bounds.times ?? times ?? enoughTimes(theorem, budgets), budgets),
+  });
+}
+
+/**
+ * Whether the theorem, if it holds on the ADO, holds over every protocol that refines the ADO. It must be a safety claim that stays
+ * true if answers arrive late, and its program must not act on the answers of a deposed leader.
+ */
+function holdsOverProtocols({ claim, expected, trustsPushesOnly, application }: CompiledTheorem): boolean {
+  if (expected !== "holds" || !trustsPushesOnly) return false;
+  switch (claim.kind) {
+    case "implements":
+      return true;
+    case "always":
+    case "never":
+      return toleratesLateAnswers(
+        claim.predicate.term,
+        claim.kind === "never",
+        application.procedures.values(),
+      );
+    default:
+      return false;
+  }
+}
+
+/** The error message for a protocol that does not exist, or that programs cannot run over. */
+function protocolRefusal(protocol: string, over: Over | undefined): string {
+  return over?.kind === "refused"
+    ? `nothing runs over ${protocol}: ${over.why}`
+    : `there is no protocol called ${protocol} that programs can run over`;
+}
+
+function systemOf(
+  theorem: CompiledTheorem,
+  times: number,
+  budgets: { readonly [fault: string]: number },
+): System<unknown> {
+  const { application, bounds } = theorem;
+  const clients = clientsOf(theorem);
+  const budget = { fails: bounds.fails ?? 0, lost: bounds.lost, late: bounds.late, ...budgets };
+  const moves = new Moves(
+    times === ANY_TIMES ? withoutOpenTimes(theorem) : theorem,
+    clients,
+    budget.fails > 0,
+  );
+  const starts = product(application.objects.map(({ type }) => type.initialStates));
+  const firstObjects = starts.map((states) =>
+    states.map((state) => initialCondensed(state as Method, times)),
+  );
+
+  const names = theorem.clientNames();
+  const restatesOf = typeof names === "string" ? undefined : names;
+  const ids = restatesOf && node(clients.length, "c");
+  const objectTypes = new Map(
+    application.objects.map(({ name, type }, i) => {
+      const restate = restatesOf?.(name);
+      return [type, objectType(type, firstObjects[0]![i]!, moves.objects, ids, restate)];
+    }),
+  );
+  const clientNames = clients.map(({ me }) => `c${me}`);
+  const clientType = (client: Client) => new Part(client.first, { print: (state) => client.print(state) });
+  // Clients that are interchangeable print alike.
+  const shared = ids && clientType(clients[0]!);
+  const clientTypes = clients.map((client) => shared ?? clientType(client));
+  const { observer } = moves;
+  const fields = {
+    objects: byObject(
+      Object.fromEntries(application.objects.map(({ name, type }) => [name, objectTypes.get(type)!])),
+    ),
+    clients: byNode(Object.fromEntries(clientNames.map((name, i) => [name, clientTypes[i]!])), ids),
+    ...(observer !== undefined && {
+      seen: new Part(observer.first, {
+        print: (seen) => observer.print(seen),
+        ...(ids && {
+          ids: {
+            of: ids,
+            rename: (seen, image) => observer.renamed(seen, clientRenaming(image)),
+            signOf: (seen, id) => observer.signOf(seen, id + 1),
+          },
+        }),
+      }),
+    }),
+  };
+  const objectNames = application.objects.map(({ name }) => name);
+  const { read, write } = generateAccess<Draft>(objectNames, clientNames, observer !== undefined);
+  // A pull that wastes times helps no call to return, unless a client can tell that it has pulled late.
+  const returning = new ReturnSearch(
+    theorem.showsLatePulls ? moves : new Moves(withoutOpenTimes(theorem), clients),
+  );
+  // A fault with a budget of 0 has no counter.
+  const left = (s: Draft, fault: keyof Budget) =>
+    budget[fault] === 0 ? 0 : budget[fault] - s.spent![fault]!;
+  const queries: StateQueries<Draft> = {
+    observer,
+    committed: (s, object) => s.objects[objectNames[object]!]!.committed as readonly Value[],
+    returns: (s) =>
+      returning.judge(read(s), { fails: left(s, "fails"), lost: left(s, "lost"), late: left(s, "late") }),
+  };
+  // A liveness claim is about infinite runs, so times must not run out.
+  const isLiveness = isLivenessClaim(theorem.claim);
+  const take = (s: Draft, move: ProgramStep): void => {
+    if (move.broken !== undefined) throw new ProgramError(move.broken);
+    observer?.recordEvent(move.event);
+    write(s, isLiveness ? renewTimes(move, times) : move);
+  };
+
+  const supply = { bound: "times", value: times, max: MAX_TIMES };
+  const possible = stepKindsOf(theorem);
+  const made = system(fields, (words) => {
+    const { action, fault, chosen } = words as unknown as Vocabulary<Draft>;
+    const move = (find: (parts: StateParts) => readonly ProgramStep[]) => ({
+      move: chosen(
+        (s) => find(read(s)),
+        ({ text }) => text(),
+      ),
+    });
+    const tells = ({ move: { told } }: { readonly move: ProgramStep }) => told;
+    const step = (...kinds: Kind[]) => ({
+      ...action(
+        move((parts) => moves.of(kinds, parts)),
+        (s, choice) => take(s, choice.move),
+      ),
+      tells,
+    });
+    const failure = (kind: Kind, budget: number) => ({
+      ...fault(
+        move((parts) => moves.of([kind], parts)),
+        (s, choice) => take(s, choice.move),
+        { budget },
+      ),
+      tells,
+    });
+    const start = {
+      start: chosen(
+        () => firstObjects,
+        (objects) =>
+          objects.map((object, i) => printObject(application.objects[i]!.type.fields, object)).join(", "),
+      ),
+    };
+    return {
+      init: action(start, (s, choice) => {
+        for (const [i, name] of objectNames.entries()) s.objects[name] = choice.start[i]!;
+      }),
+      actions: isLiveness
+        ? fairActions(words as unknown as Vocabulary<Draft>, theorem, moves, read, take)
+        : {
+            ...actionsOf(theorem, possible, step),
+            ...(bounds.late > 0 && { arrive: { ...step("arrive"), mayBeAbsent: true } }),
+          },
+      faults: {
+        crash: fault(
+          move((parts) => moves.crashes(parts)),
+          (s, choice) => take(s, choice.move),
+          {
+            budget: bounds.crashes,
+          },
+        ),
+        lost: failure("lost", bounds.lost),
+        ...(bounds.fails !== undefined && { fails: failure("fails", bounds.fails) }),
+        // Stored files know a run by its budgets, so a run that does not name this fault has none for it.
+        ...((bounds.late > 0 || "late" in budgets) && { late: failure("late", bounds.late) }),
+      },
+      properties: propertiesOf(theorem, queries, words as unknown as Vocabulary<Draft>),
+      objects: (s: Draft) =>
+        application.objects.map(({ name, type }) => drawObject(name, type.fields, s.objects[name]!)),
+      isPure: true,
+      warnings: [
+        ...theorem.warnings,
+        ...(bounds.late > 0 && !sendsRequests(theorem) ? [NOTHING_IS_LATE] : []),
+      ],
+      // The actions of a liveness claim count no events.
+      account: (told) =>
+        isLiveness ? { vacuous: [], remarks: workloadRemarks(theorem) } : accountOf(theorem, [supply], told),
+      // These warnings are about times that run out, which never happens under a liveness claim.
+      ...(!isLiveness && {
+        shortfalls: () => (times === ANY_TIMES ? [] : shortfalls(theorem, supply)),
+      }),
+      // Prefer traces with few faults and times. One that wastes them would suggest that the violation depends on it.
+      cost(state) {
+        const { objects, spent = {} } = state as Draft;
+        const amounts = [...Object.values(spent), ...Object.values(objects).map(({ left }) => -left)];
+        return amounts.reduce((sum, amount) => sum + amount, 0);
+      },
+    };
+  }) as System<unknown>;
+  const kindsOf: { readonly [name: string]: Kind[] } = {
+    ...Object.fromEntries(possible.map((kind, i) => [kind, kindsOfAction(possible, i)])),
+    lost: ["lost"],
+    fails: ["fails"],
+    late: ["late"],
+    arrive: ["arrive"],
+  };
+  const objectIn: ObjectIn = (state, object) => {
+    const { committed, ado } = (state as Draft).objects[objectNames[object]!]!;
+    return { committed: committed as readonly Value[], uncommitted: ado.tree.length };
+  };
+  noteTheorem(made, theorem);
+  if (sendsRequests(theorem)) faultNames.set(made, [...new Set([...Object.keys(made.faults!), "late"])]);
+  summarizers.set(made, programSummarizer(theorem, clients, objectIn));
+  if (!isLiveness)
+    packedSteps.set(made, (instance) => new PackedMoves(instance, moves, objectNames, kindsOf));
+  return made;
+}
+
+/** An interned part of the state. Its values come from this module and are plain and never changed, so they are not checked or frozen. */
+class Part<V> extends InternedType<V> {
+  constructor(first: V, { print, ids }: { print: (value: V) => string; ids?: IdsWithin<V> }) {
+    super(first, MAX_VALUES, print, ids);
+  }
+
+  protected override plain(value: V): V {
+    return value;
+  }
+}
+
+/**
+ * The type of the state's field for an object. Objects of one ADO share it, and so share their interned values. If the clients
+ * `ids` are interchangeable, `restate` renames them in the object's states.
+ */
+function objectType(
+  { fields }: CompiledAdo,
+  first: Condensed,
+  objects: SharedObjects,
+  ids: NodeType | undefined,
+  restate: Restate | undefined,
+) {
+  const renamings = new Map<string, Renaming>();
+  const renamingOf = (image: readonly number[]): Renaming => {
+    const nameOf = clientRenaming(image);
+    return { nameOf, restate: (state) => restate!(state as readonly Value[], nameOf) as Method };
+  };
+  const rename = (object: Condensed, image: readonly number[]): Condensed =>
+    objects.renamed(
+      object,
+      entry(renamings, image.join(), () => renamingOf(image)),
+    );
+  const signs = Array.from({ length: ids?.size ?? 0 }, (_, id) => {
+    const nameOf = clientRenaming(Array.from({ length: ids!.size }, (_, other) => (other === id ? 0 : 1)));
+    const known = new Map<Method, number>();
+    return (state: Method): number =>
+      entry(known, state, () => unorderedHash(restate!(state as readonly Value[], nameOf)));
+  });
+  return new Part(first, {
+    print: (object) => printObject(fields, object),
+    ...(ids && {
+      ids: { of: ids, rename, signOf: (object, id) => clientHash(object, id + 1, signs[id]!) },
+    }),
+  });
+}
+
+/** Maps each client to its number after a renaming of ids. Ids count from 0, but client 0 is nobody. */
+function clientRenaming(image: readonly number[]): (client: number) => number {
+  return (client) => (client > 0 ? image[client - 1]! + 1 : client);
+}

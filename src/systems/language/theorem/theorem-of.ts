@@ -1,0 +1,29 @@
+/** Leads from a model back to the theorem that it was built from. It loads nothing of the compiler, so any run may ask. */
+import { type Instance, systemOf } from "../../../modelling/model/instance.ts";
+import type { CompiledTheorem } from "../compile/compile-theorem.ts";
+
+/** A theorem at the bounds of a run, with what the plan of its proof must know. */
+export interface ModelledTheorem {
+  readonly compiled: CompiledTheorem;
+  /** The sizes that a proof can leave open. */
+  sizes(): string[];
+  /** The names of the invariants that the user has written. */
+  invariants(): string[];
+}
+
+/** By their systems. */
+export const theorems = new WeakMap<object, ModelledTheorem>();
+
+/** `undefined` if the model is no program. */
+export const theoremOf = ({ transitions }: Instance): ModelledTheorem | undefined =>
+  theorems.get(systemOf.get(transitions) ?? {});
+
+/** Why a proof cannot cover a theorem; `undefined` if it can. */
+export function unprovableReason({ claim, protocol, expected }: CompiledTheorem): string | undefined {
+  if (protocol !== undefined)
+    return `it runs over ${protocol.name}: prove the theorem without \`over\`, and name ${protocol.name} beside it`;
+  if (expected === "violated") return "it is a counterexample, which check finds";
+  return ["implements", "always", "never"].includes(claim.kind)
+    ? undefined
+    : "a proof covers implements, always and never";
+}

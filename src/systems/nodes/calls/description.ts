@@ -1,0 +1,27 @@
+/** The fields of a node by name, for messages. A host need not know them. */
+
+import { unwatched } from "../../../modelling/model/audit/built-ins/patch.ts";
+import type { Host } from "../hosts/host.ts";
+import { contrast } from "./difference.ts";
+import { asInput, type Delivery } from "./values.ts";
+
+/** Values as texts, by path. */
+export type TextsByPath = ReadonlyMap<string, string>;
+
+const MAX_FIELDS = 3;
+
+/** Empty if the host cannot describe the node. */
+export function fieldsAfter(host: Host, history: readonly Delivery[], part: "dump" | "node"): TextsByPath {
+  const text = unwatched(() => host.describe?.(history.map(asInput), part)) ?? "";
+  return new Map(Array.from(text.matchAll(/^(.*?) = (.*)$/gm), ([, path, value]) => [path!, value!]));
+}
+
+/** `missed is 0 one time and 2 the other`; `undefined` if no field differs. */
+export function differentFields(one: TextsByPath, other: TextsByPath): string | undefined {
+  const paths = [...new Set([...one.keys(), ...other.keys()])].filter(
+    (path) => one.get(path) !== other.get(path),
+  );
+  const told = paths.slice(0, MAX_FIELDS).map((path) => contrast(path, one.get(path), other.get(path)));
+  if (paths.length > MAX_FIELDS) told.push(`${paths.length - MAX_FIELDS} more differ`);
+  return told.join("; ") || undefined;
+}

@@ -1,0 +1,141 @@
+/** Explains why a call has had two outcomes: the node is no function of its inputs, or its dump leaves something out. */
+
+import { isSame } from "../../../modelling/schema/plain/same.ts";
+import { showOwner } from "../../../specifications/ado/ado-r.ts";
+import { type Host, HostError } from "../hosts/host.ts";
+import { checkedRun } from "./checked-run.ts";
+import { differentFields, fieldsAfter } from "./description.ts";
+import { differenceOf } from "./difference.ts";
+import { type CallReport, type NumberedOutcome, reportOf } from "./outcome.ts";
+import { asInput, type Delivery, type Local, printDelivery } from "./values.ts";
+
+/** The inputs of a node, from its start. */
+type History = readonly Delivery[];
+type Pair<T> = readonly [T, T];
+
+/** Two histories that lead to one local state, and what the node then did with one input. */
+export interface Mismatch {
+  readonly local: Local;
+  readonly histories: Pair<History>;
+  readonly input: Delivery;
+  readonly outcomes: Pair<NumberedOutcome>;
+}
+
+interface Runner {
+  readonly host: Host;
+  readonly count: number;
+}
+
+/** How often each history is repeated before the dump is blamed. A call that fails may take seconds, and is repeated once. */
+const REPEATS = 64;
+
+export function mismatchError(nodes: Runner, mismatch: Mismatch): HostError {
+  const { local, histories, input, outcomes } = mismatch;
+  const who = showOwner(local._host.node);
+  const varying = isSame(...histories) ? { history: histories[0], outcomes } : findVariation(nodes, mismatch);
+  if (varying === undefined) return new HostError(blameDump(nodes, shrunk(nodes, mismatch)));
+  const how = differenceOf(...varying.outcomes) ?? dumpDifference(nodes, [...varying.history, input]);
+  const when =
+    input.kind === "start"
+      ? "as it starts"
+      : `with ${printDelivery(input)} after ${printHistory(varying.history)}`;
+  return new HostError(
+    `${who} does not do the same twice ${when}: ${how}. Does it use a variable that outlives the node, the id of its process, a clock, randomness, addresses or the order of a hash map?`,
+  );
+}
+
+export const blameEarlierNode = (node: number, failure: string): HostError =>
+  new HostError(
+    `${showOwner(node)} fails, but not as the first node of a process: ${failure}. Does it use a variable that outlives the node, a clock or randomness?`,
+  );
+
+/** What the real node does with an input after a history that leads to `local`. */
+export function reportAfter(
+  { host, count }: Runner,
+  { local, input }: Pick<Mismatch, "local" | "input">,
+  history: History,
+): CallReport {
+  return reportOf(local, asInput(input), checkedRun(host, [...history, input].map(asInput), count));
+}
+
+function findVariation(
+  nodes: Runner,
+  mismatch: Mismatch,
+): { readonly history: History; readonly outcomes: Pair<NumberedOutcome> } | undefined {
+  for (const [i, history] of mismatch.histories.entries()) {
+    const first = mismatch.outcomes[i]!;
+    for (let left = first.next._host.failure === undefined ? REPEATS : 1; left > 0; left--) {
+      const again = reportAfter(nodes, mismatch, history).outcome;
+      if (!isSame(first, again)) return { history, outcomes: [first, again] };
+    }
+  }
+  return undefined;
+}
+
+/** Names a field that differs from run to run, if the host can. */
+function dumpDifference({ host }: Runner, history: History): string {
+  const first = fieldsAfter(host, history, "dump");
+  if (first.size === 0)
+    return "only its dump differs, so have the harness log what it dumps, and compare that";
+  for (let left = REPEATS; left > 0; left--) {
+    const isInNewProcess = left === 1 && host.endProcess !== undefined;
+    if (isInNewProcess) host.endProcess!();
+    const fields = differentFields(first, fieldsAfter(host, history, "dump"));
+    if (fields !== undefined)
+      return `in ${isInNewProcess ? "the dumps of two processes" : "its dump"}, ${fields}`;
+  }
+  return `only its dump differs, and not in ${REPEATS} further runs. It may reach a shared object that fills a cache on first use; omit parts of it until the field is found`;
+}
+
+/** Leaves out inputs for as long as the histories have one dump and different outcomes. */
+function shrunk(nodes: Runner, mismatch: Mismatch): Mismatch {
+  const resultOf = (history: History): object => ({
+    ...checkedRun(nodes.host, history.map(asInput), nodes.count),
+    effects: [],
+    lost: [],
+    timers: undefined,
+    points: undefined,
+  });
+  for (const histories of shorter(mismatch.histories)) {
+    const [one, other] = [resultOf(histories[0]), resultOf(histories[1])];
+    if (!("digest" in one) || one.digest === undefined || !isSame(one, other)) continue;
+    const [first, second] = histories.map((history) => reportAfter(nodes, mismatch, history).outcome);
+    if (!isSame(first, second)) return shrunk(nodes, { ...mismatch, histories, outcomes: [first!, second!] });
+  }
+  return mismatch;
+}
+
+/** The pairs without all copies of an input, and then those without one input in either history or both. Starts stay. */
+function* shorter([one, other]: Pair<History>): Generator<Pair<History>> {
+  for (const input of new Set([...one.slice(1), ...other.slice(1)]))
+    yield [one.filter((given) => given !== input), other.filter((given) => given !== input)];
+  for (let i = other.length - 1; i > 0; i--) yield [one, other.toSpliced(i, 1)];
+  for (let i = one.length - 1; i > 0; i--) {
+    yield [one.toSpliced(i, 1), other];
+    const inOther = other.indexOf(one[i]!);
+    if (inOther > 0) yield [one.toSpliced(i, 1), other.toSpliced(inOther, 1)];
+  }
+}
+
+function blameDump({ host }: Runner, { local, histories, input, outcomes }: Mismatch): string {
+  const compare = (part: "dump" | "node", more: History): string | undefined => {
+    const [one, other] = histories.map((history) => fieldsAfter(host, [...history, ...more], part));
+    return differentFields(one!, other!);
+  };
+  const how = differenceOf(...outcomes) ?? compare("dump", [input]) ?? "only its next dump differs";
+  const hidden = compare("node", []);
+  return [
+    `the dump leaves out state that matters: ${showOwner(local._host.node)} has the same dump after ${histories.map(printHistory).join(" and after ")}, `,
+    `but then does different things with ${printDelivery(input)}: ${how}`,
+    hidden === undefined ? "" : `. Before that input, ${hidden}`,
+  ].join("");
+}
+
+/** `[tick ×3, n1→n2 alive]`, without the start. */
+function printHistory([, ...inputs]: History): string {
+  const runs: { readonly input: Delivery; times: number }[] = [];
+  for (const input of inputs)
+    if (runs.at(-1)?.input === input) runs.at(-1)!.times++;
+    else runs.push({ input, times: 1 });
+  return `[${runs.map(({ input, times }) => printDelivery(input) + (times > 1 ? ` ×${times}` : "")).join(", ")}]`;
+}

@@ -1,0 +1,75 @@
+/**
+ * Watches the fields of log entries besides `term` and `value`, which the observer does not read. An index or a flag does no harm
+ * there. A request does: entries that differ would count as equal.
+ */
+
+import { entry } from "../../../base/entry.ts";
+import { isSame, isSameData } from "../../../modelling/schema/plain/same.ts";
+import { lengthOf } from "../../../specifications/refine/observation.ts";
+import { HostError, type Input, type Json } from "../hosts/host.ts";
+import type { Result, Unread } from "./checked-run.ts";
+import { printJson } from "./print-json.ts";
+import type { Local } from "./values.ts";
+
+export class UnreadFields {
+  /** The names of those that this thread has seen. */
+  readonly names = new Set<string>();
+  readonly #requests: readonly Json[];
+  /** By a local state and the entries that a request appends to it, the first such request and its unread fields. */
+  readonly #appended = new Map<string, { readonly request: Json; readonly unread: readonly Unread[] }>();
+
+  /** @param requests all that clients may ask */
+  constructor(requests: readonly Json[]) {
+    this.#requests = requests;
+  }
+
+  /** Takes the result of a call.  @throws HostError if an unread field holds a request */
+  check(before: Local, input: Input, result: Result): void {
+    if ("failure" in result || result.unread === undefined) return;
+    const { unread, observed } = result;
+    const { log = [], applied, compacted = 0 } = observed;
+    const sought = [...this.#requests, ...(Array.isArray(applied) ? applied : [])].filter(isDistinctive);
+    for (const [i, fields] of unread.entries())
+      for (const [name, field] of Object.entries(fields)) {
+        this.names.add(name);
+        if (log[i]!.value === null && sought.some((request) => contains(field, request)))
+          refuse(`a log entry has ${name} and no value, so it would count as a no-op`, name);
+      }
+    if (input.kind !== "request") return;
+    const first = Math.max(0, lengthOf(before) - compacted);
+    const own = { request: input.request, unread: unread.slice(first) };
+    const other = entry(this.#appended, JSON.stringify([before, log.slice(first)]), () => own);
+    const name = firstDifferent(other.unread, own.unread);
+    if (name === undefined || isSameData(other.request, own.request)) return;
+    const both = [other.request, own.request].map(printJson).sort().join(" and ");
+    refuse(`the log entries for the requests ${both} differ in ${name} and not in value`, name);
+  }
+}
+
+function refuse(what: string, name: string): never {
+  throw new HostError(
+    `the harness is wrong: ${what}. Only term and value are compared: put ${name} into value`,
+  );
+}
+
+function firstDifferent(some: readonly Unread[], others: readonly Unread[]): string | undefined {
+  return some.flatMap((one, i) =>
+    Object.keys({ ...one, ...others[i] }).filter((name) => !isSame(one[name], others[i]![name])),
+  )[0];
+}
+
+/** Whether a value says nothing, as is the case with an object whose fields are all private. */
+export const isEmpty = (value: Json): boolean =>
+  value === null || value === "" || (typeof value === "object" && Object.values(value).every(isEmpty));
+
+/** A number may be an index or a node by chance. */
+export const isDistinctive = (value: Json): boolean =>
+  (typeof value === "string" || typeof value === "object") && !isEmpty(value);
+
+function contains(whole: Json, part: Json): boolean {
+  if (isSameData(whole, part)) return true;
+  if (typeof whole === "string") return whole.includes(JSON.stringify(part));
+  return (
+    typeof whole === "object" && whole !== null && Object.values(whole).some((one) => contains(one, part))
+  );
+}

@@ -1,0 +1,142 @@
+/** The values that a system of black-box nodes numbers as they appear, and how traces print them. */
+
+import { entry } from "../../../base/entry.ts";
+import type { Scalar } from "../../../modelling/schema/drafts/type.ts";
+import { InternedType } from "../../../modelling/schema/types/interned.ts";
+import { showOwner } from "../../../specifications/ado/ado-r.ts";
+import { membersOf, showMembers } from "../../../specifications/refine/members.ts";
+import type { Observation } from "../../../specifications/refine/observation.ts";
+import { showEntries } from "../../../specifications/refine/observed.ts";
+import type { Input, Json } from "../hosts/host.ts";
+import type { Disk } from "./disk.ts";
+import type { OpenInput } from "./open-inputs.ts";
+import { printJson } from "./print-json.ts";
+
+/** How many different values of one kind, such as local states or inputs, a run can number. */
+export const MAX_VALUES = 2 ** 24;
+
+/** The state of one node: its observation, and what identifies it. */
+export type Local = Observation & { readonly _host: Machine };
+
+/** What the host knows of a node. It is up if it has an identity; otherwise it has failed for good, or is down and awaits its start. */
+export interface Machine extends Disk {
+  readonly node: number;
+  /** SHA-256 of its dump, or of its inputs so far. */
+  readonly identity?: string;
+  readonly failure?: string;
+  /** The jobs and the possible failures of sends that the node has yet to get; absent if there are none. */
+  readonly open?: readonly OpenInput[];
+  /** While a thread is paused, a digest of what the node has done since. */
+  readonly sincePause?: string;
+}
+
+/** An input of a node. One that travels through the network names its receiver. */
+export type Delivery = Input & { readonly to?: number; readonly text?: string };
+
+export class LocalType extends InternedType<Local> {
+  /** The journal of calls is no part of any state. It is kept here because threads share a type's values, and checkpoints save them. */
+  readonly journal = new Journal();
+
+  constructor() {
+    super({ _host: { node: 0, stored: {} } }, MAX_VALUES, printLocal);
+  }
+
+  override get inner(): readonly Scalar<unknown>[] {
+    return [this.journal];
+  }
+}
+
+/** An append-only list of texts that all threads share. Equal texts count once. */
+class Journal extends InternedType<null> {
+  /** How often a checkpoint has replaced its contents, and with them the numbers of all values. */
+  generation = 0;
+
+  constructor() {
+    super(null, MAX_VALUES, String);
+  }
+
+  override refill(count: number, length: number): void {
+    super.refill(count, length);
+    this.generation++;
+  }
+}
+
+export const deliveryType = (): InternedType<Delivery> =>
+  new InternedType<Delivery>({ kind: "timer", name: "" }, MAX_VALUES, printDelivery);
+
+/** What the observer sees of a node; `undefined` if it is down or has failed. */
+export function observationOf(local: Local): Observation | undefined {
+  if (local._host.identity === undefined) return undefined;
+  const { term, leads, log, compacted, committed, applied, acceptedIn, proposedIn, proposedLog } = local;
+  const members = membersOf(local);
+  const ofPaxos = acceptedIn !== undefined && { acceptedIn, ...(proposedIn && { proposedIn, proposedLog }) };
+  return {
+    term,
+    leads,
+    log,
+    compacted,
+    committed,
+    applied,
+    ...(members && { members }),
+    ...ofPaxos,
+  } as Observation;
+}
+
+const asInputs = new WeakMap<Delivery, Input>();
+
+/** The input as its host gets it: the same object each time, so that hosts can cache by it. */
+export function asInput(delivery: Delivery): Input {
+  return entry(asInputs, delivery, () => {
+    const { to: _to, text: _text, ...input } = delivery;
+    return input as Input;
+  });
+}
+
+/** Prints a local state, as in `term 2; leads; log [2:no-op]; committed 1`. A trace shows which of these parts a step changes. */
+export function printLocal({ _host, leads, log, ...fields }: Local): string {
+  if (_host.failure !== undefined) return "failed";
+  if (_host.identity === undefined) return "down";
+  const { term, ...others } = fields as { readonly [name: string]: Json };
+  const members = membersOf(fields);
+  const jobs = _host.open?.filter(({ kind }) => kind === "job") ?? [];
+  return (
+    [
+      ...(term === undefined ? [] : [`term ${term}`]),
+      ...(leads ? ["leads"] : []),
+      ...(log === undefined ? [] : [`log ${showEntries(log)}`]),
+      ...Object.entries(others).map(
+        ([name, value]) =>
+          `${name} ${members && name === "members" ? showMembers(members) : printJson(value)}`,
+      ),
+      ...(_host.earlier ? ["has unsynced writes"] : []),
+      ...(jobs.length === 0 ? [] : [`jobs [${jobs.map(printDelivery).join(", ")}]`]),
+    ].join("; ") || "up"
+  );
+}
+
+/** Prints an input, as in `n1→n2 vote{term: 1}`. */
+export function printDelivery(delivery: Delivery): string {
+  const fault = faultOf(delivery);
+  return printPlainDelivery(delivery) + (fault ? ` with ${fault.kind} at ${fault.point}` : "");
+}
+
+export const faultOf = (input: Input): Exclude<Input, { kind: "start" }>["fault"] =>
+  input.kind === "start" ? undefined : input.fault;
+
+function printPlainDelivery(delivery: Delivery): string {
+  const receiver = delivery.to === undefined ? "" : `→${showOwner(delivery.to)}`;
+  switch (delivery.kind) {
+    case "message":
+      return `${showOwner(delivery.from)}${receiver} ${delivery.text ?? printJson(delivery.message)}`;
+    case "request":
+      return `c${delivery.id}${receiver} ${printJson(delivery.request)}`;
+    case "timer":
+      return delivery.name;
+    case "job":
+      return `${delivery.queue}: ${delivery.text ?? printJson(delivery.job)}`;
+    case "sendFailed":
+      return `failed send to ${showOwner(delivery.peer)}: ${delivery.text ?? printJson(delivery.message)}`;
+    case "start":
+      return "restart";
+  }
+}

@@ -1,0 +1,163 @@
+/**
+ * Builds and runs a harness in Go that uses the package in `harness/go`.
+ *
+ * `go-tool.ts` runs the toolchain, `go-packages.ts` finds the sources, `go-digest.ts` digests them, and `go-runtime.ts` changes the
+ * runtime for a harness with goroutines. A `ProgramHost` runs the executable.
+ */
+
+import { randomUUID } from "node:crypto";
+import { copyFileSync, existsSync, mkdtempSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { assume } from "../../../../base/explanations/assumptions.ts";
+import { cacheFolder, readCached, writeCached } from "../../../../base/toolchain/cache.ts";
+import { portableDigest } from "../../../../base/toolchain/source-digest.ts";
+import type { Replacement } from "../../../../base/toolchain/sources.ts";
+import { offerFormerDigests } from "../../../../modelling/model/foreign-code.ts";
+import { requireOptions } from "../../../../modelling/schema/arguments.ts";
+import type { Host } from "../host.ts";
+import { type Executable, keep, keptPath } from "../process/executables.ts";
+import { type Built, ProgramHost } from "../process/program-host.ts";
+import { digestOf, folderAt, oncePerRun, textsAfterReplacements } from "../process/toolchain.ts";
+import { digestOfPackages, formerDigestsOfPackages } from "./go-digest.ts";
+import {
+  filesOf,
+  isEditable,
+  librariesOf,
+  type Package,
+  refuseStaleVendor,
+  usesC,
+  watchedFilesOf,
+} from "./go-packages.ts";
+import { GOROUTINES_TAG, runtimeTexts } from "./go-runtime.ts";
+import { GoTool, writeOverlay } from "./go-tool.ts";
+
+/** The options of `goProgram`. */
+export interface GoProgramOptions {
+  /** The folder of the package `main`, within a Go module. */
+  readonly folder: string | URL;
+  /** Text to be replaced before the build, in that module or in one that it takes from a folder. The files stay as they are. */
+  readonly replace?: readonly Replacement[];
+  /** Lets a node have goroutines and timers, as `docs/reference/harness-goroutines.md` describes. It needs Go 1.26 or later. */
+  readonly goroutines?: boolean;
+  /** Further flags of `go build`, such as `["-tags=debug"]`. */
+  readonly flags?: readonly string[];
+  /** How long a call may take before it counts as endless; 5 unless given. */
+  readonly callSeconds?: number;
+  /** What "holds" rests on besides the dump, each as a clause. */
+  readonly assumptions?: readonly string[];
+}
+
+/** The host for a harness in Go. It needs `go` in the PATH, which downloads the modules that the harness requires. */
+export function goProgram(options: GoProgramOptions): Host {
+  requireOptions("goProgram", options, [
+    "folder",
+    "replace",
+    "goroutines",
+    "flags",
+    "callSeconds",
+    "assumptions",
+  ]);
+  requireFlags(options.flags ?? []);
+  return new ProgramHost(
+    () => oncePerRun(["go", options], () => buildExecutable(options)),
+    options.callSeconds,
+  );
+}
+
+function requireFlags(flags: unknown): void {
+  if (!Array.isArray(flags) || !flags.every((flag) => typeof flag === "string" && flag.startsWith("-")))
+    throw new TypeError('flags must list flags of `go build` with their values, such as ["-tags=debug"]');
+  const own = flags.find((flag) => /^--?(o|overlay|C)(=|$)/.test(flag));
+  if (own !== undefined) throw new TypeError(`flags cannot have ${own}, which Muchado sets itself`);
+}
+
+const ASSUMPTIONS = [assume("go-globals"), assume("go-hidden-state"), assume("go-background")];
+const ASSUMPTIONS_OF_GOROUTINES = [
+  assume("goroutine-globals"),
+  assume("goroutine-locals"),
+  assume("goroutine-calls-fail-together"),
+  assume("goroutine-replies"),
+  assume("goroutine-call-failures"),
+  assume("goroutine-sharing"),
+  assume("goroutine-clocks"),
+  assume("goroutine-blocking"),
+  assume("goroutine-order"),
+  assume("goroutine-timers"),
+  assume("goroutine-timer-order"),
+  assume("goroutine-stuck"),
+];
+
+function buildExecutable(options: GoProgramOptions): Built {
+  const { replace = [], assumptions = [], flags = [], goroutines = false } = options;
+  const folder = folderAt(options.folder);
+  const go = new GoTool(folder, { flags, tags: goroutines ? [GOROUTINES_TAG] : [] });
+  const packages = go.packages();
+  refuseStaleVendor(packages, go.moduleFolder);
+  const editable = packages.filter(isEditable);
+  const libraries = packages.flatMap(librariesOf);
+  const replaced = [...textsAfterReplacements(editable.flatMap(filesOf), replace)];
+  const changesOtherCode = replaced.some(([file]) => !file.endsWith(".go"));
+  const texts = [...replaced, ...(goroutines ? runtimeTexts(go) : [])];
+  const { path, digest: executableDigest } = build(go, packages, new Map(texts));
+  const digest = portableDigest(folder, libraries, [digestOfPackages(go, packages), replace, flags, go.tags]);
+  offerFormerDigests(digest, () => {
+    const choices = goroutines || flags.length > 0 ? [{ goroutines, flags }] : [];
+    return formerDigestsOfPackages(packages).map((list) =>
+      digestOf(folder, libraries, [list, replace, ...choices]),
+    );
+  });
+  const watched = editable.flatMap((one) => watchedFilesOf(one, go.moduleFolder));
+  return {
+    command: [path],
+    name: packages.at(-1)!.ImportPath,
+    folder,
+    digest,
+    executableDigest,
+    files: [...new Set([...watched, ...libraries])],
+    assumptions: [
+      ...(goroutines ? ASSUMPTIONS_OF_GOROUTINES : ASSUMPTIONS),
+      assume("go-dump"),
+      assume("go-build"),
+      assume("go-json"),
+      ...(packages.some(usesC) ? [assume("go-c-memory")] : []),
+      ...(changesOtherCode ? [assume("go-included-files")] : []),
+      ...go.lostReplacements(packages).map((module) => assume("go-lost-replace", { module })),
+      ...assumptions,
+    ],
+  };
+}
+
+/** Has Go decide what to rebuild, except for C and assembly: Go notices neither a changed library nor a header in another folder. */
+function build(go: GoTool, packages: readonly Package[], texts: ReadonlyMap<string, string>): Executable {
+  const scratch = mkdtempSync(join(cacheFolder(), "go-"));
+  try {
+    const made = join(scratch, "harness");
+    const latest = `go-${digestOf(go.folder, [], [go.folder, [...texts], ...go.flags])}.txt`;
+    const unsure = packages.filter((one) => isEditable(one) && (usesC(one) || one.SFiles !== undefined));
+    const mustLink = unsure.length > 0 || packages.some(usesC);
+    // Go does not link again if it finds its output up to date.
+    if (!mustLink) restore(latest, made);
+    const overlay = writeOverlay([...texts, ...unsure.map(freshFileOf)], scratch);
+    // The build id would tell the fresh files apart.
+    const linking = mustLink ? [`-ldflags=${go.linkerFlags} -buildid=`] : [];
+    go.run("build", "-buildvcs=false", ...go.flags, "-overlay", overlay, ...linking, "-o", made, ".");
+    const executable = keep(made);
+    writeCached(latest, executable.digest);
+    return executable;
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
+}
+
+/** Copies the executable whose digest a cached file has, if there is one. */
+function restore(name: string, to: string): void {
+  const digest = readCached(name)?.toString();
+  const path = digest && keptPath(digest);
+  if (path && existsSync(path)) copyFileSync(path, to);
+}
+
+/** A file without code that Go has never seen, so that it compiles the package again. */
+const freshFileOf = (one: Package): [string, string] => [
+  join(one.Dir, "muchado-fresh.go"),
+  `package ${one.Name} // ${randomUUID()}\n`,
+];

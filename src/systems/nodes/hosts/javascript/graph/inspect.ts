@@ -1,0 +1,34 @@
+/** Asks the inspector what neither reflection nor inserted code can tell. Each answer takes long. */
+
+import type { Runtime } from "node:inspector";
+import {
+  inspecting,
+  objectGroup,
+  post,
+  valuesOf,
+} from "../../../../../search/explore/calls/own-inspector.ts";
+
+/** All functions that exist. It collects garbage first. */
+export function allFunctions(): readonly object[] {
+  return inspecting(Function.prototype, (prototypeObjectId) => {
+    const found = post<Runtime.QueryObjectsReturnType>("Runtime.queryObjects", {
+      prototypeObjectId,
+      objectGroup,
+    });
+    return valuesOf([found.objects])[0] as object[];
+  });
+}
+
+/** The private fields of an object of Node's own classes, or the parts of a proxy, a bound function, a weak reference or a promise. */
+export function innerValues(object: object): unknown[] {
+  type Found = {
+    readonly [kind in "privateProperties" | "internalProperties"]?: Runtime.InternalPropertyDescriptor[];
+  };
+  return inspecting(object, (objectId) => {
+    const found = post<Found>("Runtime.getProperties", { objectId, ownProperties: true });
+    const parts = found.internalProperties?.filter(({ name }) => /Target|Handler|Bound|Result/.test(name));
+    return valuesOf(
+      [...(found.privateProperties ?? []), ...(parts ?? [])].flatMap(({ value }) => value ?? []),
+    );
+  });
+}

@@ -1,0 +1,160 @@
+/** Finds the objects and the captured variables that module-level variables lead to. */
+
+import { types } from "node:util";
+import { factsOf } from "../../../../../search/explore/calls/own-inspector.ts";
+import { Timer } from "../world/clock.ts";
+import { sourceOf } from "./constants.ts";
+import { innerValues } from "./inspect.ts";
+import { type Accessor, capturedBy, privateFields, readSafely, siteIn } from "./introspection.ts";
+import { PRIVATE_FIELD } from "./kinds.ts";
+import { partsOfBound } from "./notes.ts";
+
+/** A value, and the last variable on the way to it. */
+export type Held<Value = unknown> = readonly [variable: string, value: Value];
+
+/** The bundler imports `module.exports = function` through an object with the prototype of functions. */
+const CONTAINERS = new Set([
+  null,
+  Object.prototype,
+  Function.prototype,
+  Array.prototype,
+  Map.prototype,
+  Set.prototype,
+]);
+
+/** Its lists have the same order in every process. No code of the modules runs. */
+export class ModuleWalk {
+  /** Every object and symbol that it has reached, with the indices of the parts that lead there. */
+  readonly paths = new Map<unknown, string>();
+  /** The objects that it has looked into. */
+  readonly entered: Held<object>[] = [];
+  /** The others: proxies, and the functions and instances of code without insertions. See {@link partsOfClosed}. */
+  readonly closed: object[] = [];
+  /** The variables that closures have captured, such as those of a CommonJS file in a bundle. */
+  readonly captured: Accessor[] = [];
+  readonly #file: string;
+
+  /**
+   * @param only.file if given, only the functions and classes of this file are looked into, and their instances
+   * @param only.skips tells what it neither lists nor looks into. Node's own keys are then left out too
+   */
+  constructor(
+    roots: readonly Held[],
+    only: { readonly file?: string; readonly skips?: (value: unknown) => boolean } = {},
+  ) {
+    const { file, skips } = only;
+    this.#file = file === undefined ? "" : `${file}:`;
+    const queue = roots.map((held, index) => ({ held, from: "", index }));
+    for (const { held, from, index } of queue) {
+      const [variable, value] = held;
+      if ((Object(value) !== value && typeof value !== "symbol") || this.paths.has(value)) continue;
+      if (skips?.(value)) continue;
+      const path = `${from}.${index}`;
+      this.paths.set(value, path);
+      if (typeof value === "symbol") continue;
+      if (!this.#enters(value as object)) {
+        this.closed.push(value as object);
+        continue;
+      }
+      this.entered.push([variable, value as object]);
+      const parts = (skips ? partsWithoutNodeKeys : partsOf)(value as object).map(
+        (part): Held => [variable, part],
+      );
+      for (const accessor of variablesOf(value as object)) {
+        this.captured.push(accessor);
+        parts.push(heldBy(accessor));
+      }
+      for (const [index, held] of parts.entries()) queue.push({ held, from: path, index });
+    }
+  }
+
+  #enters(object: object): boolean {
+    if (types.isProxy(object)) return false;
+    if (types.isModuleNamespaceObject(object)) return this.#file === "";
+    const isOurs = (code: object): boolean => siteIn(sourceOf(code))?.id.startsWith(this.#file) ?? false;
+    if (typeof object === "function") return partsOfBound(object) !== undefined || isOurs(object);
+    const prototype = Object.getPrototypeOf(object);
+    // Node puts a proxy there while the exports of a file in a cycle are unfinished.
+    return CONTAINERS.has(prototype) || types.isProxy(prototype) || classesOf(object).some(isOurs);
+  }
+}
+
+/** The name of the variable is in the source of its accessor. */
+export const heldBy = ([read]: Accessor): Held => [sourceOf(read).replace("()=>", ""), readSafely(read)];
+
+/** Stands for the value of a property that has a getter. */
+export const COMPUTED = Symbol("computed");
+
+/** The keys and values of an object's properties, its entries, and its private fields. */
+export function contentsOf(object: object): unknown[] {
+  const contents: unknown[] = [];
+  const propertyAt = propertiesOf(object);
+  for (const key of Reflect.ownKeys(object)) {
+    const property = propertyAt(key);
+    contents.push(key, "value" in property ? property.value : COMPUTED);
+  }
+  if (types.isMap(object)) Map.prototype.forEach.call(object, (value, key) => contents.push(key, value));
+  if (types.isSet(object)) Set.prototype.forEach.call(object, (value) => contents.push(value));
+  for (const owner of typeof object === "function" ? [object] : classesOf(object))
+    contents.push(...privateFields(owner, object).map(readSafely));
+  return contents;
+}
+
+/** In a cycle, a module can export what has not been initialized. */
+function propertiesOf(object: object): (key: PropertyKey) => PropertyDescriptor {
+  return types.isModuleNamespaceObject(object)
+    ? (key) => ({ value: readSafely(() => Reflect.get(object, key)) })
+    : (key) => Reflect.getOwnPropertyDescriptor(object, key)!;
+}
+
+function partsOf(object: object): unknown[] {
+  const propertyAt = propertiesOf(object);
+  const accessors = Reflect.ownKeys(object).flatMap((key) => {
+    const { get, set } = propertyAt(key);
+    return [get, set];
+  });
+  return [
+    ...contentsOf(object),
+    ...accessors,
+    ...(partsOfBound(object) ?? []),
+    Object.getPrototypeOf(object),
+  ];
+}
+
+/** The instances of Node's classes share symbols as keys, which nothing exports. */
+function partsWithoutNodeKeys(object: object): unknown[] {
+  const isOurs = classesOf(object).every((owner) => siteIn(sourceOf(owner)) !== undefined);
+  const keys = isOurs ? 0 : Reflect.ownKeys(object).length;
+  return partsOf(object).filter((_, i) => i % 2 === 1 || i >= 2 * keys);
+}
+
+/** What an object holds that a walk has not looked into. A timer would lead to a node. */
+export function partsOfClosed(object: object): unknown[] {
+  if (types.isProxy(object)) return innerValues(object);
+  if (ArrayBuffer.isView(object) || Object.getPrototypeOf(object) === Timer.prototype) return [];
+  const hasSlots = types.isPromise(object) || Object.getPrototypeOf(object) === WeakRef.prototype;
+  const needsInspector = hasSlots || classesOf(object).some((owner) => PRIVATE_FIELD.test(sourceOf(owner)));
+  // The last scope is that of a whole file.
+  const scopes = typeof object === "function" ? factsOf(object).scopes.slice(0, -1) : [];
+  return [
+    ...(needsInspector ? innerValues(object) : []),
+    ...scopes.flatMap(Object.values),
+    // These come last: promises have more properties while Node tracks asynchronous work.
+    ...partsWithoutNodeKeys(object),
+  ];
+}
+
+function variablesOf(object: object): readonly Accessor[] {
+  const hasCaptures = typeof object === "function" && siteIn(sourceOf(object))?.hasCaptures;
+  return (hasCaptures && capturedBy(object)) || [];
+}
+
+/** The constructors in its chain of prototypes, which begins with itself if it is a prototype. */
+function classesOf(object: object): object[] {
+  const classes: object[] = [];
+  for (let link = object; !CONTAINERS.has(link) && !types.isProxy(link); link = Object.getPrototypeOf(link)) {
+    const owner = Reflect.getOwnPropertyDescriptor(link, "constructor")?.value;
+    if (typeof owner === "function") classes.push(owner);
+  }
+  return classes;
+}

@@ -1,0 +1,117 @@
+/** Loads a harness into this process, whose clocks, randomness and I/O it replaces first. */
+
+import { readFileSync } from "node:fs";
+import Module, { register, syncBuiltinESMExports } from "node:module";
+import { basename, sep } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { isEngineFile, packageFolder } from "../../../../modelling/model/stack.ts";
+import { HostError } from "../host.ts";
+import { drainMicrotasks, installIntrospection, modules, noteExports } from "./graph/introspection.ts";
+import { keepNotes } from "./graph/notes.ts";
+import { asHarness, type Harness } from "./harness.ts";
+import { Places } from "./places.ts";
+import { portableName, type RevealedFiles, revealFile } from "./reveal-file.ts";
+import { bundleOf, type Setup } from "./setup.ts";
+import { dropOutput, guardIo, type OnIo } from "./world/refuse-io.ts";
+import { replaceRandomness } from "./world/replace-randomness.ts";
+import { replaceTime } from "./world/replace-time.ts";
+import { current } from "./world/world.ts";
+
+export interface Loaded {
+  readonly harness: Harness<unknown>;
+  /** The files that were required, and the packages' files that the bundle imports. */
+  readonly modules: readonly string[];
+}
+
+/**
+ * @param onIo is absent in the process that builds the harness, which runs no node
+ * @throws HostError
+ */
+export async function loadHarness(setup: Setup, onIo?: OnIo): Promise<Loaded> {
+  const revealed = { harness: setup.harness, folder: setup.folder, mayWrite: onIo === undefined };
+  const urls = readFileSync(bundleOf(setup), "utf8").match(/(?<=")file:[^"]+\/node_modules\/[^"]+/g) ?? [];
+  const imported = urls.map((url) => fileURLToPath(url)).filter((file) => !isEngineFile(file));
+  dropOutput();
+  // The thread of the hook takes long to start.
+  modules.beforeImport = () => {
+    delete modules.beforeImport;
+    register(new URL("./load-hook.js", import.meta.url), { data: revealed });
+  };
+  if (imported.length > 0) modules.beforeImport();
+  const required = revealRequired(revealed);
+  noteRequiredData(revealed);
+  replaceTime();
+  replaceRandomness(setup.random);
+  if (onIo !== undefined) guardIo(onIo);
+  syncBuiltinESMExports();
+  installIntrospection();
+  const endLoading = keepNotes();
+  const file = basename(setup.harness);
+  const exports = await import(pathToFileURL(bundleOf(setup)).href).catch((error: unknown) => {
+    const missing = /^Cannot find (?:module|package) '((?:@[^/]+\/)?\w[^/':]*)['/]/.exec(
+      (error as Error)?.message,
+    )?.[1];
+    if (missing !== undefined)
+      throw new HostError(`${file} needs the package ${missing}: run \`npm install ${missing}\``);
+    throw new HostError(`${file} could not be loaded: ${new Places(setup).describe(error)}`);
+  });
+  if (onIo !== undefined) await finishLoading();
+  endLoading();
+  // The exports of a CommonJS file are the default export of its bundle.
+  const harness = asHarness(exports.node ?? exports.default?.node, file);
+  return { harness, modules: [...required, ...imported] };
+}
+
+/** A module may poll with immediates for ever. */
+const MAX_IMMEDIATES = 1000;
+
+/**
+ * Runs what modules have begun. A promise would otherwise count as the first node's work, and be undone; and a scheduler
+ * such as Bluebird's sets no further immediate while one is pending.
+ */
+async function finishLoading(): Promise<void> {
+  const { clock } = current.world;
+  await drainMicrotasks();
+  for (let left = MAX_IMMEDIATES; left > 0 && clock.immediates.length > 0; left--) {
+    clock.fire(clock.immediates[0]!);
+    await drainMicrotasks();
+  }
+}
+
+/** Gives CommonJS modules the code of `reveal.ts`. Node 20 has no public hook for `require`.  @returns their files so far */
+function revealRequired(revealed: RevealedFiles): readonly string[] {
+  const files: string[] = [];
+  const prototype = Module.prototype as unknown as {
+    readonly exports: unknown;
+    _compile(code: string, file: string, ...rest: unknown[]): unknown;
+  };
+  const compile = prototype._compile;
+  prototype._compile = function (code, file, ...rest) {
+    if (isEngineFile(file) || file.startsWith(`${packageFolder}bin${sep}`))
+      return compile.call(this, code, file, ...rest);
+    files.push(file);
+    const name = portableName(file, revealed);
+    let result: unknown;
+    modules.loading.push(this);
+    try {
+      result = compile.call(this, revealFile(code, name, revealed), file, ...rest);
+    } finally {
+      modules.loading.pop();
+    }
+    noteExports(name, this.exports);
+    return result;
+  };
+  return files;
+}
+
+/** Otherwise the data would be named after the first file that requires it. */
+function noteRequiredData(revealed: RevealedFiles): void {
+  const loaders: NodeJS.RequireExtensions = Reflect.get(Module, "_extensions");
+  for (const extension of [".json", ".node"]) {
+    const load = loaders[extension]!;
+    loaders[extension] = (module, file) => {
+      load(module, file);
+      noteExports(portableName(file, revealed), module.exports);
+    };
+  }
+}

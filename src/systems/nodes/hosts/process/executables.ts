@@ -1,0 +1,42 @@
+/** Keeps executables under the digests of their bytes, so that no later build can change what a run executes. */
+
+import { createHash } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { writeAtomically } from "../../../../base/atomic-write.ts";
+import { buildOnce, keptFolder } from "./toolchain.ts";
+
+export interface Executable {
+  readonly path: string;
+  /** SHA-256 of its bytes, in hexadecimal. */
+  readonly digest: string;
+}
+
+const NAME = process.platform === "win32" ? "harness.exe" : "harness";
+
+/** Copies what a toolchain has built into the cache. */
+export function keep(built: string): Executable {
+  const bytes = readFileSync(built);
+  const digest = createHash("sha256").update(bytes).digest("hex");
+  const folder = buildOnce(digest, (out) => writeAtomically(join(out, NAME), bytes, { mode: 0o700 }));
+  return { path: join(folder, NAME), digest };
+}
+
+/** Where the executable with this digest is, unless it has been removed. */
+export const keptPath = (digest: string): string => join(keptFolder(digest), NAME);
+
+const LIBRARY_FILES = ["lib*.a", "lib*.so", "lib*.dylib", "*.lib"];
+
+/** The files that a linker can take for `-l` with these names and `-L` with these folders. */
+export function librariesIn(folders: readonly string[], names: readonly string[]): string[] {
+  const files = names.flatMap((name) => [name, ...LIBRARY_FILES.map((file) => file.replace("*", name))]);
+  const paths = folders.flatMap((folder) => files.map((file) => join(folder, file)));
+  return paths.filter((path) => isLibrary(path) && existsSync(path));
+}
+
+export function allLibrariesIn(folder: string): string[] {
+  const names = statSync(folder, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(folder) : [];
+  return librariesIn([folder], names.filter(isLibrary));
+}
+
+export const isLibrary = (path: string): boolean => /\.(a|o|obj|so|dylib|lib)$/.test(path);

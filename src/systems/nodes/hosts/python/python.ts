@@ -1,0 +1,180 @@
+/**
+ * Runs a harness in Python that uses the kit in `harness/python`.
+ *
+ * `interpreter.ts` finds Python, and `install.ts` installs requirements. The kit then loads the harness once and lists the files of its
+ * code, of which this file makes the digest. The cache keeps the texts of the user's files, so a process that starts late in a search
+ * runs the same code as the first. A `ProgramHost` runs the interpreter.
+ */
+
+import { readFileSync, realpathSync, statSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { writeAtomically } from "../../../../base/atomic-write.ts";
+import { assume } from "../../../../base/explanations/assumptions.ts";
+import { portableBytes, portableDigest } from "../../../../base/toolchain/source-digest.ts";
+import { type Replacement, sourceAt } from "../../../../base/toolchain/sources.ts";
+import { packageFolder } from "../../../../modelling/model/stack.ts";
+import { requireOptions } from "../../../../modelling/schema/arguments.ts";
+import { type Host, HostError } from "../host.ts";
+import { type Built, ProgramHost } from "../process/program-host.ts";
+import {
+  buildOnce,
+  digestOf,
+  filesAt,
+  folderAt,
+  oncePerRun,
+  textsAfterReplacements,
+} from "../process/toolchain.ts";
+import { install } from "./install.ts";
+import { ENVIRONMENT, Interpreter } from "./interpreter.ts";
+import { copiesAmong, refuseStaleCopy } from "./origins.ts";
+
+/** The options of `python`. Paths are relative to `folder`. */
+export interface PythonOptions {
+  /** The folder of the harness, in which it runs. */
+  readonly folder: string | URL;
+  /** The file that calls `muchado.serve`; `main.py` unless given. */
+  readonly main?: string;
+  /** Further folders from which the harness imports, such as `../src`. */
+  readonly sources?: readonly (string | URL)[];
+  /** A file of requirements, which pip installs into Muchado's cache. */
+  readonly requirements?: string | URL;
+  /** A command, an executable or a virtual environment. By default it is `VIRTUAL_ENV`, the nearest `.venv`, or `python3`. */
+  readonly interpreter?: string | URL;
+  /** Text to be replaced in the harness or in a package that it imports, to plant a bug. The files stay as they are. */
+  readonly replace?: readonly Replacement[];
+  /** How long a call may take before it counts as endless; 5 unless given. */
+  readonly callSeconds?: number;
+  /** What "holds" rests on besides the dump, each as a clause. */
+  readonly assumptions?: readonly string[];
+}
+
+/** The host for a harness in Python. It needs CPython 3.9 or later. */
+export function python(options: PythonOptions): Host {
+  requireOptions("python", options, [
+    "folder",
+    "main",
+    "sources",
+    "requirements",
+    "interpreter",
+    "replace",
+    "callSeconds",
+    "assumptions",
+  ]);
+  if (options.folder === undefined) throw new TypeError("folder must name the folder of the harness");
+  if (!Array.isArray(options.sources ?? []))
+    throw new TypeError('sources must list folders, such as ["../src"]');
+  return new ProgramHost(
+    () => oncePerRun(["python", options], () => prepareHarness(options)),
+    options.callSeconds,
+  );
+}
+
+const KIT = join(packageFolder, "harness", "python");
+const LAUNCH = join(KIT, "launch.py");
+
+const ASSUMPTIONS = [
+  assume("python-globals"),
+  assume("python-identity"),
+  assume("whole-dump"),
+  assume("python-chance"),
+  assume("python-json"),
+  assume("python-exceptions"),
+];
+
+/** A file of the harness's code, as the kit lists it. */
+interface CodeFile {
+  /** Its path within its package, as in `raft/log.py`. */
+  readonly name: string;
+  readonly path: string;
+  /** Whether pip has put it there. */
+  readonly isInstalled: boolean;
+}
+
+/** What the kit needs to load a harness. */
+interface Plan {
+  readonly main: string;
+  /** The folders to import from. */
+  readonly path: readonly string[];
+  /** Those that pip has filled, which come next. */
+  readonly installed: readonly string[];
+}
+
+function prepareHarness(options: PythonOptions): Built {
+  const { sources = [], requirements, replace = [], assumptions = [] } = options;
+  const folder = folderAt(options.folder);
+  const main = realpathSync(existing("file", options.main ?? "main.py", folder));
+  const interpreter = new Interpreter(folder, options.interpreter);
+  const required = requirements === undefined ? [] : [existing("file", requirements, folder)];
+  const path = [dirname(main), ...sources.map((source) => existing("folder", source, folder))];
+  const installations = required.map((file) => install(interpreter, file));
+  const plan = { main, path, installed: installations.map(({ packages }) => packages) };
+
+  const code = listCode(interpreter, plan);
+  const copies = copiesAmong(code.filter((file) => isPython(file) && file.isInstalled));
+  for (const copy of copies)
+    if (!plan.installed.some((packages) => copy.path.startsWith(packages))) refuseStaleCopy(copy);
+  const digest = digestOfCode(code.filter(isPython), [basename(main), replace]);
+  const extensions = digestOf(folder, pathsOf(code.filter((file) => !isPython(file))), []);
+  return {
+    command: interpreter.commandFor(LAUNCH, "serve", keepPlan(plan, code, replace)),
+    env: ENVIRONMENT,
+    name: basename(main),
+    folder,
+    digest,
+    executableDigest: digestOf(folder, [], [digest, interpreter.version, kitDigest(), extensions]),
+    files: [
+      ...pathsOf(code.filter(isOwn)),
+      ...copies.map(({ original }) => original),
+      ...installations.flatMap(({ files }) => files),
+    ],
+    assumptions: [...ASSUMPTIONS, ...assumptions],
+  };
+}
+
+/** The current kit goes on from the checkpoints of the released one: its dumps only leave out more of Python's own caches. */
+const KIT_DIGESTS = {
+  current: "5021d3f8961c0b06024d273a7b7c9609c33c9834d7c373adf09b49e789a7e34b",
+  released: "5689d2139db10fcea06277b648cf6f19265d9f82a15ad5671112d18949205cbd",
+};
+
+/** What ties a checkpoint to the kit. */
+export function kitDigest(): string {
+  const digest = digestOf(KIT, filesAt(KIT), []);
+  return digest === KIT_DIGESTS.current ? KIT_DIGESTS.released : digest;
+}
+
+const isPython = ({ name }: CodeFile): boolean => name.endsWith(".py");
+const isOwn = (file: CodeFile): boolean => isPython(file) && !file.isInstalled;
+const pathsOf = (files: readonly CodeFile[]): string[] => files.map(({ path }) => path);
+
+function listCode(interpreter: Interpreter, plan: Plan): CodeFile[] {
+  const listed = interpreter.run([LAUNCH, "list", JSON.stringify(plan)]);
+  if (listed === "") throw new HostError(`the harness ${plan.main} exits while it loads`);
+  return (JSON.parse(listed) as CodeFile[]).sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+/** Writes a plan into the cache, with the texts of the user's files and of those that `replace` changes. Returns its path. */
+function keepPlan(plan: Plan, code: readonly CodeFile[], replace: readonly Replacement[]): string {
+  const replaced = textsAfterReplacements(replace.length > 0 ? pathsOf(code.filter(isPython)) : [], replace);
+  const texts = [...pathsOf(code.filter(isOwn)), ...replaced.keys()].map((file) => [
+    file,
+    Buffer.from(replaced.get(file) ?? readFileSync(file)).toString("base64"),
+  ]);
+  const whole = JSON.stringify({ ...plan, files: pathsOf(code), texts: Object.fromEntries(texts) });
+  const kept = buildOnce(digestOf(".", [], whole), (out) => writeAtomically(join(out, "plan.json"), whole));
+  return join(kept, "plan.json");
+}
+
+/** It is the same wherever the packages lie, and whether or not they are installed. */
+function digestOfCode(files: readonly CodeFile[], more: unknown): string {
+  const named = files.map(({ name, path }) => [name, portableBytes(path).toString("latin1")]);
+  return portableDigest(".", [], [named, more]);
+}
+
+function existing(kind: "file" | "folder", given: string | URL, folder: string): string {
+  const path = String(given).startsWith("file:") ? sourceAt(given) : resolve(folder, String(given));
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (stats?.isDirectory() !== (kind === "folder"))
+    throw new HostError(`the harness needs the ${kind} ${path}, and there is none`);
+  return path;
+}

@@ -1,0 +1,354 @@
+/**
+ * Builds a model whose nodes are black boxes: foreign code that a host runs. `nodeModel` checks the options once. For each choice of
+ * bounds, `nodeSystem` then collects the properties, derives the rules of the cluster from them, and takes its fields and actions from
+ * a `RunningNodes`.
+ */
+
+import { entry } from "../../base/entry.ts";
+import { blackBoxes, blackBoxesOfFields } from "../../modelling/model/black-box.ts";
+import { faultNames, isOff } from "../../modelling/model/chosen-bounds.ts";
+import {
+  foreignFiles,
+  noteForeignAccount,
+  noteForeignAssumptions,
+  noteForeignCode,
+} from "../../modelling/model/foreign-code.ts";
+import {
+  BoundsError,
+  type Model,
+  type System,
+  system,
+  type Vocabulary,
+  vocabulary,
+} from "../../modelling/model/model.ts";
+import { packedSteps } from "../../modelling/model/packed-steps.ts";
+import { asCostly, isOfProgress, type Property } from "../../modelling/model/property.ts";
+import { summarizers } from "../../modelling/model/step-summary.ts";
+import { explainers } from "../../modelling/model/violation.ts";
+import { asJson } from "../../modelling/schema/plain/json.ts";
+import { possibleOf } from "../../modelling/schema/types/counters.ts";
+import { InboxType } from "../../modelling/schema/types/inbox.ts";
+import type { InternedType } from "../../modelling/schema/types/interned.ts";
+import type { SequentialObject } from "../../specifications/history/operations/sequential-object.ts";
+import { majorityOf } from "../../specifications/refine/members.ts";
+import type { Observation } from "../../specifications/refine/observation.ts";
+import {
+  drawObserved,
+  observerProperties,
+  observerType,
+  unlessObjected,
+} from "../../specifications/refine/observer-parts.ts";
+import { accountOf, type RunFacts, requireQuorum } from "./account.ts";
+import { atBounds } from "./at-bounds.ts";
+import { startInput } from "./calls/calls.ts";
+import { checkedRun } from "./calls/checked-run.ts";
+import { UnreadFields } from "./calls/unread-fields.ts";
+import { type Delivery, deliveryType, LocalType, MAX_VALUES } from "./calls/values.ts";
+import { ANY_FIELD, fieldsReadBy } from "./fields-read.ts";
+import { type Host, type PointFault, RESUME } from "./hosts/host.ts";
+import {
+  boundsOf,
+  callNamingOption,
+  checkOptions,
+  objectOf,
+  pointFaultsOf,
+  queuesOf,
+  restrictionsOf,
+  scriptOf,
+} from "./node-bounds.ts";
+import type { NodeOptions } from "./node-options.ts";
+import { RecoveryTest } from "./recovery/recovery-test.ts";
+import { planOf } from "./recovery-option.ts";
+import { RunningNodes } from "./running-nodes.ts";
+import { type ClusterRules, isRestricted } from "./steps/cluster.ts";
+import { requireFreeNames } from "./steps/deviations.ts";
+import { requireRoomFor, type Script } from "./steps/preparation.ts";
+import { areLinearizable, explainRequests, requestsType } from "./steps/requests.ts";
+import { ScheduleType } from "./steps/schedule.ts";
+import type { Draft } from "./steps/state.ts";
+import { type Properties, passedTests } from "./verify/own-properties.ts";
+import { assumptionsOfRun, OriginalSystem } from "./wrappers.ts";
+
+type Bounds = { readonly [name: string]: number };
+
+/**
+ * A model of a cluster that runs a library behind a harness. Its actions are `receive`, `request` and the timers, and its faults
+ * are `crash`, `duplicate`, `lose`, `resend`, `pause` and `fail`.
+ * @throws TypeError for an option that is unknown or of the wrong kind
+ */
+export function nodeModel<Observed extends Observation = Observation>(given: NodeOptions<Observed>): Model {
+  const options = given as unknown as NodeOptions;
+  checkOptions(options);
+  const { name, about, theorem, expected, host } = options;
+  const restrictions = restrictionsOf(options);
+  const hosts = new Map<string, Host>();
+  const hostAt = (bounds: Bounds): Host =>
+    typeof host === "function" ? entry(hosts, JSON.stringify(bounds), () => atBounds(host, bounds)) : host;
+  const withoutRestrictions = (all: Bounds): Bounds =>
+    Object.fromEntries(Object.entries(all).filter(([name]) => !(name in restrictions)));
+  /** The errors of the builds that failed in `prepare`, by bounds. `system` rethrows them, as it has too little time to build again. */
+  const failures = new Map<string, unknown>();
+  return {
+    name,
+    about,
+    ...(theorem && { theorem }),
+    ...(expected && { expected }),
+    bounds: boundsOf(options),
+    prepare(all) {
+      if (typeof host !== "function") return void host.prepare?.();
+      if (all === undefined) return;
+      const bounds = withoutRestrictions(all);
+      failures.clear();
+      try {
+        hostAt(bounds).prepare?.();
+      } catch (error) {
+        // The error waits for `system`, because a model that wraps this one may never ask for these bounds.
+        failures.set(JSON.stringify(bounds), error);
+      }
+    },
+    system(all, budgets = {}) {
+      const bounds = withoutRestrictions(all);
+      if (failures.has(JSON.stringify(bounds))) throw failures.get(JSON.stringify(bounds));
+      const restriction = (name: string): number => (name in restrictions ? (all[name] ?? 0) : 0);
+      const script = restriction("prepared") === 1 ? scriptOf(options) : [];
+      const inputs = restriction("inputs");
+      requireRoomFor(name, script, bounds, inputs);
+      const run = {
+        bounds,
+        budgets: { ...options.faults, ...budgets },
+        deviations: restriction("deviations"),
+        inputs,
+        script,
+      };
+      return nodeSystem(options, hostAt(bounds), run);
+    },
+  };
+}
+
+/** The bounds of a run. Its `bounds` are those that the harness sees. */
+interface RunBounds {
+  readonly bounds: Bounds;
+  readonly budgets: Bounds;
+  readonly deviations: number;
+  readonly inputs: number;
+  readonly script: Script;
+}
+
+function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Draft> {
+  const { bounds, budgets, deviations } = run;
+  const prepared = host.prepare?.();
+  const [locals, inputs] = [new LocalType(), deliveryType()];
+  const settings = asJson(
+    atBounds((at) => callNamingOption(options, "settings", at), bounds) ?? {},
+    "settings",
+  );
+  const pointFaults = pointFaultsOf(options, run);
+  const shared = { count: bounds.nodes!, settings, pointFaults };
+  // Starting a node here reports a broken harness as the user's mistake. In the search, a step would get the blame.
+  const started = checkedRun(host, [startInput(shared, { node: 0, stored: {} })], shared.count);
+  const words = vocabulary as Vocabulary<Draft>;
+  const own = atBounds(
+    (at) => callNamingOption(options, "properties", words as never, at) as Properties | undefined,
+    bounds,
+  );
+  const plan = planOf(options, bounds);
+  const recovery = plan && new RecoveryTest(() => nodes.calls, plan);
+  const builtIn = builtInProperties(options, { words, bounds, recovery });
+  const properties = { ...builtIn, ...own };
+  const replaced = Object.keys(own ?? {}).filter((name) => name in builtIn);
+  const kept = Object.keys(builtIn).filter((name) => !replaced.includes(name));
+  const read = fieldsReadBy(own ?? {});
+  const rules = clusterRulesOf(options, { ...run, properties, read, pointFaults }, inputs);
+  if (deviations > 0) requireFreeNames(options.name, rules);
+  // A restricted run leaves out steps, and a property of progress would mistake them for steps that are not enabled.
+  if (isRestricted(rules) && isAboutProgress(properties))
+    throw new BoundsError(
+      `${options.name}: properties of progress and of the end need all runs: leave out deviations, inputs and prepared`,
+    );
+  const canSendsFail = rules.hasFailingSends && bounds.sendFailed! > 0;
+  if (canSendsFail && Object.values(properties).some((one) => one?.kind === "atEnd"))
+    throw new BoundsError(
+      `${options.name}: atEnd would miss the runs that end although a send can still fail: use \`stable\`, or sendFailed=0`,
+    );
+  const comparesEntries = COMPARING_ENTRIES.some((name) => name in properties);
+  const unread = comparesEntries ? new UnreadFields(rules.requests.flat()) : undefined;
+  const setup = { ...shared, host, queues: rules.queues, locals, inputs, unread };
+  const nodes: RunningNodes = new RunningNodes(
+    setup,
+    rules,
+    own && ((before, after) => passedTests(own, before, after)),
+  );
+  const { fields, actions } = nodes;
+  // A fault that neither the harness nor the run names would only lengthen every report.
+  const faults = Object.entries({ ...actions.faults, ...actions.pointFaults })
+    .filter(([name]) => name === "crash" || name in budgets)
+    .map(([name, fault]) => [name, { ...fault, budget: budgets[name] ?? 0 }]);
+  const lacksDump = "digest" in started && started.digest === undefined;
+  const off = Object.entries(boundsOf(options)).flatMap(([name, bound]) =>
+    name in bounds && isOff(bound, bounds[name]!) ? name : [],
+  );
+  const given: RunFacts = {
+    ofHost: prepared?.assumptions ?? [],
+    canSendsFail,
+    recovery: "recovers" in builtIn ? plan : undefined,
+    hasUntoldBounds: options.settings === undefined && Object.keys(options.bounds ?? {}).length > 0,
+    hasClients: "request" in bounds,
+    own: own ?? {},
+    read,
+    replaced,
+    kept,
+    off,
+  };
+  requireQuorum(rules, setup.count);
+  const clusterSystem = system(fields, () => ({
+    init: actions.init,
+    actions: actions.actions,
+    faults: Object.fromEntries(faults),
+    properties,
+    objects: drawObserved,
+    // The actions are pure if the harness is deterministic, which `RunningNodes.verify` tests after the search.
+    isPure: true,
+    warnings: lacksDump ? [NO_DUMP] : [],
+    account: () => accountOf(nodes, rules, given),
+  })) as System<Draft>;
+  if (prepared !== undefined) noteForeignCode(fields.nodes, prepared.digest);
+  for (const file of prepared?.files ?? []) foreignFiles.add(file);
+  registerNodes(clusterSystem, nodes, rules, given);
+  return clusterSystem;
+}
+
+/**
+ * Records the nodes in the tables where the search and the verdict look for them. A *wrapper* is a model that builds its system from
+ * this one. It keeps the field `nodes`, so what must outlast wrapping is recorded under that field.
+ */
+function registerNodes(
+  clusterSystem: System<Draft>,
+  nodes: RunningNodes,
+  rules: ClusterRules,
+  given: RunFacts,
+): void {
+  const [original, field] = [new OriginalSystem(clusterSystem), nodes.fields.nodes];
+  // A wrapper's steps may read any part of the state.
+  const accountWith = (added: Properties) =>
+    accountOf(nodes, rules, { ...given, own: { ...given.own, ...added }, read: new Set([ANY_FIELD]) });
+  noteForeignAssumptions(field, (run) => assumptionsOfRun(rules, run));
+  noteForeignAccount(field, (wrapper) => original.accountWithin(wrapper, accountWith));
+  blackBoxesOfFields.set(field, nodes);
+  blackBoxes.set(clusterSystem, nodes);
+  summarizers.set(clusterSystem, (before, step) => ({ summary: nodes.summaryOf(before, step) }));
+  faultNames.set(clusterSystem, Object.keys(nodes.actions.faults));
+  packedSteps.set(clusterSystem, (instance) => {
+    original.requireSameSteps();
+    return nodes.packedSteps(instance);
+  });
+}
+
+const NO_DUMP =
+  "a node has no dump, so it is known by its inputs so far: that is exact, but makes many more states";
+const COMPARING_ENTRIES = ["agreement", "log-match", "committed-on-quorum", "refines-ado"];
+
+const isAboutProgress = (properties: Properties): boolean =>
+  Object.values(properties).some((one) => one && isOfProgress(one));
+
+function clusterRulesOf(
+  options: NodeOptions,
+  run: RunBounds & {
+    readonly properties: Properties;
+    /** The fields of a state that the model's own properties read. */
+    readonly read: ReadonlySet<string>;
+    readonly pointFaults: readonly PointFault[];
+  },
+  inputs: InternedType<Delivery>,
+): ClusterRules {
+  const { bounds, deviations, script, properties, read, pointFaults } = run;
+  const { network = "bags", timers = {}, requests = (id) => [`r${id}`] } = options;
+  const hasFailingSends = options.sendFailed !== undefined;
+  const names = [...Object.keys(timers), ...(hasFailingSends ? ["sendFailed"] : []), "request"];
+  const budgets = names.map((name) => [name, bounds[name] ?? 0] as const);
+  const isEveryStepCounted = read.has("used") || read.has("spent");
+  return {
+    network,
+    queues: [...queuesOf(options, bounds), ...(pointFaults.includes("pause") ? [RESUME] : [])],
+    hasFailingSends,
+    budgets: possibleOf(budgets),
+    allBudgets: budgets,
+    requests: Array.from({ length: bounds.request ?? 0 }, (_, i) => {
+      const choices = asJson(
+        atBounds((at) => requests(i + 1, at), bounds),
+        `requests(${i + 1})`,
+      );
+      if (!Array.isArray(choices))
+        throw new TypeError("requests must return a list of what a client may ask");
+      return choices;
+    }),
+    canCrash: (run.budgets.crash ?? 0) > 0,
+    pointFaults,
+    copies: (run.budgets.duplicate ?? 0) + (run.budgets.resend ?? 0),
+    deviations,
+    inputs: run.inputs,
+    script,
+    isEveryMessageDue:
+      deviations > 0 ||
+      isAboutProgress(properties) ||
+      network === "channels" ||
+      read.has("network") ||
+      isEveryStepCounted,
+    isEveryRequestSeen: [...read].some((name) => name !== "nodes"),
+    isEveryStepCounted,
+    quorum: options.quorum ?? majorityOf,
+    reaccepts: options.reaccepts === true,
+    // A script names nodes, so they are not symmetric. A property of progress would take a timer left out by symmetry for disabled.
+    // A fault at a point shows the order in which a node goes through its peers, and that order is not symmetric.
+    isSymmetric:
+      script.length === 0 &&
+      pointFaults.length === 0 &&
+      !isAboutProgress(properties) &&
+      atBounds(options.symmetric, bounds) === true,
+    types: {
+      inbox: new InboxType(inputs, { capacity: MAX_VALUES, isSet: network === "messages" }),
+      ado: observerType(MAX_VALUES),
+      requests: requestsType(),
+      ...(deviations > 0 && { schedule: new ScheduleType(inputs) }),
+    },
+  };
+}
+
+function builtInProperties(
+  options: NodeOptions,
+  run: {
+    readonly words: Vocabulary<Draft>;
+    readonly bounds: Bounds;
+    readonly recovery: RecoveryTest | undefined;
+  },
+): Properties {
+  const { words, bounds, recovery } = run;
+  const { without = [] } = options;
+  const object = objectOf(options);
+  const hasRequests = (bounds.request ?? 0) > 0;
+  const builtIn = {
+    "no-trap": unlessObjected(words, "no-trap"),
+    "term-grows": unlessObjected(words, "term-grows"),
+    ...observerProperties(words, hasRequests),
+    "commit-grows": unlessObjected(words, "commit-grows"),
+    ...(object &&
+      hasRequests && {
+        linearizable: linearizable(words, object),
+        answered: words.sometimes((s) => s.requests.some(({ results }) => results.length > 0)),
+      }),
+    ...(recovery && { recovers: asCostly(words.always((s) => recovery.answerFor(s))) }),
+  };
+  const kept = Object.entries(builtIn).filter(([name]) => !(without as readonly string[]).includes(name));
+  return Object.fromEntries(kept);
+}
+
+function linearizable({ always }: Vocabulary<Draft>, object: SequentialObject<unknown>): Property<Draft> {
+  const property = always((s) => areLinearizable(s.requests, object));
+  explainers.set(property, (_, { first, steps }) => {
+    const states = [first, ...steps.map(({ after }) => after)] as Pick<Draft, "requests">[];
+    return explainRequests(
+      states.map(({ requests }) => requests),
+      object,
+    );
+  });
+  return property;
+}

@@ -1,0 +1,85 @@
+/** A run of a cluster after its last fault, with a record of all inputs. The tests that `recovers` makes are such runs. */
+
+import { membersOf, votersOf } from "../../../specifications/refine/members.ts";
+import { type Delivery, observationOf } from "../calls/values.ts";
+import { CalmCluster, type CalmInput, type Start } from "./calm-cluster.ts";
+import type { Plan } from "./plan.ts";
+import { canSpare } from "./spared-nodes.ts";
+import type { TrialNodes } from "./trial-nodes.ts";
+
+/** How often a leader's timers fire in a round, before another node times out. */
+export const BEATS = 3;
+
+/** The timers and requests of the tests, each as one object. */
+export interface Stimuli {
+  readonly elects: readonly Delivery[];
+  readonly keepsAlive: readonly Delivery[];
+  readonly leavesJoint: readonly Delivery[] | undefined;
+  request(id: number): Delivery;
+}
+
+/** What all runs of a model share. */
+export interface Means {
+  readonly known: TrialNodes;
+  readonly plan: Plan;
+  readonly stimuli: Stimuli;
+}
+
+/** A timer or a request, and all inputs that the nodes got until the next one. Among them is the stimulus itself. */
+export interface Turn {
+  readonly stimulus: CalmInput;
+  readonly given: readonly CalmInput[];
+}
+
+export class CalmRun {
+  readonly cluster: CalmCluster;
+  /** The inputs that were due at the start, and those that followed from them. */
+  readonly opening: CalmInput[] = [];
+  readonly rounds: Turn[][] = [];
+  protected readonly plan: Plan;
+  protected readonly stimuli: Stimuli;
+
+  constructor({ known, plan, stimuli }: Means, start: Start) {
+    this.cluster = new CalmCluster(known, start);
+    this.plan = plan;
+    this.stimuli = stimuli;
+  }
+
+  /** All inputs that a node has got, and those that it would get in some further rounds. */
+  inputsOf(node: number, further: readonly Turn[][]): Delivery[] {
+    const later = [...this.rounds, ...further].flat().flatMap(({ given }) => given);
+    return [...this.opening, ...later].flatMap(({ at, input }) => (at === node ? input : []));
+  }
+
+  /** Whether too many voters are down. A node shows its voters only once it has started. */
+  protected lacksQuorum(): boolean {
+    const { locals } = this.cluster;
+    if (!locals.includes(undefined) || locals.some((local) => local && !observationOf(local))) return false;
+    return !canSpare(locals, this.plan.needed);
+  }
+
+  /** The other members that are up, as a node sees them. */
+  protected followersOf(at: number): number[] {
+    const members = membersOf(this.cluster.localOf(at));
+    const all = members && [...votersOf(members), ...(members.learners ?? [])];
+    return this.cluster.up.filter((node) => node !== at && (all?.includes(node) ?? true));
+  }
+
+  /** Fires the timers of a leader, if the node is one. */
+  protected keepAlive(at: number): void {
+    for (const timer of this.stimuli.keepsAlive) if (this.cluster.localOf(at).leads) this.give(at, timer);
+  }
+
+  /** Fires the timers of a node that hears no leader, unless it is one. */
+  protected timeOut(at: number): void {
+    for (const timer of this.stimuli.elects) if (!this.cluster.localOf(at).leads) this.give(at, timer);
+  }
+
+  /** Gives a node a timer or a request in the current round.  @returns all inputs that the nodes have got */
+  protected give(at: number, input: Delivery): CalmInput[] {
+    const stimulus = { at, input };
+    const given = this.cluster.settle(stimulus);
+    if (given.length > 0) this.rounds.at(-1)!.push({ stimulus, given });
+    return given;
+  }
+}

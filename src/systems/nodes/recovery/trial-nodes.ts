@@ -1,0 +1,167 @@
+/**
+ * Remembers the calls that the test of `recovers` makes. They go far beyond the bounds, so they stay out of the search's journal,
+ * whose calls are all tested after the search and saved in checkpoints.
+ */
+
+import { entry } from "../../../base/entry.ts";
+import { throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
+import { isSame } from "../../../modelling/schema/plain/same.ts";
+import { showOwner } from "../../../specifications/ado/ado-r.ts";
+import { type Calls, startInput } from "../calls/calls.ts";
+import { mismatchError, reportAfter } from "../calls/mismatch.ts";
+import { areAlike, type CallReport, type NumberedOutcome } from "../calls/outcome.ts";
+import { type Delivery, type Local, printDelivery } from "../calls/values.ts";
+import { HostError } from "../hosts/host.ts";
+
+/** Each comparison sends a whole history to the host. Nodes that never fall silent get thousands of inputs, and repeat a few calls. */
+const MAX_COMPARED = 500;
+
+/** A local state. Equal ones are one object. */
+export interface TrialNode {
+  readonly id: number;
+  readonly local: Local;
+  /** The last of the inputs that first led here. */
+  readonly history: Link | undefined;
+  readonly calls: Map<Delivery, TrialCall>;
+}
+
+interface Link {
+  readonly input: Delivery;
+  readonly before: Link | undefined;
+}
+
+export interface TrialCall {
+  readonly next: TrialNode;
+  /** The messages that it sends, and the jobs that it hands out. */
+  readonly caused: readonly Delivery[];
+  /** The ids of the requests that it answers. */
+  readonly answered: readonly number[];
+}
+
+export class TrialNodes {
+  readonly #calls: Calls;
+  readonly #nodes = new Map<string, TrialNode>();
+  readonly #ofSearch = new Map<number, TrialNode>();
+  readonly #inputs = new Map<string, Delivery>();
+  readonly #sameInputs = new WeakMap<Delivery, Delivery>();
+
+  constructor(calls: Calls) {
+    this.#calls = calls;
+  }
+
+  get size(): number {
+    return this.#nodes.size;
+  }
+
+  /** A local state of the search. */
+  nodeOf(number: number): TrialNode {
+    return entry(this.#ofSearch, number, () => {
+      const calls = this.#calls;
+      const { locals, inputs } = calls.nodes;
+      calls.catchUp();
+      let history: Link | undefined;
+      for (const input of calls.historyOf(number)) history = { input: inputs.decode(input), before: history };
+      return this.#intern(locals.decode(number), history);
+    });
+  }
+
+  /** The one object for all inputs that equal this. */
+  inputOf(input: Delivery): Delivery {
+    return entry(this.#sameInputs, input, () => entry(this.#inputs, JSON.stringify(input), () => input));
+  }
+
+  startOf({ local }: TrialNode): Delivery {
+    return this.inputOf(startInput(this.#calls.nodes, local._host));
+  }
+
+  /** @param input a result of {@link inputOf} */
+  call(node: TrialNode, input: Delivery): TrialCall {
+    return node.calls.get(input) ?? this.#make(node, input);
+  }
+
+  /**
+   * Gives inputs to the real node, without a jump between histories that have the same dump. Beyond {@link MAX_COMPARED}
+   * inputs, only the last repeat of each call is compared. Each history extends the one before, so a host can keep its node running.
+   * @throws HostError if it does something else than what is remembered
+   */
+  confirm(start: TrialNode, inputs: readonly Delivery[]): void {
+    let [node, history] = [start, start.history];
+    const lastRepeats = new Map<TrialCall, [TrialNode, Link]>();
+    for (const [i, input] of inputs.entries()) {
+      const call = this.call(node, input);
+      if (history !== node.history) {
+        const last = { input, before: history };
+        if (i < MAX_COMPARED) this.#requireRemembered(node, last);
+        else {
+          // A map keeps the order of insertion, which must be that of the histories.
+          lastRepeats.delete(call);
+          lastRepeats.set(call, [node, last]);
+        }
+      }
+      node = call.next;
+      const isFirstWay = node.history?.input === input && node.history.before === history;
+      history = isFirstWay ? node.history : { input, before: history };
+    }
+    for (const repeat of lastRepeats.values()) this.#requireRemembered(...repeat);
+  }
+
+  #requireRemembered(node: TrialNode, last: Link): void {
+    const { next, caused, answered } = this.call(node, last.input);
+    const { outcome } = this.#run(node, listOf(last.before), last.input);
+    if (isSame([outcome.next, effectsOf(outcome)], [next.local, { caused, answered }])) return;
+    this.#requireSame(node, last);
+  }
+
+  /** Runs both the first history of a node and another one, since an error must show what each of them leads to. */
+  #requireSame(node: TrialNode, { input, before }: Link): void {
+    const history = listOf(before);
+    const histories = [listOf(node.history), history] as const;
+    const outcomes = [
+      this.#run(node, histories[0], input).outcome,
+      this.#run(node, history, input).outcome,
+    ] as const;
+    if (areAlike(...outcomes)) return;
+    if (history.length <= MAX_COMPARED)
+      throw mismatchError(this.#calls.nodes, { local: node.local, histories, input, outcomes });
+    // To shorten such a history would take minutes.
+    throw new HostError(
+      `the dump leaves out state that matters, or a node does not do the same twice: ${showOwner(node.local._host.node)} has the same dump after ${histories[0].length} and ${history.length} inputs, but then does different things with ${printDelivery(input)}`,
+    );
+  }
+
+  #run({ local }: TrialNode, history: readonly Delivery[], input: Delivery): CallReport {
+    throwIfAbandoned();
+    return this.#calls.noteLost(reportAfter(this.#calls.nodes, { local, input }, history));
+  }
+
+  #make(node: TrialNode, input: Delivery): TrialCall {
+    const run = (): CallReport => this.#run(node, listOf(node.history), input);
+    const { outcome } = this.#calls.recall(node.local, input, run);
+    const { caused, answered } = effectsOf(outcome);
+    const call = {
+      next: this.#intern(outcome.next, { input, before: node.history }),
+      caused: caused.map((one) => this.inputOf(one)),
+      answered,
+    };
+    node.calls.set(input, call);
+    return call;
+  }
+
+  #intern(local: Local, history: Link | undefined): TrialNode {
+    const id = this.#nodes.size;
+    return entry(this.#nodes, JSON.stringify(local._host), () => ({ id, local, history, calls: new Map() }));
+  }
+}
+
+function effectsOf({ effects }: NumberedOutcome): Omit<TrialCall, "next"> {
+  return {
+    caused: effects.flatMap((one) => (one.kind === "message" || one.kind === "job" ? one : [])),
+    answered: effects.flatMap((one) => (one.kind === "answer" ? one.id : [])),
+  };
+}
+
+function listOf(history: Link | undefined): Delivery[] {
+  const inputs: Delivery[] = [];
+  for (let link = history; link; link = link.before) inputs.push(link.input);
+  return inputs.reverse();
+}

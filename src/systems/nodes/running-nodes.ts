@@ -1,0 +1,314 @@
+/**
+ * The nodes of one instance on one thread. It owns their remembered calls and their cluster, and answers what the search, the traces
+ * and the verdict ask of a `BlackBox`. That interface documents most of the methods.
+ */
+
+import { entry } from "../../base/entry.ts";
+import { assume } from "../../base/explanations/assumptions.ts";
+import type { BlackBox, NodeInput, NovelStep, Stepper } from "../../modelling/model/black-box.ts";
+import { ASSUMED } from "../../modelling/model/foreign-code.ts";
+import type { Instance } from "../../modelling/model/instance.ts";
+import type { PackedSteps } from "../../modelling/model/packed-steps.ts";
+import {
+  draftOf,
+  initialStates,
+  type PlainStep,
+  type StepLabel,
+  stepsOf,
+} from "../../modelling/model/plain.ts";
+import type { StepSummary } from "../../modelling/model/step-summary.ts";
+import { isSame } from "../../modelling/schema/plain/same.ts";
+import { RecordPlace } from "../../modelling/schema/types/record.ts";
+import { Disagreement, type Path } from "../../search/explore/paths/find-paths.ts";
+import { Calls, type Nodes, numberIn, type RememberedCall } from "./calls/calls.ts";
+import { sharedCalls } from "./calls/shared-calls.ts";
+import { asInput, type Local } from "./calls/values.ts";
+import { variedFields } from "./calls/varied-fields.ts";
+import { HostError } from "./hosts/host.ts";
+import { NoveltySearch } from "./novelty/novelty-search.ts";
+import { ClusterStepper } from "./random/cluster-stepper.ts";
+import { Actions } from "./steps/actions.ts";
+import { Cluster, type ClusterRules, isRestricted } from "./steps/cluster.ts";
+import { DeviatingSteps } from "./steps/deviating-steps.ts";
+import { DEVIATIONS } from "./steps/deviations.ts";
+import { downAfter, downsBetweenCalls, type NodeMove } from "./steps/moves.ts";
+import { generateSteps } from "./steps/packed-steps.ts";
+import { SiteSteps } from "./steps/site-steps.ts";
+import { type Draft, fieldsOf } from "./steps/state.ts";
+import { notesOn } from "./steps/step-notes.ts";
+import { inputKindOf, summaryOfMove, summaryOfNetwork } from "./steps/step-summary.ts";
+import { findAsymmetry, type SymmetryRules } from "./verify/find-asymmetry.ts";
+import { verifyCalls } from "./verify/verify-calls.ts";
+import { verifyDrops } from "./verify/verify-drops.ts";
+
+export class RunningNodes implements BlackBox {
+  readonly fields: ReturnType<typeof fieldsOf>;
+  readonly actions: Actions;
+  readonly #nodes: Nodes;
+  readonly #rules: ClusterRules;
+  readonly #satisfiedBy: SymmetryRules["satisfiedBy"];
+  #generation = -1;
+  #calls!: Calls;
+  /** Whether a local state ignores a message, as far as `verifyDrops` has asked. */
+  #ignoring = new Map<string, boolean>();
+  /** `searched` drops ignored messages if the journal says so, and `whole` never does. Each is made on first use. */
+  #clusters: { searched?: Cluster; whole?: Cluster } = {};
+  readonly #lists = new WeakMap<Cluster, SiteSteps>();
+  #keepsAllMessages = false;
+
+  constructor(nodes: Nodes, rules: ClusterRules, satisfiedBy: SymmetryRules["satisfiedBy"]) {
+    this.#satisfiedBy = satisfiedBy;
+    this.#nodes = nodes;
+    this.#rules = rules;
+    this.fields = fieldsOf(nodes, rules);
+    this.actions = new Actions(() => this.cluster, rules, this.fields);
+  }
+
+  /** The remembered calls. Restoring a checkpoint renumbers all values, so they are then read anew from the journal. */
+  get calls(): Calls {
+    const { generation } = this.#nodes.locals.journal;
+    if (generation !== this.#generation) {
+      this.#generation = generation;
+      this.#calls = new Calls(this.#nodes);
+      this.#calls.catchUp();
+      this.#ignoring.clear();
+      this.#clusters = {};
+    }
+    return this.#calls;
+  }
+
+  get cluster(): Cluster {
+    const { calls } = this;
+    const which = this.#keepsAllMessages ? "whole" : "searched";
+    this.#clusters[which] ??= new Cluster(calls, this.#rules, calls.drops && !this.#keepsAllMessages);
+    return this.#clusters[which];
+  }
+
+  packedSteps(instance: Instance): PackedSteps {
+    const { cluster } = this;
+    const deviations = this.actions.deviationsOf(cluster);
+    if (deviations !== undefined) return new DeviatingSteps(instance, cluster, deviations);
+    return generateSteps(
+      instance,
+      cluster,
+      entry(this.#lists, cluster, () => new SiteSteps(cluster)),
+    );
+  }
+
+  stepper(instance: Instance): Stepper {
+    return new ClusterStepper(instance, this.cluster, this.actions);
+  }
+
+  novelSteps(instance: Instance, first: Int32Array): Iterable<NovelStep> | undefined {
+    return this.#rules.deviations > 0
+      ? undefined
+      : new NoveltySearch(instance, this.cluster).stepsFrom(first);
+  }
+
+  get isRestricted(): boolean {
+    return isRestricted(this.#rules);
+  }
+
+  get hasOwnProperties(): boolean {
+    return this.#satisfiedBy !== undefined;
+  }
+
+  get unnamedFaults(): BlackBox["unnamedFaults"] {
+    return this.#rules.network === "bags" ? { duplicate: 0 } : {};
+  }
+
+  get schedulingActions(): readonly string[] {
+    return this.#rules.deviations > 0 ? DEVIATIONS : [];
+  }
+
+  get receivingFaults(): readonly string[] {
+    return this.#rules.pointFaults;
+  }
+
+  get setup(): string {
+    return JSON.stringify([this.#nodes.settings, this.#nodes.queues, ...this.#nodes.pointFaults]);
+  }
+
+  shareCalls(): void {
+    this.calls.recall = sharedCalls(this.#nodes);
+  }
+
+  dropIgnored(): void {
+    if (!this.#rules.isEveryMessageDue) this.calls.startDropping();
+    this.#clusters = {};
+  }
+
+  *verify(): Generator<void, boolean> {
+    const { calls } = this;
+    calls.catchUp();
+    if (calls.drops && !(yield* verifyDrops(calls, (local) => this.#successorsOf(local), this.#ignoring))) {
+      this.#clusters = {};
+      return false;
+    }
+    const all = [...calls.all()];
+    const { isSymmetric, canCrash, budgets, isEveryMessageDue, deviations, requests } = this.#rules;
+    if (isSymmetric && calls.asymmetry === undefined) {
+      // The order of sends does not matter with deviations, whose verdict covers only runs in which the first timer fires at n1.
+      const ordersSends = canCrash && isEveryMessageDue && deviations === 0;
+      const symmetry = { canCrash, ordersSends, requests: requests.flat(), satisfiedBy: this.#satisfiedBy };
+      const asymmetry = yield* findAsymmetry(calls, all, symmetry);
+      if (asymmetry !== undefined) return !this.forgoSymmetry(asymmetry);
+    }
+    const { copies, network } = this.#rules;
+    const maxTimes = Math.max(1 + copies, ...budgets.map(([, most]) => most));
+    yield* verifyCalls(calls, all, { maxTimes, keepsMessages: network === "messages" });
+    return true;
+  }
+
+  forgoSymmetry(why = "a trace does not begin at n1"): boolean {
+    if (!this.#rules.isSymmetric || this.calls.asymmetry !== undefined) return false;
+    this.calls.noteAsymmetry(why);
+    this.#clusters = {};
+    return true;
+  }
+
+  variedFields(): string | undefined {
+    this.calls.catchUp();
+    try {
+      return variedFields(this.calls);
+    } catch (error) {
+      // These fields are only advice, so a host that fails here must not cost the run its verdict.
+      if (error instanceof HostError) return undefined;
+      throw error;
+    }
+  }
+
+  areAlike(one: object, other: object): boolean {
+    return isSame(withoutFailureTexts(one), withoutFailureTexts(other));
+  }
+
+  adopt(state: object, from: BlackBox): object {
+    const [own, other] = [this.calls, (from as RunningNodes).calls];
+    const { locals, inputs } = this.#nodes;
+    const nodes = (state as { readonly nodes: readonly Local[] }).nodes.map((local) => {
+      const [start, ...others] = other
+        .historyOf(other.nodes.locals.numberOf(local))
+        .map((input) => other.nodes.inputs.decode(input));
+      if (start?.kind !== "start" || local._host.identity === undefined) return local;
+      const down = own.down(start.node, start.stored);
+      let { next } = own.call(down, own.startOf(down));
+      for (const input of others)
+        if (this.cluster.moves.isUp(next)) next = own.call(next, numberIn(inputs, input)).next;
+      return locals.decode(next);
+    });
+    return { ...state, nodes };
+  }
+
+  /** The remarks on nodes that have failed. They take no further steps, which a run must say even if it does not check `no-trap`. */
+  failureRemarks(): string[] {
+    const failures = Array.from(
+      this.calls.all(),
+      ({ next }) => this.#nodes.locals.decode(next)._host.failure,
+    );
+    const [first] = failures.filter((failure) => failure !== undefined).sort();
+    if (first === undefined) return [];
+    return [
+      `some runs end early for a node, because it fails (see no-trap): ${first}`,
+      ASSUMED + assume("failed-calls"),
+    ];
+  }
+
+  #successorsOf(local: number): number[] {
+    const { calls } = this;
+    const known = [...(calls.known.get(local)?.values() ?? [])];
+    const within = (call: RememberedCall): number[] =>
+      this.cluster.moves
+        .cutsOf(call)
+        .map(({ effects, lostWrites }) => downAfter(calls, local, { call, effects }, lostWrites));
+    const downs = this.#rules.canCrash ? [...downsBetweenCalls(calls, local), ...known.flatMap(within)] : [];
+    return [...new Set([...known.map(({ next }) => next), ...downs])];
+  }
+
+  withAllMessages(instance: Instance, path: Path): Path {
+    this.#keepsAllMessages = true;
+    try {
+      const first = initialStates(instance)[0]!;
+      const steps: PlainStep[] = [];
+      for (const { label } of path.steps) {
+        const transition = instance.transitions.find(({ name }) => name === label.action)!;
+        const enabled = [...stepsOf(instance, transition, steps.at(-1)?.after ?? first)];
+        const step = enabled.find((one) => isSame(one.label.choice, label.choice));
+        if (step === undefined)
+          throw new Disagreement(`${label.text} is no step unless messages are dropped`);
+        steps.push(step);
+      }
+      return { first, steps };
+    } finally {
+      this.#keepsAllMessages = false;
+    }
+  }
+
+  disagreementOn({ first, steps }: Path): string | undefined {
+    const histories: number[][] = Array.from({ length: this.#nodes.count }, () => []);
+    const later = steps.flatMap(({ label }, i) => this.#movesOf(steps[i - 1]?.after ?? first, label));
+    const parts = [...this.#movesOf(), ...later].flatMap(({ at, move }) =>
+      move.parts.map((part) => ({ at, part })),
+    );
+    try {
+      for (const { at, part } of parts) {
+        if (part !== undefined) this.calls.confirmAlone(histories[at]!, part.call);
+        histories[at] = part === undefined ? [] : [...histories[at]!, part.call.input];
+      }
+      return undefined;
+    } catch (error) {
+      if (error instanceof HostError) return error.message;
+      throw error;
+    }
+  }
+
+  inputsOf(before?: object, step?: Pick<StepLabel, "action" | "choice">): NodeInput[] {
+    const { inputs } = this.#nodes;
+    const asSend = (number: number): object => {
+      const { to, message, text } = inputs.decode(number) as { to: number; message: unknown; text?: string };
+      return { kind: "send", to, message, ...(text !== undefined && { text }) };
+    };
+    return this.#movesOf(before, step).flatMap(({ at: node, move }) =>
+      move.parts.map((part) => {
+        if (part === undefined) return { node, input: { kind: "crash" }, effects: [] };
+        const effects = part.call.effects
+          .slice(0, part.effects)
+          .map((one) => (typeof one === "number" ? asSend(one) : one));
+        return { node, input: asInput(inputs.decode(part.call.input)), effects };
+      }),
+    );
+  }
+
+  inputKindOf(choice: StepLabel["choice"]): string | undefined {
+    return inputKindOf(choice);
+  }
+
+  notesOn(before: object, step: Pick<StepLabel, "action" | "choice">): string[] {
+    if (!this.#rules.canCrash) return [];
+    const { nodes } = before as { readonly nodes: readonly Local[] };
+    return this.#movesOf(before, step).flatMap(({ at, move }) => notesOn(this.#nodes, nodes[at]!, move));
+  }
+
+  summaryOf(before: object, { label, after }: PlainStep): StepSummary {
+    const [moved] = this.#movesOf(before, label);
+    if (moved === undefined) return summaryOfNetwork(label);
+    const nodeIn = (state: object): Local => (state as { readonly nodes: readonly Local[] }).nodes[moved.at]!;
+    const node = { ...moved, before: nodeIn(before), after: nodeIn(after) };
+    return summaryOfMove(this.#nodes, node, this.#rules.canCrash);
+  }
+
+  /** The moves of the nodes in a step, or at their first start. */
+  #movesOf(before?: object, step?: Pick<StepLabel, "action" | "choice">): { at: number; move: NodeMove }[] {
+    if (before === undefined) return this.cluster.start().map((move, at) => ({ at, move }));
+    const draft = draftOf({ root: new RecordPlace(this.fields) }, { state: before }) as Draft;
+    const found = this.actions.stepOf(draft, step!);
+    return found === undefined ? [] : [found];
+  }
+}
+
+function withoutFailureTexts(state: object): object {
+  const { nodes } = state as { readonly nodes: readonly Local[] };
+  const hasFailed = ({ _host }: Local): boolean => _host.failure !== undefined;
+  if (!nodes.some(hasFailed)) return state;
+  // The observer's state is left out, because it also holds the text of the failure.
+  return { ...state, ado: null, nodes: nodes.map((local) => (hasFailed(local) ? "failed" : local)) };
+}

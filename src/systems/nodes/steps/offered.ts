@@ -1,0 +1,26 @@
+/** The domain of a parameter whose values a cluster offers. Traces need to know the node and the network of each. */
+
+import type { Domain } from "../../../modelling/schema/domain.ts";
+import type { AnyType } from "../../../modelling/schema/drafts/type.ts";
+import { Chosen } from "../../../modelling/schema/received.ts";
+import { showOwner } from "../../../specifications/ado/ado-r.ts";
+
+export function offeredDomain<D, V>(parts: {
+  choose(state: D): readonly V[];
+  print(value: V): string;
+  nodeOf(value: V): number;
+  /** The network, if the values are messages in it. */
+  readonly within?: AnyType;
+}): Domain<V> {
+  const chosen = new Chosen(parts.choose, parts.print);
+  return {
+    within: parts.within,
+    type: undefined,
+    numbering: undefined,
+    isComputed: true,
+    loopSource: (...given) => chosen.loopSource(...given),
+    choices: (current, draft) => chosen.choices(current, draft),
+    print: parts.print,
+    nodesIn: (value) => [showOwner(parts.nodeOf(value))],
+  };
+}

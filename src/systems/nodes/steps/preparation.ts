@@ -1,0 +1,46 @@
+/**
+ * A prepared start: runs begin with the inputs of a script, each when all is quiet, and with no other input or fault. Once all is
+ * quiet again, they are free.
+ */
+
+import { remarkOn } from "../../../base/explanations/remarks.ts";
+import { BoundsError } from "../../../modelling/model/model.ts";
+import { showOwner } from "../../../specifications/ado/ado-r.ts";
+
+/** Timers or `request`, each with the node that gets it. */
+export type Script = readonly (readonly [input: string, node: number])[];
+
+/** Where a state is in the preparation. From 0 on, it is quiet and waits for that line of the script. */
+export const [FREE, BUSY] = [-2, -1];
+
+/** @param used how many inputs with a budget a run has had, which are all the script's while it is not free */
+export function phaseOf(script: Script, used: number, isQuiet: boolean): number {
+  if (!isQuiet) return BUSY;
+  return used < script.length ? used : FREE;
+}
+
+export const scriptRemark = (script: Script): string =>
+  remarkOn("prepared", {
+    script: script.map(([input, node]) => `${input} at ${showOwner(node)}`).join(", then "),
+  });
+
+export const NEVER_PREPARED =
+  "no run gets through the script of prepared=1, because the nodes never get quiet or its node is down: leave out prepared";
+
+/** @param inputs the total of a run, or 0  @throws BoundsError if the bounds leave no room for the script */
+export function requireRoomFor(
+  model: string,
+  script: Script,
+  bounds: { readonly [name: string]: number },
+  inputs: number,
+): void {
+  const refuse = (lacking: string): never => {
+    throw new BoundsError(`${model}: the script of prepared=1 needs at least ${lacking}`);
+  };
+  if (inputs > 0 && inputs < script.length) refuse(`inputs=${script.length}`);
+  for (const [input, node] of script) {
+    const times = script.filter(([other]) => other === input).length;
+    if ((bounds[input] ?? 0) < times) refuse(`${input}=${times}`);
+    if (node >= bounds.nodes!) refuse(`nodes=${node + 1}`);
+  }
+}

@@ -1,0 +1,77 @@
+/** The state of a system of black-box nodes, and how a cluster reads and writes its draft. */
+
+import { array, flag, node } from "../../../modelling/schema/schema.ts";
+import type { Cells } from "../../../modelling/schema/types/array.ts";
+import { counters } from "../../../modelling/schema/types/counters.ts";
+import { RangeType } from "../../../modelling/schema/types/values.ts";
+import { showOwner } from "../../../specifications/ado/ado-r.ts";
+import type { Observed } from "../../../specifications/refine/observed.ts";
+import type { Nodes } from "../calls/calls.ts";
+import type { Delivery, Local } from "../calls/values.ts";
+import { ADO, type Cluster, type ClusterRules, LOCALS, REQUESTS } from "./cluster.ts";
+import { FREE } from "./preparation.ts";
+import type { Requests } from "./requests.ts";
+import type { Schedule } from "./schedule.ts";
+
+export interface Draft {
+  readonly nodes: Cells<Local>;
+  /** The messages on their way to each node. */
+  readonly network: Cells<readonly Delivery[]>;
+  requests: Requests;
+  ado: Observed;
+  /** How often each timer has fired, and how many requests were made. */
+  readonly used: { [name: string]: number };
+  /** Whether the run has left its prepared start; absent without one. */
+  prepared?: boolean;
+  /** Absent without deviations. */
+  schedule?: Schedule;
+}
+
+/** The index of the inboxes. It prints as a node but is no node type, because a node does not act when it is sent a message. */
+class Receivers extends RangeType {
+  override print(node: number): string {
+    return showOwner(node);
+  }
+}
+
+export function fieldsOf({ count, locals }: Nodes, { types, allBudgets, script }: ClusterRules) {
+  return {
+    nodes: array(node(count), locals),
+    network: array(new Receivers(0, count - 1), types.inbox),
+    requests: types.requests,
+    ado: types.ado,
+    used: counters(allBudgets),
+    ...(script.length > 0 && { prepared: flag() }),
+    ...(types.schedule && { schedule: types.schedule }),
+  };
+}
+
+/** Puts the state of a draft into a cluster.  @returns the cluster */
+export function loadDraft(cluster: Cluster, draft: Draft): Cluster {
+  const { state, rules, calls } = cluster;
+  state[ADO] = rules.types.ado.numberOf(draft.ado);
+  state[REQUESTS] = rules.types.requests.numberOf(draft.requests);
+  for (let at = 0; at < cluster.nodes; at++) {
+    state[LOCALS + at] = calls.nodes.locals.numberOf(draft.nodes.get(at));
+    state[cluster.inboxes + at] = rules.types.inbox.numberOf(draft.network.get(at));
+  }
+  for (const [i, [name]] of rules.budgets.entries()) state[cluster.used + i] = draft.used[name]!;
+  if (rules.types.schedule) state[cluster.schedule] = rules.types.schedule.numberOf(draft.schedule!);
+  cluster.enter(rules.script.length === 0 || draft.prepared!);
+  return cluster;
+}
+
+export function storeDraft(
+  { state, rules, calls, nodes, inboxes, used, schedule, phase }: Cluster,
+  draft: Draft,
+): void {
+  if (rules.script.length > 0 && phase === FREE) draft.prepared = true;
+  draft.ado = rules.types.ado.decode(state[ADO]!);
+  draft.requests = rules.types.requests.decode(state[REQUESTS]!);
+  for (let at = 0; at < nodes; at++) {
+    draft.nodes.set(at, calls.nodes.locals.decode(state[LOCALS + at]!));
+    draft.network.set(at, rules.types.inbox.decode(state[inboxes + at]!));
+  }
+  for (const [i, [name]] of rules.budgets.entries()) draft.used[name] = state[used + i]!;
+  if (rules.types.schedule) draft.schedule = rules.types.schedule.decode(state[schedule]!);
+}

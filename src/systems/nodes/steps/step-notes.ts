@@ -1,0 +1,61 @@
+/** Tells what a node writes in a step, and what a crash loses. A step's label only counts effects, since replays go by it. */
+
+import { isSame } from "../../../modelling/schema/plain/same.ts";
+import type { Nodes, RememberedCall } from "../calls/calls.ts";
+import { type Disk, diskAfter, remainsOf } from "../calls/disk.ts";
+import { openAfter } from "../calls/open-inputs.ts";
+import { printJson } from "../calls/print-json.ts";
+import { type Local, printDelivery } from "../calls/values.ts";
+import type { Stored } from "../hosts/host.ts";
+import type { NodeMove } from "./moves.ts";
+
+/** Lines such as `written: vote = 2`, in the order of the effects.  @param before the node that moves */
+export function notesOn({ inputs }: Nodes, before: Local, { parts, lostWrites }: NodeMove): string[] {
+  const notes: string[] = [];
+  const lost = (effect: RememberedCall["effects"][number], stored: Stored): string => {
+    if (typeof effect === "number") return `lost message: ${printDelivery(inputs.decode(effect))}`;
+    if (effect.kind === "store") return `lost write: ${printWrite(stored, effect.values)}`;
+    if (effect.kind === "sync") return "lost sync";
+    if (effect.kind === "job") return `lost job: ${printDelivery(effect)}`;
+    return `lost answer: c${effect.id} = ${printJson(effect.result)}`;
+  };
+  let disk: Disk = before._host;
+  let { open = [] } = before._host;
+  for (const part of parts) {
+    if (part === undefined) {
+      const jobs = open.filter(({ kind }) => kind === "job");
+      notes.push(...jobs.map((job) => `lost job: ${printDelivery(job)}`));
+      const stored = remainsOf(disk)[lostWrites]!;
+      const deleted = Object.fromEntries(Object.keys(stored).map((key) => [key, null]));
+      if (lostWrites > 0)
+        notes.push(`lost for lack of a sync: ${printWrite(stored, { ...deleted, ...disk.stored })}`);
+      notes.push(`stored at the crash: ${printWrite({}, stored) || "nothing"}`);
+      disk = { stored };
+      continue;
+    }
+    const done = part.call.effects.slice(0, part.effects).filter((effect) => typeof effect !== "number");
+    open = openAfter(open, inputs.decode(part.call.input), done);
+    let wanted = disk;
+    for (const [i, effect] of part.call.effects.entries()) {
+      if (i >= part.effects) notes.push(lost(effect, wanted.stored));
+      else notes.push(...notesOnWrite(effect, wanted.stored));
+      wanted = diskAfter(wanted, [effect]);
+      if (i < part.effects) disk = wanted;
+    }
+  }
+  return notes;
+}
+
+function notesOnWrite(effect: RememberedCall["effects"][number], stored: Stored): string[] {
+  if (typeof effect === "number") return [];
+  if (effect.kind !== "store") return effect.kind === "sync" ? ["synced"] : [];
+  return [`written${effect.unsynced ? " without a sync" : ""}: ${printWrite(stored, effect.values)}`];
+}
+
+/** `term = 2; vote deleted`, without the keys that keep their values. */
+function printWrite(before: Stored, values: Stored): string {
+  return Object.entries(values)
+    .filter(([key, value]) => !isSame(before[key] ?? null, value))
+    .map(([key, value]) => (value === null ? `${key} deleted` : `${key} = ${printJson(value)}`))
+    .join("; ");
+}

@@ -1,0 +1,53 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { blackBoxOf } from "../../../modelling/model/black-box.ts";
+import { type Instance, instantiate, pack } from "../../../modelling/model/instance.ts";
+import { initialStates, stepsOf } from "../../../modelling/model/plain.ts";
+import { randomNodes } from "./fixtures/random-nodes.ts";
+import { searchWhole } from "./fixtures/searches.ts";
+import { smallRaft } from "./fixtures/small-raft.ts";
+
+const novelStepsOf = (instance: Instance) =>
+  blackBoxOf(instance)!.novelSteps(instance, pack(instance, initialStates(instance)[0]!));
+
+const plainOf = ({ root, address }: Instance, state: Int32Array): object => root.load(state, address);
+
+test("each step of a novelty search is a step of the model, from a state that it has reached", () => {
+  const taken = new Set<string>();
+  const property = fc.property(randomNodes, (model) => {
+    const instance = instantiate(model);
+    const reached = new Set([pack(instance, initialStates(instance)[0]!).join()]);
+    for (const { action, before, after } of novelStepsOf(instance)!) {
+      const transition = instance.transitions[action]!;
+      const enabled = [...stepsOf(instance, transition, plainOf(instance, before))];
+      expect(reached.has(before.join())).toBe(true);
+      expect(enabled.map((step) => pack(instance, step.after).join())).toContain(after.join());
+      taken.add(transition.name);
+      if (reached.add(after.join()).size > 100) break;
+    }
+  });
+  fc.assert(property, { numRuns: 60, seed: 1 });
+  expect([...taken]).toEqual(expect.arrayContaining(["receive", "crash", "duplicate", "lose", "resend"]));
+});
+
+test("a novelty search goes on from few states, and fewer still are landmarks", () => {
+  const build = (): Instance => instantiate(smallRaft(), {}, { crash: 0 });
+  const steps = [...novelStepsOf(build())!];
+  const expanded = new Set(steps.map(({ before }) => before.join())).size;
+  expect(expanded).toBeLessThan(searchWhole(build()).states / 3);
+  expect(steps.filter(({ isLandmark }) => isLandmark).length).toBeLessThan(expanded / 3);
+});
+
+test("it gets past a prepared start, and goes by the number of inputs", () => {
+  const instance = instantiate(smallRaft(), { prepared: 1 }, { crash: 0 });
+  const counts = [...novelStepsOf(instance)!].map(({ after }) => {
+    const { used } = plainOf(instance, after) as { used: { election: number; request: number } };
+    return used.election + used.request;
+  });
+  expect(counts).toEqual(counts.toSorted());
+  expect(counts.at(-1)).toBe(3);
+});
+
+test("there is none with deviations", () => {
+  expect(novelStepsOf(instantiate(smallRaft(), { deviations: 1 }))).toBeUndefined();
+});

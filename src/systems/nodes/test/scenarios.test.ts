@@ -1,0 +1,82 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { blackBoxOf } from "../../../modelling/model/black-box.ts";
+import { instantiate, pack } from "../../../modelling/model/instance.ts";
+import type { Model } from "../../../modelling/model/model.ts";
+import { initialStates, stepsOf } from "../../../modelling/model/plain.ts";
+import { isSame } from "../../../modelling/schema/plain/same.ts";
+import { simulate } from "../../../search/simulate/simulate.ts";
+import { defaultStrategy } from "../../../search/simulate/strategy.ts";
+import { randomNodes } from "./fixtures/random-nodes.ts";
+import { smallRaft } from "./fixtures/small-raft.ts";
+
+async function scenariosOf(model: Model, from: number, to: number) {
+  const instance = instantiate(model);
+  const options = { properties: instance.defaultProperties, steps: 100, seed: 1, from, to, isRaw: true };
+  return { instance, ...(await simulate(instance, { ...options, strategy: "scenarios" })) };
+}
+
+test("each step of a scenario is a step of the model, and leads to the same state", () => {
+  let taken = 0;
+  const property = fc.property(randomNodes, fc.nat(), (model, seed) => {
+    const instance = instantiate(model);
+    const stepper = blackBoxOf(instance)!.stepper(instance);
+    let plain = initialStates(instance)[0]!;
+    const [state, after] = [pack(instance, plain), new Int32Array(instance.words)];
+    for (const step of stepper.scenario(state, seed)) {
+      const enabled = [...stepsOf(instance, instance.transitions[step.action]!, plain)];
+      const same = enabled.find(({ label }) => isSame(label.choice, step.choice));
+      expect(stepper.take(step, state, after)).toBe(same !== undefined);
+      if (same === undefined) continue;
+      plain = same.after;
+      expect(after).toEqual(pack(instance, plain));
+      state.set(after);
+      taken++;
+    }
+  });
+  fc.assert(property, { numRuns: 60 });
+  expect(taken).toBeGreaterThan(60);
+});
+
+test("scenarios take every fault", async () => {
+  const faults = { crash: 1, duplicate: 1, lose: 1, resend: 1 };
+  const model = smallRaft(undefined, { network: "channels", request: 2, faults, without: ["linearizable"] });
+  const { instance, ending, fired } = await scenariosOf(model, 0, 100);
+  expect(ending).toBe("runs");
+  expect(instance.transitions.filter((_, i) => fired[i] === 0).map(({ name }) => name)).toEqual(["restart"]);
+});
+
+test("they find a defect among five nodes, and a run does not depend on those before it", async () => {
+  const model = smallRaft("any-log", { nodes: 5, timers: { election: 5 }, request: 5 });
+  const { violation } = await scenariosOf(model, 0, 100);
+  const again = await scenariosOf(model, violation!.run, violation!.run + 1);
+  expect(again.violation).toEqual(violation);
+});
+
+test("they find that a candidate among five nodes counts a repeated vote", async () => {
+  const options = { nodes: 5, timers: { election: 4 }, faults: { duplicate: 4 } };
+  expect((await scenariosOf(smallRaft("counts-twice", options), 0, 2000)).violation).toBeDefined();
+});
+
+test("a run that violates an invariant at its end does so too if all its states are asked", async () => {
+  const model = smallRaft(undefined, {
+    properties: ({ always }) => ({ leaderless: always((s) => !s.nodes.values().some(({ leads }) => leads)) }),
+  });
+  const runs = { strategy: "scenarios", steps: 100, seed: 1, from: 0, to: 100, isRaw: true } as const;
+  const late = (await simulate(instantiate(model), { ...runs, properties: [], askedLast: ["leaderless"] }))
+    .violation!;
+  const early = (await scenariosOf(model, late.run, late.run + 1)).violation!;
+  expect([late.property, early.property]).toEqual(["leaderless", "leaderless"]);
+  expect(early.actions.length).toBeLessThan(late.actions.length);
+  expect(late.actions.slice(0, early.actions.length)).toEqual(early.actions);
+});
+
+test("they are the default, unless runs are restricted or a property is about their end", () => {
+  const ending = smallRaft(undefined, { properties: ({ atEnd }) => ({ ends: atEnd(() => true) }) });
+  const instances = [
+    instantiate(smallRaft()),
+    instantiate(smallRaft(), { deviations: 1 }),
+    instantiate(ending),
+  ];
+  expect(instances.map(defaultStrategy)).toEqual(["scenarios", "mixed", "mixed"]);
+});

@@ -1,0 +1,177 @@
+/** Finds behaviour in the calls of a search that the properties cannot judge. The verdict lists each such blind spot as an assumption. */
+
+import { assume, assumeOf } from "../../../base/explanations/assumptions.ts";
+import { isSameData } from "../../../modelling/schema/plain/same.ts";
+import { membersOf } from "../../../specifications/refine/members.ts";
+import { committedCount, lengthOf } from "../../../specifications/refine/observation.ts";
+import { NO_OP } from "../../../specifications/refine/observed.ts";
+import type { Calls, RememberedCall } from "../calls/calls.ts";
+import { isOnDisk } from "../calls/disk.ts";
+import type { Local } from "../calls/values.ts";
+import type { ClusterRules } from "../steps/cluster.ts";
+import { unansweredMethods } from "./unanswered-methods.ts";
+
+/** What looks at the values of a search, besides the observer. */
+interface Readers {
+  readonly hasOwnProperties: boolean;
+  readonly isNetworkRead: boolean;
+  readonly hasObject: boolean;
+}
+
+/** The assumptions for the blind spots of a search, each as a clause. */
+export function blindSpots(
+  calls: Calls,
+  reached: readonly Local[],
+  rules: ClusterRules,
+  readers: Readers,
+): string[] {
+  const { canCrash, hasFailingSends } = rules;
+  const { locals } = calls.nodes;
+  const all = [...calls.all()];
+  const allEffects = [...new Set(all.flatMap(({ effects }) => effects))];
+  const hasStore = allEffects.some((effect) => typeof effect !== "number" && effect.kind === "store");
+  const stepOf = ({ local, next, effects }: RememberedCall): Step => ({
+    before: locals.decode(local),
+    after: locals.decode(next),
+    effects,
+  });
+  const doMembersDiffer = haveDifferentMembers(reached);
+  const changes = (doMembersDiffer ? all : []).map(stepOf).filter(changesMembers);
+  return [
+    ...(doMembersDiffer ? [assume("former-leaders")] : []),
+    ...assumeOf("unanswered-methods", readers.hasObject ? unansweredMethods(calls, rules.requests) : []),
+    ...(reached.some(hidesApplied) ? [assume("applied-log")] : []),
+    ...(!reached.some(hidesApplied) && reached.some(({ compacted }) => compacted)
+      ? [assume("compaction")]
+      : []),
+    ...(reached.some(listsFewerThanCompacted) ? [assume("whole-snapshot")] : []),
+    ...(commitsOnlyNoOps(reached) ? [assume("no-value-committed")] : []),
+    ...([NO_OP, null].every((value) => reached.some((one) => hasInLog(one, value)))
+      ? [assume("no-op-value", { value: NO_OP })]
+      : []),
+    ...(changes.some((one) => stepsDown(one) || isUncheckedChange(one) || (canCrash && one.after.leads))
+      ? [assume("member-changes")]
+      : []),
+    ...(changesWhenOvertaken(changes, reached) ? [assume("deposed-leaders")] : []),
+    ...(canCrash && all.some((call) => tellsEarly(stepOf(call), rules)) ? [assume("early-answers")] : []),
+    ...(!canCrash && hasStore ? [assume("reading-back")] : []),
+    ...(!hasFailingSends && reached.some(awaitsFailure) ? [assume("failing-sends")] : []),
+    ...assumeOf("stand-ins", standInsOf(calls, reached, allEffects, readers)),
+  ];
+}
+
+/** A number that grows when a node commits or applies. */
+function progressOf(local: Local): number {
+  const { applied = 0 } = local;
+  return committedCount(local) + (typeof applied === "number" ? applied : applied.length);
+}
+
+const awaitsFailure = ({ _host: { open = [] } }: Local): boolean =>
+  open.some(({ kind }) => kind === "sendFailed");
+
+const hasInLog = ({ log = [] }: Local, sought: unknown): boolean =>
+  log.some(({ value = null }) => value === sought);
+
+const hidesApplied = (local: Local): boolean => !Array.isArray(local.applied) && progressOf(local) > 0;
+
+const listsFewerThanCompacted = ({ applied, compacted = 0 }: Local): boolean =>
+  Array.isArray(applied) && applied.length < compacted;
+
+/** Whether nodes commit and hold values, but no commit reaches one. A snapshot might hide it. */
+function commitsOnlyNoOps(reached: readonly Local[]): boolean {
+  const firstValueOf = ({ log = [] }: Local): number => log.findIndex(({ value = null }) => value !== null);
+  const holders = reached.filter((one) => firstValueOf(one) >= 0);
+  return (
+    !reached.some(({ compacted }) => compacted) &&
+    holders.some((one) => committedCount(one) > 0) &&
+    holders.every((one) => committedCount(one) <= firstValueOf(one))
+  );
+}
+
+/** A call, with its numbers decoded. */
+interface Step extends Pick<RememberedCall, "effects"> {
+  readonly before: Local;
+  readonly after: Local;
+}
+
+function haveDifferentMembers(reached: readonly Local[]): boolean {
+  const all = reached.flatMap((local) => membersOf(local) ?? []);
+  return all.some((members) => !isSameData(members, all[0]));
+}
+
+/** Whether a call changes the members. A node that starts as a leader with uncommitted entries may have a change among them. */
+const changesMembers = ({ before, after }: Step): boolean =>
+  (membersOf(before) !== undefined || (after.leads === true && lengthOf(after) > committedCount(after))) &&
+  !isSameData(membersOf(before), membersOf(after));
+
+/** Whether a leader steps down. The observer cannot tell that from a leader that is deposed and gets other members from its successor. */
+const stepsDown = ({ before, after }: Step): boolean => before.leads === true && !after.leads;
+
+/**
+ * Whether the observer cannot check a leader's change of members. It knows the place of a change in the log only if that is the one new
+ * entry, and it cannot tell whether a commit in the same call came before the change.
+ */
+const isUncheckedChange = ({ before, after }: Step): boolean =>
+  after.leads === true &&
+  (!membersOf(before) ||
+    lengthOf(after) !== lengthOf(before) + 1 ||
+    committedCount(after) > committedCount(before));
+
+/**
+ * Whether a leader changes members at an index that a later term has committed. The observer takes a change for committed once any node
+ * has committed that many entries, even of another branch.
+ */
+function changesWhenOvertaken(changes: readonly Step[], reached: readonly Local[]): boolean {
+  const maxByTerm = new Map<number, number>();
+  for (const one of changes.length > 0 ? reached : [])
+    maxByTerm.set(one.term ?? 1, Math.max(maxByTerm.get(one.term ?? 1) ?? 0, committedCount(one)));
+  return changes.some(
+    ({ after }) =>
+      after.leads &&
+      [...maxByTerm].some(([term, most]) => term > (after.term ?? 1) && most >= lengthOf(after)),
+  );
+}
+
+/**
+ * Whether a call reveals a commit or a new leader at a point after which a crash can still interrupt it. The observer does not see the
+ * commit of an interrupted call, nor a leader that has only answered.
+ */
+function tellsEarly({ before, after, effects }: Step, { isEveryMessageDue }: ClusterRules): boolean {
+  const commits = progressOf(after) > progressOf(before);
+  const takesLead = after.leads && (!before.leads || before.term !== after.term);
+  if (!commits && !takesLead) return false;
+  const kinds = effects.map((effect) => (typeof effect === "number" ? "send" : effect.kind));
+  // A send can reveal a commit too, because its receiver may pass the news on to a client.
+  const told = kinds.findIndex((kind) => kind === "answer" || (commits && kind === "send"));
+  const later = told < 0 ? [] : kinds.slice(told + 1);
+  // Where a message may stay undelivered, the whole call stands in for one that lacks its later sends.
+  return later.some((kind) => isOnDisk({ kind }) || (isEveryMessageDue && kind !== "answer"));
+}
+
+/**
+ * The stand-ins that properties may meet, as in `$Set in votes`. Hosts write a value that JSON lacks, and wrap calls, as an object
+ * whose key begins with `$`.
+ */
+function standInsOf(
+  calls: Calls,
+  reached: readonly Local[],
+  effects: RememberedCall["effects"],
+  readers: Readers,
+): string[] {
+  const { hasOwnProperties, isNetworkRead, hasObject } = readers;
+  if (!hasOwnProperties && !hasObject) return [];
+  const found = new Set<string>();
+  const search = (value: unknown, within: string): void => {
+    if (typeof value !== "object" || value === null) return;
+    const key = Object.keys(value).find((one) => one.startsWith("$"));
+    if (key !== undefined) found.add(`${key} in ${within}`);
+    for (const part of Object.values(value)) search(part, within);
+  };
+  for (const { _host, ...fields } of hasOwnProperties ? reached : [])
+    for (const [name, value] of Object.entries(fields)) search(value, name);
+  for (const effect of effects) {
+    if (typeof effect !== "number" && effect.kind === "answer") search(effect.result, "results");
+    if (typeof effect === "number" && isNetworkRead) search(calls.nodes.inputs.decode(effect), "messages");
+  }
+  return [...found].sort();
+}

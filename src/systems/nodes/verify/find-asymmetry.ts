@@ -1,0 +1,179 @@
+/**
+ * Tests `symmetric: true`, under which the first timer fires only at n1. Rotating the nodes must turn each call of the search into a
+ * call that looks alike. The runs whose first timer fires elsewhere are then rotations of those that were searched.
+ *
+ * Local states and messages are opaque, so their images are learnt on the way: from the starts on, the two calls of a pair lead to
+ * a pair of local states, and their sends to one receiver are paired in order.
+ */
+
+import { entry } from "../../../base/entry.ts";
+import { without } from "../../../base/without.ts";
+import { randomBelow } from "../../../search/explore/steps/sample.ts";
+import { showOwner } from "../../../specifications/ado/ado-r.ts";
+import { type Calls, numberIn, type RememberedCall } from "../calls/calls.ts";
+import { firstIn, isOpenInput } from "../calls/open-inputs.ts";
+import { type Local, printDelivery } from "../calls/values.ts";
+import { downAfter } from "../steps/moves.ts";
+import { Likeness, type LikenessOptions } from "./likeness.ts";
+import { FEW_CALLS } from "./verify-calls.ts";
+
+/** These limit the cost of the test: the calls that it adds to the search's, and the pairs that it compares. Early calls come first. */
+const MAX_NEW_CALLS = { few: 10_000, many: 1500 };
+const MAX_PAIRS = 200_000;
+/** The limit on the images of one local state. An image that counts an input which its original ignores would have endless copies. */
+const MAX_IMAGES = 64;
+
+export interface SymmetryRules extends Pick<LikenessOptions, "canCrash" | "ordersSends" | "requests"> {
+  /** The names of the model's own properties that a step satisfies, if it has such properties. They can read any field. */
+  readonly satisfiedBy:
+    | ((before: readonly Local[], after: readonly Local[]) => readonly string[])
+    | undefined;
+}
+
+/**
+ * How the nodes differ in more than their numbers; `undefined` if no difference is found.
+ * @param all the calls of a complete search
+ */
+export function* findAsymmetry(
+  calls: Calls,
+  all: readonly RememberedCall[],
+  rules: SymmetryRules,
+): Generator<void, string | undefined> {
+  const departures = new Map<number, RememberedCall[]>();
+  for (const call of all) entry(departures, call.local, () => []).push(call);
+  const { count } = calls.nodes;
+  const most = all.length <= FEW_CALLS ? MAX_NEW_CALLS.few : MAX_NEW_CALLS.many;
+  for (let by = 1; by < count; by++) {
+    const rotation = new Rotation(calls, departures, by, rules);
+    const found = (yield* rotation.compareCalls(most / (count - 1))) ?? rotation.compareProperties();
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
+
+/** How many made-up steps the properties are asked about. */
+const PROPERTY_TESTS = 2000;
+
+class Rotation {
+  readonly #calls: Calls;
+  readonly #departures: ReadonlyMap<number, readonly RememberedCall[]>;
+  readonly #rules: SymmetryRules;
+  readonly #likeness: Likeness;
+  /** The images of each local state. A dump may tell apart what behaves alike, so there can be several. */
+  readonly #locals = new Map<number, Set<number>>();
+  readonly #messages = new Map<number, number>();
+  /** Calls of the search, each with an image of its local state. */
+  readonly #queue: (readonly [RememberedCall, number])[] = [];
+  /** The items of the queue whose message has no image yet, by that message. */
+  readonly #waiting = new Map<number, (readonly [RememberedCall, number])[]>();
+
+  constructor(
+    calls: Calls,
+    departures: ReadonlyMap<number, readonly RememberedCall[]>,
+    by: number,
+    rules: SymmetryRules,
+  ) {
+    this.#calls = calls;
+    this.#departures = departures;
+    this.#rules = rules;
+    const readsAll = rules.satisfiedBy !== undefined;
+    this.#likeness = new Likeness(calls.nodes, { ...rules, by, readsAll });
+    for (let node = 0; node < calls.nodes.count; node++)
+      this.#pair(calls.down(node, {}), calls.down(this.#likeness.imageOf(node), {}));
+  }
+
+  *compareCalls(maxNew: number): Generator<void, string | undefined> {
+    let left = maxNew;
+    for (const [i, [call, local]] of this.#queue.entries()) {
+      if (i === MAX_PAIRS) break;
+      const input = this.#imageOfInput(call.input, local);
+      if (input === undefined) {
+        entry(this.#waiting, call.input, () => []).push([call, local]);
+        continue;
+      }
+      if (!this.#calls.known.get(local)?.has(input)) {
+        if (left-- <= 0) continue;
+        yield;
+      }
+      const image = this.#calls.call(local, input);
+      const how = this.#likeness.differenceOf(call, image);
+      if (how !== undefined) return `${this.#print(call)}, and ${this.#print(image)}, but ${how}`;
+      this.#learn(call, image);
+    }
+    return undefined;
+  }
+
+  /** Looks for a property that singles out a node. Any other gives the same answer for local states and for their images. */
+  compareProperties(): string | undefined {
+    const { satisfiedBy } = this.#rules;
+    if (satisfiedBy === undefined) return undefined;
+    const { locals, count } = this.#calls.nodes;
+    const original = (local: number): Local => locals.decode(local);
+    const image = (local: number): Local => locals.decode([...this.#locals.get(local)!][0]!);
+    const byNode = Array.from({ length: count }, (_, at) =>
+      [...this.#locals.keys()].filter((local) => original(local)._host.node === at),
+    );
+    const inOrder = (nodes: Local[]): Local[] => nodes.sort((a, b) => a._host.node - b._host.node);
+    const below = randomBelow();
+    for (let left = PROPERTY_TESTS; left > 0; left--) {
+      const before = byNode.map((some) => some[below(some.length)]!);
+      const node = below(count);
+      const steps = this.#departures.get(before[node]!)?.filter(({ next }) => this.#locals.has(next));
+      const after = steps?.length ? before.with(node, steps[below(steps.length)]!.next) : before;
+      const [one, other] = [original, image].map((side) =>
+        satisfiedBy(inOrder(before.map(side)), inOrder(after.map(side))),
+      );
+      const [name] = [...without(one!, other!), ...without(other!, one!)];
+      if (name !== undefined) return `the property ${name} does not treat all nodes alike`;
+    }
+    return undefined;
+  }
+
+  #imageOfInput(input: number, local: number): number | undefined {
+    const { inputs } = this.#calls.nodes;
+    const given = inputs.decode(input);
+    if (given.kind === "start") return this.#calls.startOf(local);
+    if (given.kind === "message") return this.#messages.get(input);
+    if (isOpenInput(given)) {
+      const line = given.kind === "job" ? given.queue : this.#likeness.imageOf(given.peer);
+      const image = firstIn(this.#calls.nodes.locals.decode(local)._host.open, line);
+      return image && numberIn(inputs, image);
+    }
+    return given.to === undefined
+      ? input
+      : numberIn(inputs, { ...given, to: this.#likeness.imageOf(given.to) });
+  }
+
+  #learn(call: RememberedCall, image: RememberedCall): void {
+    this.#pair(call.next, image.next);
+    for (const [message, counterpart] of this.#likeness.pairedSends(call, image)) {
+      if (this.#messages.has(message)) continue;
+      this.#messages.set(message, counterpart);
+      for (const waiting of this.#waiting.get(message) ?? []) this.#queue.push(waiting);
+    }
+    if (!this.#rules.canCrash) return;
+    const [downs, imageDowns] = [call, image].map((one) =>
+      one.effects.flatMap((effect, i) =>
+        typeof effect !== "number" && effect.kind === "store"
+          ? downAfter(this.#calls, one.local, { call: one, effects: i + 1 })
+          : [],
+      ),
+    );
+    for (const [i, down] of downs!.entries()) this.#pair(down, imageDowns![i]!);
+  }
+
+  #pair(local: number, image: number): void {
+    const images = entry(this.#locals, local, () => new Set());
+    if (images.has(image) || images.size === MAX_IMAGES) return;
+    images.add(image);
+    for (const call of this.#departures.get(local) ?? []) this.#queue.push([call, image]);
+  }
+
+  /** Prints a call with its history, as in `n1 gets [election]`. */
+  #print({ local, input }: RememberedCall): string {
+    const { locals, inputs } = this.#calls.nodes;
+    const given = [...this.#calls.historyOf(local), input].slice(1);
+    const list = given.map((one) => printDelivery(inputs.decode(one))).join(", ");
+    return `${showOwner(locals.decode(local)._host.node)} ${list ? `gets [${list}]` : "starts"}`;
+  }
+}

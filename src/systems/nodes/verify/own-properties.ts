@@ -1,0 +1,29 @@
+/** Asks a model's own properties about local states, outside any run. */
+
+import type { Property } from "../../../modelling/model/property.ts";
+import type { Local } from "../calls/values.ts";
+import type { Draft } from "../steps/state.ts";
+
+export type Properties = { readonly [name: string]: Property<Draft> };
+
+/** The tests of these properties that a step between some local states passes. It is made up, so a test may well throw. */
+export function passedTests(
+  properties: Properties,
+  before: readonly Local[],
+  after: readonly Local[],
+): string[] {
+  const [was, now] = [before, after].map((seen) => ({
+    nodes: Object.assign([...seen], { get: (node: number) => seen[node], values: () => seen }),
+    requests: [],
+  }));
+  const passes = (test: unknown, property: Property<Draft>): boolean => {
+    try {
+      return typeof test === "function" && test(was, property.kind === "always" ? 0 : now) === true;
+    } catch {
+      return false;
+    }
+  };
+  return Object.entries(properties).flatMap(([name, property]) =>
+    Object.values(property ?? {}).flatMap((test) => (passes(test, property) ? name : [])),
+  );
+}

@@ -1,0 +1,54 @@
+/** What a verdict on black-box nodes also assumes if the run is not the one for which `nodeModel` has chosen the steps. */
+
+import { assume } from "../../base/explanations/assumptions.ts";
+import { ASSUMED, type RunChoice } from "../../modelling/model/foreign-code.ts";
+import { type Account, type System, vocabulary } from "../../modelling/model/model.ts";
+import type { ClusterRules } from "./steps/cluster.ts";
+import type { Properties } from "./verify/own-properties.ts";
+
+export const assumptionsOfRun = (rules: ClusterRules, { properties, budgets }: RunChoice): string[] => [
+  ...(rules.requests.length > 0 && !properties.includes("no-trap") ? [assume("unasked-answers")] : []),
+  ...(budgets.crash && !rules.canCrash ? [assume("wrapper-crashes")] : []),
+];
+
+/** The system of `nodeModel`, as it was before a wrapper could change it. */
+export class OriginalSystem {
+  readonly #system: System<unknown>;
+  readonly #steps: readonly unknown[];
+  readonly #others: ReadonlySet<unknown>;
+
+  constructor(system: System<unknown>) {
+    this.#system = system;
+    this.#steps = stepsOf(system);
+    this.#others = new Set([system.account, ...Object.values(propertiesOf(system))]);
+  }
+
+  /** @throws TypeError if its steps were changed in place, which a search on packed states would not see */
+  requireSameSteps(): void {
+    const now = stepsOf(this.#system);
+    if (now.length !== this.#steps.length || now.some((one, i) => one !== this.#steps[i]))
+      throw new TypeError(
+        "a wrapper changes the steps of a library in place: return a copy, as in { ...system, actions }",
+      );
+  }
+
+  /** @param accountWith gets the properties that the wrapper adds or replaces */
+  accountWithin(wrapper: System<unknown>, accountWith: (added: Properties) => Account): Account | undefined {
+    const added = Object.entries(propertiesOf(wrapper)).filter(([, one]) => !this.#others.has(one));
+    if (wrapper === this.#system && added.length === 0 && this.#others.has(wrapper.account)) return undefined;
+    const { vacuous, remarks } = accountWith(Object.fromEntries(added));
+    return { vacuous, remarks: [...remarks, ASSUMED + assume("wrapper-runs")] };
+  }
+}
+
+const stepsOf = ({ actions, faults }: System<unknown>): unknown[] =>
+  Object.values({ ...actions, ...faults }).flatMap(({ body, parameters }) => [
+    body,
+    ...Object.values(parameters),
+  ]);
+
+const propertiesOf = ({ properties, extraProperties, invariant = {} }: System<unknown>): Properties => ({
+  ...properties,
+  ...extraProperties,
+  ...Object.fromEntries(Object.entries(invariant).map(([name, test]) => [name, vocabulary.always(test)])),
+});

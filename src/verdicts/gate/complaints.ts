@@ -1,0 +1,82 @@
+/** Flattens the outcome of `muchado ci` into a list of complaints, for annotations, SARIF and Markdown. */
+
+import { NO_REASON } from "../../modelling/model/violation.ts";
+import { shortfallOf } from "../judge/proof.ts";
+import { endAt, lacksAnswer, type Run, suspicionsOf } from "../judge/run.ts";
+import type { Gate } from "./gates.ts";
+import { mutantResultOf } from "./mutants.ts";
+import type { SuiteOutcome } from "./outcome.ts";
+
+export type Rule = "failure" | "violated" | Gate | "inconclusive";
+
+/** The description of each rule, the most severe first. */
+export const RULES: { readonly [R in Rule]: string } = {
+  failure: "The tool or a model broke.",
+  violated: "A property is violated.",
+  vacuity: "Something that should have happened never did.",
+  coverage: "Something happened less often than it has to.",
+  counts: "The figures of a run are not those that are pinned.",
+  certificate: "A certificate is missing, or belongs to another model.",
+  mutants: "A known defect did not end as it should.",
+  inconclusive: "A run was cut short, or a proof is not complete.",
+};
+
+/** The severity that a pipeline gives to a rule. */
+export function levelOf(rule: Rule): "error" | "warning" {
+  return rule === "inconclusive" ? "warning" : "error";
+}
+
+export interface Complaint {
+  readonly rule: Rule;
+  /** The index of the run; `null` if the complaint is about no run. */
+  readonly run: number | null;
+  /** The property at fault. */
+  readonly property: string | null;
+  readonly message: string;
+}
+
+/** All complaints, the most severe first. Those of one rule are in the order of the runs. */
+export function complaintsOf({ runs, mutants, failures }: SuiteOutcome): Complaint[] {
+  const order = Object.keys(RULES);
+  return [
+    ...failures.map(({ gate, run, message }) => complaint(gate, run, message)),
+    ...runs.flatMap((run, i) => [...aboutEnding(run, i), ...aboutProperties(run, i)]),
+    ...mutants.flatMap(({ mutant, runs }) => runs.flatMap(({ run }) => aboutMutant(mutant.model.name, run))),
+  ].sort((a, b) => order.indexOf(a.rule) - order.indexOf(b.rule));
+}
+
+function complaint(
+  rule: Rule,
+  run: number | null,
+  message: string,
+  property: string | null = null,
+): Complaint {
+  return { rule, run, property, message };
+}
+
+function aboutEnding(run: Run, index: number): Complaint[] {
+  const { failure, verdict, limit, proof } = run;
+  if (failure !== null) {
+    const { message, step } = failure;
+    return [complaint("failure", index, step === null ? message : `${message} (at ${step})`)];
+  }
+  if (verdict === "inconclusive" && proof !== undefined && limit === null) {
+    const rule = proof.verdict === "refused" ? "failure" : "inconclusive";
+    return [complaint(rule, index, shortfallOf(proof), proof.counterexample?.name)];
+  }
+  return lacksAnswer(run) ? [complaint("inconclusive", index, suspicionsOf(run)[0] ?? endAt(limit))] : [];
+}
+
+function aboutProperties({ expected, properties }: Run, index: number): Complaint[] {
+  if (expected === "violated") return [];
+  return properties
+    .filter(({ verdict, isKnown }) => verdict === "violated" && !isKnown)
+    .map(({ name, why }) => complaint("violated", index, why ?? NO_REASON, name));
+}
+
+function aboutMutant(name: string, run: Run): Complaint[] {
+  const result = mutantResultOf(run);
+  if (result !== "failed" && result !== "inconclusive") return [];
+  const message = `mutant ${name}: ${run.failure?.message ?? endAt(run.limit)}`;
+  return [complaint(result === "failed" ? "failure" : "inconclusive", null, message)];
+}

@@ -1,0 +1,47 @@
+/** The result of `muchado ci` as data, with its overall verdict and exit code. */
+
+import { FAULT, gravest, INCONCLUSIVE, VACUOUS } from "../judge/exit-codes.ts";
+import { exitCodeOf, type Run, type Verdict, verdictOf } from "../judge/run.ts";
+import type { GateFailure } from "./gates.ts";
+import type { GeneratedMutants } from "./generated-mutants.ts";
+import { mutantResultOf, type TriedMutant } from "./mutants.ts";
+
+export interface SuiteOutcome {
+  readonly tool: { readonly name: string; readonly version: string };
+  readonly verdict: Verdict;
+  readonly exitCode: number;
+  readonly runs: readonly Run[];
+  readonly mutants: readonly TriedMutant[];
+  /** Absent if the configuration generates no mutants. */
+  readonly generated?: readonly GeneratedMutants[];
+  /** The gates that failed. A run may hold and still fail a gate. */
+  readonly failures: readonly GateFailure[];
+  /** Files of the certificates that were written. */
+  readonly certified: readonly string[];
+}
+
+/** The exit code of runs, mutants and gates together: the most severe one. */
+export function outcomeCode({
+  runs,
+  mutants,
+  failures,
+}: Pick<SuiteOutcome, "runs" | "mutants"> & { readonly failures: readonly unknown[] }): number {
+  const fates = mutants.flatMap((tried) => tried.runs.map(({ run }) => mutantResultOf(run)));
+  const codes = [exitCodeOf(runs)];
+  if (fates.includes("failed")) codes.push(FAULT);
+  if (failures.length > 0) codes.push(VACUOUS);
+  if (fates.includes("inconclusive")) codes.push(INCONCLUSIVE);
+  return gravest(codes);
+}
+
+/** The verdict of all runs and mutants. A killed mutant does not count as a violation. */
+export function outcomeVerdict({ runs, mutants }: Pick<SuiteOutcome, "runs" | "mutants">): Verdict {
+  const verdict = verdictOf(runs);
+  const isCut = runsOf({ runs: [], mutants }).some((run) => run.verdict === "inconclusive");
+  return verdict === "holds" && isCut ? "inconclusive" : verdict;
+}
+
+/** All runs, those of mutants included. */
+export function runsOf({ runs, mutants }: Pick<SuiteOutcome, "runs" | "mutants">): Run[] {
+  return [...runs, ...mutants.flatMap((tried) => tried.runs.map(({ run }) => run))];
+}

@@ -1,0 +1,144 @@
+/** Rebuilds and replays the traces of a search: to violations of safety properties, to witnesses, and to a fault of the model. */
+
+import { blackBoxOf } from "../../modelling/model/black-box.ts";
+import type { Instance } from "../../modelling/model/instance.ts";
+import type { Property, StepProperty } from "../../modelling/model/property.ts";
+import { isOfRuns, witnessesOf } from "../../modelling/model/property.ts";
+import type { Arrival } from "../../modelling/model/violation.ts";
+import type { Exploration, FinishedSearch } from "../../search/explore/explore.ts";
+import { type Path, Paths } from "../../search/explore/paths/find-paths.ts";
+import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
+import type { Finding } from "../../search/explore/properties/finding.ts";
+import type { Fault } from "../../search/explore/steps/fault.ts";
+import { describePathInterruptibly } from "../trace/describe-path.ts";
+import { gatherCalls } from "../trace/gather-calls.ts";
+import type { Circumstances } from "./blank-run.ts";
+import type { Answers, Judged } from "./judge-properties.ts";
+import { failureIn, judgeAll, reason, reasonAt, withTrace } from "./judge-properties.ts";
+import type { Failure } from "./run.ts";
+
+/** The results for all properties but those of liveness. An interruption keeps the verdicts and omits unfinished traces. */
+export function* buildTraces(
+  { instance, exploration }: FinishedSearch,
+  circumstances: Pick<Circumstances, "properties">,
+): Interruptible<Answers> {
+  const paths = new Paths(instance, exploration, [...exploration.violations, ...exploration.witnesses]);
+  const answers = yield* judgeAll(instance, circumstances, function* (name, property) {
+    const results: Judged[] = [];
+    if (!isOfRuns(property) && property.kind !== "sometimes")
+      results.push(yield* judgeProperty(instance, exploration, paths, name, property));
+    for (const key of witnessesOf(name, property))
+      results.push(yield* judgeWitness(instance, exploration, paths, key, property));
+    return results;
+  });
+  const failure = exploration.groups.length > 0 ? withSymmetryHint(answers.failure) : answers.failure;
+  return { ...answers, failure: (yield* explainFault(instance, exploration)) ?? failure };
+}
+
+/** Adds a hint to the failure of a search with symmetry: if a trace does not replay, the model is probably not symmetric. */
+function withSymmetryHint(failure: Failure | null): Failure | null {
+  const doubt = "some ids may not be interchangeable; check it without the reduction";
+  return failure && { ...failure, message: `${doubt}: ${failure.message}` };
+}
+
+function* judgeProperty(
+  instance: Instance,
+  { ending, violations, ends }: Exploration,
+  paths: Paths,
+  name: string,
+  property: StepProperty<unknown>,
+): Interruptible<Judged> {
+  const common = { name, kind: property.kind };
+  const violation = violations.find((finding) => finding.property === name);
+  if (violation === undefined) {
+    const verdict = ending === "complete" ? "holds" : "inconclusive";
+    const remark =
+      verdict === "holds" && ends[name] === 0
+        ? { remark: "nothing ever ends here, so it was asked of no state and says nothing" }
+        : {};
+    return { result: { ...common, verdict, why: null, trace: null, ...remark } };
+  }
+  const violated = { ...common, verdict: "violated", why: null } as const;
+  const judged = yield* withTrace(violated, stepsTo(violation), function* () {
+    const path = yield* gatherCalls(instance, yield* wholePath(instance, paths, violation), property);
+    return {
+      ...reason(instance, path, property),
+      trace: yield* describePathInterruptibly(instance, path, property),
+    };
+  });
+  const { result, limit } = judged;
+  return limit === undefined
+    ? judged
+    : { limit, result: { ...result, ...reasonAt(instance, arrivalOf(instance, violation), property) } };
+}
+
+/** Whether a witness was found, with a shortest trace to it. `property` supplies the trace's abstract level. */
+function* judgeWitness(
+  instance: Instance,
+  { ending, witnesses }: Exploration,
+  paths: Paths,
+  name: string,
+  property: Property<unknown>,
+): Interruptible<Judged> {
+  const common = { name, kind: "sometimes" as const };
+  const witness = witnesses.find((finding) => finding.property === name);
+  if (witness !== undefined) {
+    return yield* withTrace({ ...common, verdict: "holds", why: null }, stepsTo(witness), function* () {
+      return {
+        trace: yield* describePathInterruptibly(
+          instance,
+          yield* gatherCalls(instance, yield* wholePath(instance, paths, witness), property),
+          property,
+        ),
+      };
+    });
+  }
+  if (ending !== "complete")
+    return { result: { ...common, verdict: "inconclusive", why: null, trace: null } };
+  const why = "no reachable state or step is a witness";
+  return { result: { ...common, verdict: "vacuous", why, trace: null } };
+}
+
+/** The path to a finding. For black-box nodes, the messages that the search has dropped are put back into its states. */
+function* wholePath(instance: Instance, paths: Paths, finding: Finding): Interruptible<Path> {
+  const path = yield* paths.to(finding);
+  return blackBoxOf(instance)?.withAllMessages(instance, path) ?? path;
+}
+
+const stepsTo = ({ depth, step }: Finding): number => depth + (step === undefined ? 0 : 1);
+
+/** The offending state or step alone, without a path. */
+function arrivalOf(instance: Instance, { state, step }: Finding): Arrival {
+  const found = instance.root.load(state, instance.address);
+  return step === undefined
+    ? { before: undefined, after: found }
+    : { before: found, after: instance.root.load(step.after, instance.address) };
+}
+
+function* explainFault(instance: Instance, exploration: Exploration): Interruptible<Failure | null> {
+  const { fault } = exploration;
+  if (fault === undefined) return null;
+  const state = instance.root.load(fault.state, instance.address);
+  return failureIn(instance, { ...fault, state }, yield* stepLabelsTo(instance, exploration, fault));
+}
+
+function* stepLabelsTo(
+  instance: Instance,
+  exploration: Exploration,
+  { state, depth }: Fault,
+): Interruptible<Failure["way"]> {
+  if (depth < 0) return null;
+  // A property may have failed on a successor before a reduction changed it, so the path is sought to the state as it was stored.
+  const merges = exploration.dead !== undefined || exploration.groups.length > 0;
+  const stored = merges ? new Paths(instance, exploration, []).stored(state) : state;
+  for (const at of [depth, depth + 1]) {
+    const goal = { depth: at, state: stored, step: undefined };
+    try {
+      const { steps } = yield* new Paths(instance, exploration, [goal]).to(goal);
+      return steps.map(({ label }) => label.text);
+    } catch {
+      // The same error may recur along the path, or time may have run out.
+    }
+  }
+  return null;
+}

@@ -1,0 +1,80 @@
+/** Finds the line of a model at which a run failed, by repeating the failing call on plain data. */
+
+import { auditStates, watching } from "../../modelling/model/audit/audit.ts";
+import type { Subject } from "../../modelling/model/blame.ts";
+import { declarationOf } from "../../modelling/model/declared.ts";
+import type { Instance } from "../../modelling/model/instance.ts";
+import { draftOf, initialStates, steps } from "../../modelling/model/plain.ts";
+import { isOfRuns, type Property } from "../../modelling/model/property.ts";
+import { locate } from "../../modelling/model/stack.ts";
+import { violationAt } from "../../modelling/model/violation.ts";
+import { ProgramError } from "../../systems/language/syntax/errors.ts";
+import type { Failure, Run } from "./run.ts";
+
+/** The depth of stack traces: proxies and libraries put many frames between a mistake and the model's own line. */
+const STACK_CALLS = 50;
+
+/** The run with the place of its failure: the line that threw, or else the declaration of the action or property. */
+export function withPlace(run: Run, instance: Instance): Run {
+  const { failure } = run;
+  if (failure?.blame === undefined) return run;
+  const { kind, subject } = failure.blame;
+  const thrown = kind === "exception" ? thrownAgain(instance, failure, subject) : undefined;
+  if (thrown instanceof ProgramError) {
+    const { message: programError, place } = thrown;
+    return { ...run, failure: { ...failure, programError, ...(place && { place }) } };
+  }
+  const place = locate(thrown) ?? locate(declarationIn(instance, subject));
+  if (place === undefined) return run;
+  return { ...run, failure: { ...failure, message: `${failure.message} (${place})`, place } };
+}
+
+const propertyIn = ({ properties }: Instance, subject: Subject): Instance["properties"][number] | undefined =>
+  properties.find(([name]) => subject.kind === "property" && name === subject.name);
+
+function declarationIn(instance: Instance, subject: Subject): unknown {
+  const property = propertyIn(instance, subject);
+  if (property !== undefined) return declarationOf(property[1]);
+  return [instance.init, ...instance.transitions].find(({ name }) => name === subject.name)?.declaration;
+}
+
+/** Repeats the failing call, and returns the error that it throws, or that error's cause. */
+function thrownAgain(instance: Instance, { state, step }: Failure, subject: Subject): unknown {
+  if (state === null) return undefined;
+  const asked = propertyIn(instance, subject);
+  const isFirst = subject.kind === "action" && subject.name === instance.init.name;
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = STACK_CALLS;
+  try {
+    watching(() => {
+      if (asked !== undefined) askAgain(instance, asked[1], state, step);
+      else if (isFirst) initialStates(instance);
+      else for (const _ of steps(instance, state));
+    });
+    auditStates(instance, [state], asked ? [asked] : [], isFirst ? [instance.init] : instance.transitions);
+    return undefined;
+  } catch (error) {
+    const inner = error instanceof Error && error.cause instanceof Error ? error.cause : error;
+    // The frames below this function belong to the caller of the check, not to the model.
+    const callers = { stack: "" };
+    Error.captureStackTrace(callers, thrownAgain);
+    if (inner instanceof Error) inner.stack = inner.stack?.split(callers.stack.split("\n")[1]!)[0] ?? "";
+    return inner;
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit;
+  }
+}
+
+/** Evaluates a property on the state and, if `step` is given, on the steps with that label. */
+function askAgain(instance: Instance, property: Property<unknown>, state: object, step: string | null): void {
+  if (property.kind === "sometimes" || isOfRuns(property)) {
+    const draft = draftOf(instance, { state });
+    property.test(draft);
+    if (property.kind === "leadsTo") property.from(draft);
+    return;
+  }
+  violationAt(instance, property, { before: undefined, after: state });
+  if (step === null) return;
+  for (const { label, after } of steps(instance, state))
+    if (label.text === step) violationAt(instance, property, { before: state, after });
+}

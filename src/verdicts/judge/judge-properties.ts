@@ -1,0 +1,119 @@
+/** The parts of a verdict that searches and simulations share: results of single properties, and their traces. */
+
+import { auditPath } from "../../modelling/model/audit/audit.ts";
+import { PropertyMisread } from "../../modelling/model/audit/breach.ts";
+import { blackBoxOf } from "../../modelling/model/black-box.ts";
+import type { Blame } from "../../modelling/model/blame.ts";
+import type { Instance } from "../../modelling/model/instance.ts";
+import { propertiesNamed } from "../../modelling/model/instance.ts";
+import { ActionError } from "../../modelling/model/plain.ts";
+import type { Property, StepProperty } from "../../modelling/model/property.ts";
+import { type Arrival, approachOf, violationAt } from "../../modelling/model/violation.ts";
+import { Misread } from "../../modelling/schema/drafts/errors.ts";
+import type { Path } from "../../search/explore/paths/find-paths.ts";
+import { Disagreement } from "../../search/explore/paths/find-paths.ts";
+import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
+import { Interrupted } from "../../search/explore/paths/interruptible.ts";
+import { explainViolation } from "../../specifications/refine/explain-violation.ts";
+import { viewOf } from "../trace/abstraction.ts";
+import type { Circumstances } from "./blank-run.ts";
+import type { Failure, Limit, PropertyResult } from "./run.ts";
+import { bareFailure } from "./run.ts";
+
+/** The result for one property. `limit` is set if a limit prevented building its trace. */
+export interface Judged {
+  readonly result: PropertyResult;
+  readonly limit?: Limit;
+}
+
+/** The results for all checked properties. */
+export interface Answers {
+  readonly results: readonly PropertyResult[];
+  readonly failure: Failure | null;
+  /** Whether a trace failed to replay. There are no results then. */
+  readonly hasDisagreed: boolean;
+  /** The limit that prevented building some trace. */
+  readonly limit: Limit | null;
+}
+
+/** Applies `judgeOne` to each checked property. Returns a failure instead if a trace does not replay. */
+export function* judgeAll(
+  instance: Instance,
+  { properties }: Pick<Circumstances, "properties">,
+  judgeOne: (name: string, property: Property<unknown>) => Interruptible<readonly Judged[]>,
+): Interruptible<Answers> {
+  const judged: Judged[] = [];
+  const failed = (failure: Failure): Answers => ({ results: [], failure, hasDisagreed: true, limit: null });
+  for (const [name, property] of propertiesNamed(instance, properties)) {
+    try {
+      judged.push(...(yield* judgeOne(name, property)));
+    } catch (error) {
+      if (error instanceof ActionError) {
+        const { message, blame, label, state } = error;
+        return failed(failureIn(instance, { message, blame, step: label.text, state }));
+      }
+      if (error instanceof PropertyMisread)
+        return failed({ ...bareFailure(error.message), blame: error.blame });
+      if (error instanceof Misread) return failed(bareFailure(error.message));
+      if (!(error instanceof Disagreement)) throw error;
+      const message = `${error.message}; is some action or property not a function of the state?`;
+      return failed(bareFailure(`property ${name}: ${message}`));
+    }
+  }
+  const limit = judged.find((one) => one.limit !== undefined)?.limit ?? null;
+  return { results: judged.map(({ result }) => result), failure: null, hasDisagreed: false, limit };
+}
+
+/** Adds the trace from `describe` to a result. If that is interrupted, records only the number of `steps`. */
+export function* withTrace(
+  result: Omit<PropertyResult, "trace">,
+  steps: number,
+  describe: () => Interruptible<Pick<PropertyResult, "trace"> & Partial<PropertyResult>>,
+): Interruptible<Judged> {
+  try {
+    return { result: { ...result, ...(yield* describe()) } };
+  } catch (error) {
+    if (!(error instanceof Interrupted)) throw error;
+    return { result: { ...result, trace: null, missingSteps: steps }, limit: error.limit };
+  }
+}
+
+/** A failure in a state, with the state's fields printed. */
+export function failureIn(
+  { root }: Instance,
+  {
+    message,
+    blame,
+    step,
+    state,
+  }: { message: string; blame?: Blame | undefined; step: string | null; state: object },
+  way: Failure["way"] = null,
+): Failure {
+  const values = state as { readonly [field: string]: unknown };
+  const fields = root.fields.map(([name, type]) => `${name}: ${type.print(values[name])}`);
+  return { message, ...(blame && { blame }), step, state, fields, way };
+}
+
+type Reason = Pick<PropertyResult, "why" | "explanation">;
+
+/** Says why a state, or the step to it, violates a property, if there is no time to build the whole path. */
+export function reasonAt(instance: Instance, arrival: Arrival, property: StepProperty<unknown>): Reason {
+  const why = violationAt(instance, property, arrival);
+  if (why === undefined) return { why: null };
+  return { why, ...explainViolation(instance, property, why, approachOf(arrival)) };
+}
+
+/** Rechecks on plain states that the end of a path violates a property, and says why. @throws Disagreement if it does not. */
+export function reason(instance: Instance, path: Path, property: StepProperty<unknown>): Reason {
+  const states = [path.first, ...path.steps.map(({ after }) => after)];
+  auditPath(
+    instance,
+    path,
+    instance.properties.filter(([, other]) => other === property),
+  );
+  const disagreement = blackBoxOf(instance)?.disagreementOn(path);
+  if (disagreement !== undefined) throw new Misread(disagreement);
+  const why = violationAt(instance, property, { before: states.at(-2), after: states.at(-1)! }, viewOf);
+  if (why !== undefined) return { why, ...explainViolation(instance, property, why, path, viewOf) };
+  throw new Disagreement("the property is violated on packed states and holds on plain ones");
+}

@@ -1,0 +1,143 @@
+/** Adds to a violated run its distinct violations, and tells the known ones from the new. */
+
+import { blackBoxOf } from "../../modelling/model/black-box.ts";
+import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
+import type { StepProperty } from "../../modelling/model/property.ts";
+import type { FinishedSearch } from "../../search/explore/explore.ts";
+import { following } from "../../search/explore/paths/find-paths.ts";
+import { Interrupted, type Interruptible } from "../../search/explore/paths/interruptible.ts";
+import { describePathInterruptibly } from "../trace/describe-path.ts";
+import { gatherCalls } from "../trace/gather-calls.ts";
+import { depthCovered, searchViolations, type TriageProgress } from "../triage/search-violations.ts";
+import { exceptionIn, idOf, NO_TRAP, reasonIn, type Signature } from "../triage/signature.ts";
+import { prefixesOf, trailOf } from "../triage/trail.ts";
+import { type Distinct, Triage } from "../triage/triage.ts";
+import { reason, reasonAt } from "./judge-properties.ts";
+import type { Limit, PropertyResult, Run } from "./run.ts";
+import { isKnown, type Known, type Violation } from "./violations.ts";
+
+export interface SortingOptions {
+  readonly known: Known;
+  readonly maxBytes: number;
+  readonly progress?: TriageProgress;
+}
+
+/**
+ * The run with each distinct violation among the runs that its search has covered. If a limit ends this early, the run has that limit,
+ * so it does not pass.
+ */
+export function* sortViolations(
+  { instance, exploration }: FinishedSearch,
+  run: Run,
+  { known, maxBytes, progress }: SortingOptions,
+): Interruptible<Run> {
+  const { violations, groups, dead } = exploration;
+  const properties = violations.map(({ property }) => property);
+  const triage = new Triage(instance, properties, known.signatures, known.expected);
+  const options = { groups, dead, maxDepth: depthCovered(exploration), maxBytes };
+  let limit: Limit | null = null;
+  try {
+    const end = violations.length > 0 && (yield* searchViolations(instance, triage, options, progress));
+    if (end === "memory") limit = end;
+  } catch (error) {
+    if (!(error instanceof Interrupted)) throw error;
+    limit = error.limit;
+  }
+  const sorted: Violation[] = [];
+  for (const distinct of triage.found) sorted.push(yield* describe(instance, distinct, run, known));
+  return withViolations({ ...run, limit: run.limit ?? limit }, sorted, known);
+}
+
+/** The violated run of a simulation, with the signature of its trace.  @param properties all that an earlier step may violate */
+export function* signRandomRun(
+  instance: Instance,
+  run: Run,
+  { known, properties }: { readonly known: Known; readonly properties: readonly string[] },
+): Interruptible<Run> {
+  const result = run.properties.find(({ verdict }) => verdict === "violated");
+  if (!result?.trace) return withViolations(run, [], known);
+  const { first, steps } = result.trace;
+  const states = [first, ...steps].map(({ state }) => state);
+  const actions = steps.map(({ action }) => action);
+  const triage = new Triage(instance, properties, known.signatures);
+  const { signature } = (yield* triage.addRun(trailOf(instance, states, actions), result.name))!;
+  return withViolations(run, [violationOf(signature, result, run, known)], known);
+}
+
+function* describe(
+  instance: Instance,
+  { signature, trail }: Distinct,
+  run: Run,
+  known: Known,
+): Interruptible<Violation> {
+  const property = propertiesNamed(instance, [signature.property])[0]![1] as StepProperty<unknown>;
+  const prefixes = prefixesOf(trail);
+  const states = prefixes.map(({ state }) => instance.root.load(state, instance.address));
+  const arrival = { before: states.at(-2), after: states.at(-1)! };
+  const { kind } = property;
+  const untraced = (): Violation =>
+    violationOf(signature, { kind, ...reasonAt(instance, arrival, property), trace: null }, run, known);
+  if (isKnown(signature, known)) return untraced();
+  try {
+    const actions = prefixes.slice(1).map(({ action }) => instance.transitions[action]!.name);
+    const found = yield* gatherCalls(instance, yield* following(instance, states, actions), property);
+    const path = blackBoxOf(instance)?.withAllMessages(instance, found) ?? found;
+    const trace = yield* describePathInterruptibly(instance, path, property);
+    return violationOf(signature, { kind, ...reason(instance, path, property), trace }, run, known);
+  } catch (error) {
+    if (!(error instanceof Interrupted)) throw error;
+    return untraced();
+  }
+}
+
+function violationOf(
+  signature: Signature,
+  { kind, why, explanation, trace }: Pick<PropertyResult, "kind" | "why" | "explanation" | "trace">,
+  { bounds, faults, repeat }: Run,
+  known: Known,
+): Violation {
+  const passes = isKnown(signature, known);
+  return {
+    id: idOf(signature),
+    signature,
+    kind,
+    isKnown: passes,
+    why,
+    ...(explanation && { explanation }),
+    trace: passes ? null : trace,
+    bounds,
+    faults,
+    repeat,
+  };
+}
+
+/** Completes the violations by those of liveness, and by those that a limit has kept from being sorted or traced. */
+function withViolations(run: Run, sorted: readonly Violation[], known: Known): Run {
+  const results = run.properties.filter(({ verdict }) => verdict === "violated");
+  const isShown = ({ name }: PropertyResult): boolean =>
+    sorted.some((one) => one.signature.property === name && (one.isKnown || one.trace !== null));
+  const added = results
+    .filter((result) => !isShown(result))
+    .map((result) => violationOf(signatureOfResult(result), result, run, known));
+  const violations = [...sorted.filter(({ id }) => added.every((other) => other.id !== id)), ...added];
+  return { ...run, violations, properties: run.properties.map((one) => resultAmong(one, violations)) };
+}
+
+/** The signature that a result shows by itself. No action is omitted from a run with a loop. */
+function signatureOfResult({ name: property, why, trace }: PropertyResult): Signature {
+  if (property === NO_TRAP && why !== null) return { property, exception: exceptionIn(why).exception };
+  if (trace?.loop === undefined) return { property };
+  const needs = [...new Set(trace.steps.map(({ action }) => action))].sort();
+  return { property, ...reasonIn(why ?? ""), needs };
+}
+
+/** A violated property is known if all its violations are. If only some are, it shows the first new one. */
+export function resultAmong(result: PropertyResult, violations: readonly Violation[]): PropertyResult {
+  const own = violations.filter(({ signature }) => signature.property === result.name);
+  if (!own.some((one) => one.isKnown)) return result;
+  const fresh = own.find((one) => !one.isKnown);
+  if (fresh === undefined) return { ...result, isKnown: true };
+  const { name, kind, verdict } = result;
+  const { why, explanation, trace } = fresh;
+  return { name, kind, verdict, why, ...(explanation && { explanation }), trace };
+}

@@ -1,0 +1,72 @@
+/** The distinct violations of a run, and which of them are known. */
+
+import type { Assignments } from "../../modelling/model/assignments.ts";
+import type { Instance } from "../../modelling/model/instance.ts";
+import type { Property } from "../../modelling/model/property.ts";
+import type { Trace } from "../trace/trace.ts";
+import { idOf, isAmong, type Signature } from "../triage/signature.ts";
+
+/** One of the distinct violations of a run. */
+export interface Violation {
+  /** Its name, which follows from its signature. */
+  readonly id: string;
+  readonly signature: Signature;
+  readonly kind: Property<unknown>["kind"];
+  /** Whether it passes: the file of known violations has it, or the configuration expects it. */
+  readonly isKnown: boolean;
+  readonly why: string | null;
+  readonly explanation?: readonly string[];
+  /** A run that shows it; `null` if it was known before, or a limit has stopped the run first. */
+  readonly trace: Trace | null;
+  /** Where it was found. In a sweep, these differ from one violation to the next. */
+  readonly bounds: Assignments;
+  readonly faults: Assignments;
+  readonly repeat: string;
+}
+
+/** What a run has learnt about the violations that a file lists for its target. Each list has their ids. */
+export interface KnownSummary {
+  readonly file: string;
+  /** A complete check has not met these, although its bounds are at least those at which they were found. */
+  readonly gone: readonly string[];
+  /** The run has neither met these nor ruled them out. */
+  readonly unmet: readonly string[];
+  /** With `--accept`, those that were added to the file. Those that are gone were then removed from it. */
+  readonly accepted?: readonly string[];
+}
+
+/** The violations that do not fail a run. */
+export interface Known {
+  readonly signatures: readonly Signature[];
+  /** The ids and the properties of those that a configuration expects. */
+  readonly expected?: readonly string[];
+}
+
+export const isNamed = (signature: Signature, name: string): boolean =>
+  name === signature.property || name === idOf(signature);
+
+export const isKnown = (signature: Signature, { signatures, expected = [] }: Known): boolean =>
+  isAmong(signature, signatures) || expected.some((name) => isNamed(signature, name));
+
+/** Whether there is any violation that a search must go past. */
+export const hasKnown = (known: Known | undefined): boolean =>
+  known !== undefined && known.signatures.length + (known.expected?.length ?? 0) > 0;
+
+/** Whether a search of an instance has all runs that the model has at other bounds and faults. */
+export function includesRunsAt(
+  { model, bounds, budgets }: Instance,
+  other: Pick<Violation, "bounds" | "faults">,
+): boolean {
+  const isIncluded = (name: string): boolean => {
+    const { isRestriction, runsOut, isOptional } = model.bounds[name] ?? {};
+    // A run leaves out what is off.
+    const [own, then] = [bounds[name] ?? 0, other.bounds[name] ?? 0];
+    if (isRestriction) return own === 0 || (then > 0 && own >= then);
+    // A feature that is switched on may make it another system.
+    return runsOut && !(isOptional && then === 0) ? own >= then : own === then;
+  };
+  return (
+    Object.keys({ ...bounds, ...other.bounds }).every(isIncluded) &&
+    Object.entries(other.faults).every(([name, budget]) => (budgets[name] ?? 0) >= budget)
+  );
+}

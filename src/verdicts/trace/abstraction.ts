@@ -1,0 +1,41 @@
+/** The abstract level of a trace. Its printed views, events, trees and violation all share one view of each state. */
+
+import type { Instance } from "../../modelling/model/instance.ts";
+import { draftOf } from "../../modelling/model/plain.ts";
+import { explanationOf, type Refines, STUTTER, viewIn } from "../../modelling/model/property.ts";
+
+type Refinement = Refines<unknown, unknown>;
+
+/** The cached views, by property and state. Plain states are immutable, so a view is valid for as long as its state lives. */
+const views = new WeakMap<Refinement, WeakMap<object, unknown>>();
+
+/** The abstract view of a plain state, computed on first use. */
+export function viewOf(instance: Instance, property: Refinement, state: object): unknown {
+  const known = views.get(property) ?? new WeakMap();
+  views.set(property, known);
+  if (!known.has(state)) known.set(state, viewIn(property, draftOf(instance, { state })));
+  return known.get(state);
+}
+
+/** The abstract view of a state, as printed lines. A specification may print one string instead, which is split. */
+export function linesOfView(instance: Instance, property: Refinement, state: object): readonly string[] {
+  const printed = property.specification.print(viewOf(instance, property, state)) as
+    | readonly string[]
+    | string;
+  return typeof printed === "string" ? printed.split("\n") : printed;
+}
+
+/** The events that explain a step; empty for a stutter and for a step that the specification rejects. */
+export function eventsOf(
+  instance: Instance,
+  property: Refinement,
+  action: string,
+  { before, after }: { before: object; after: object },
+): readonly string[] {
+  const { specification } = property;
+  const [was, is] = [before, after].map((state) => viewOf(instance, property, state));
+  const explanation = explanationOf(specification, was, is);
+  const outcome = specification.outcomes?.[action];
+  if (explanation === STUTTER && outcome !== undefined) return [outcome];
+  return "events" in explanation ? explanation.events : [];
+}

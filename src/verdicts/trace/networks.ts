@@ -1,0 +1,115 @@
+/** Finds the parts of a state that hold messages in flight: sets, bags and channels. */
+
+import { join } from "../../modelling/schema/drafts/errors.ts";
+import type { AnyType } from "../../modelling/schema/drafts/type.ts";
+import { printedElements } from "../../modelling/schema/fields.ts";
+import { CellsPlace, RowsPlace } from "../../modelling/schema/types/array.ts";
+import { InboxType } from "../../modelling/schema/types/inbox.ts";
+import { ListPlace } from "../../modelling/schema/types/list.ts";
+import { RecordPlace } from "../../modelling/schema/types/record.ts";
+import { RecordValueType, VariantType } from "../../modelling/schema/types/record-values.ts";
+import { SetPlace } from "../../modelling/schema/types/set.ts";
+import { NodeType, type RangeType } from "../../modelling/schema/types/values.ts";
+
+/** A part of the state that holds messages. */
+export interface Mailbox {
+  /** A set keeps every message ever sent. Bags and channels drop a message on receipt, and channels preserve order. */
+  readonly kind: "set" | "bag" | "channel";
+  /** The field of the state that it belongs to. */
+  readonly network: string;
+  /** The type that parameters are drawn from: the mailbox itself, or the array that contains a channel. */
+  readonly within: AnyType;
+  /** The ends of a channel, as printed, where they are nodes. */
+  readonly from: string | null;
+  readonly to: string | null;
+  /** Its messages in a state, as printed. */
+  read(state: object): readonly string[];
+  print(message: unknown): string;
+}
+
+/** All mailboxes of a state, in the order of its fields. */
+export function mailboxesOf(root: RecordPlace<object, unknown>): Mailbox[] {
+  return mailboxesInRecord(root, "", (state) => state);
+}
+
+/** Whether a type is an array of channels. */
+export function areChannels(type: AnyType): type is RowsPlace<readonly unknown[], unknown> {
+  return type instanceof RowsPlace && type.row instanceof RowsPlace && isChannel(type.row.row);
+}
+
+function isChannel(type: AnyType): type is ListPlace<unknown, unknown> {
+  return type instanceof ListPlace && type.item instanceof VariantType;
+}
+
+function mailboxesInRecord(
+  record: RecordPlace<object, unknown>,
+  path: string,
+  read: (state: object) => unknown,
+): Mailbox[] {
+  return record.fields.flatMap(([name, field]) => {
+    const readField = (state: object): unknown => (read(state) as { [field: string]: unknown })[name];
+    if (field instanceof RecordPlace) return mailboxesInRecord(field, join(path, name), readField);
+    if (areChannels(field)) return channelsIn(field, join(path, name), readField);
+    if (field instanceof CellsPlace && field.item instanceof InboxType)
+      return inboxesIn(field, join(path, name), readField);
+    if (!(field instanceof SetPlace && isMessage(field.item))) return [];
+    const { item } = field;
+    const print = (message: unknown): string => item.print(message as object);
+    const mailbox: Mailbox = {
+      kind: field.isBag ? "bag" : "set",
+      network: path === "" ? name : path,
+      within: field,
+      from: null,
+      to: null,
+      read: (state) => printedElements(item, readField(state) as readonly unknown[]),
+      print,
+    };
+    return [mailbox];
+  });
+}
+
+function isMessage(type: AnyType): type is RecordValueType<object> {
+  return type instanceof RecordValueType && type.tag !== undefined;
+}
+
+function channelsIn(
+  all: RowsPlace<readonly unknown[], unknown>,
+  path: string,
+  read: (state: object) => unknown,
+): Mailbox[] {
+  const row = all.row as unknown as RowsPlace<readonly unknown[], unknown>;
+  const { item } = row.row as unknown as ListPlace<unknown, unknown>;
+  const print = (message: unknown): string => item.print(message);
+  return all.index.values().flatMap((from, i) =>
+    row.index.values().map((to, j): Mailbox => {
+      const readAll = read as (state: object) => readonly (readonly (readonly unknown[])[])[];
+      return {
+        kind: "channel",
+        network: path,
+        within: all,
+        from: nodeName(all.index, from),
+        to: nodeName(row.index, to),
+        read: (state) => printedElements(item, readAll(state)[i]![j]!),
+        print,
+      };
+    }),
+  );
+}
+
+function inboxesIn(all: CellsPlace<unknown>, path: string, read: (state: object) => unknown): Mailbox[] {
+  const { message, isSet } = all.item as unknown as InboxType<unknown>;
+  return all.index.values().map((to) => ({
+    kind: isSet ? "set" : "bag",
+    network: path,
+    within: all,
+    from: null,
+    to: all.index.print(to),
+    read: (state) => printedElements(message, (read(state) as readonly (readonly unknown[])[])[to]!),
+    print: (one) => message.print(one),
+  }));
+}
+
+/** How a value of a type prints if it is a node. */
+function nodeName(type: RangeType, value: number): string | null {
+  return type instanceof NodeType ? type.print(value) : null;
+}

@@ -1,0 +1,56 @@
+/** Converts a trace document to and from its stored form, which uses patches if it is long. This also runs in the browser. */
+
+import type { PrintedField } from "../../modelling/schema/fields.ts";
+import { fromPatches, isLong, type PatchedTrace, toPatches } from "./patched-trace.ts";
+import type { DocumentedStep, DocumentedTrace } from "./trace.ts";
+import type { TraceDocument } from "./trace-document.ts";
+
+const PARTS = ["state", "view", "tree", "fields", "objects"] as const;
+
+/** The format version of a trace with patches. */
+export const LONG_VERSION = 2;
+
+/** A trace of more than 1,000 steps or 4,000,000 values. Each step patches an object with `state`, `view`, `tree`, `objects` and all `fields`. */
+export interface LongTrace extends Omit<TraceDocument, "version" | "trace"> {
+  readonly version: typeof LONG_VERSION;
+  readonly trace: PatchedTrace<DocumentedTrace["first"], DocumentedStep, (typeof PARTS)[number]>;
+}
+
+export type StoredTrace = TraceDocument | LongTrace;
+
+export function toStoredTrace(document: TraceDocument): StoredTrace {
+  if (!isLong(document.trace)) return document;
+  const { first, steps, ...rest } = document.trace;
+  let fields = first.fields;
+  const whole = steps.map((step) => {
+    fields = withChanges(fields, step.fields);
+    return { ...step, fields };
+  });
+  return {
+    ...document,
+    version: LONG_VERSION,
+    trace: { first, steps: toPatches({ first, steps: whole }, PARTS), ...rest },
+  };
+}
+
+/** The document with the whole state in each step. @throws RangeError if a patch does not fit */
+export function fromStoredTrace(document: StoredTrace): TraceDocument {
+  if (document.version === 1) return document;
+  const { first, steps, ...rest } = document.trace;
+  let before = first.fields;
+  const whole = fromPatches<DocumentedStep, (typeof PARTS)[number]>({ first, steps }, PARTS).map((step) => {
+    const fields = step.fields.filter((field, i) => field !== before[i]);
+    before = step.fields;
+    return { ...step, fields };
+  });
+  return { ...document, version: 1, trace: { first, steps: whole, ...rest } };
+}
+
+function withChanges(
+  all: readonly PrintedField[],
+  changed: readonly PrintedField[],
+): readonly PrintedField[] {
+  if (changed.length === 0) return all;
+  const now = new Map(changed.map((field) => [field.path, field]));
+  return all.map((field) => now.get(field.path) ?? field);
+}

@@ -1,0 +1,160 @@
+/** Words each step of a trace in one line. Nodes and programs word their own steps, and a refinement adds its events. */
+
+import { without } from "../../base/without.ts";
+import { type Instance, SPENT, systemOf } from "../../modelling/model/instance.ts";
+import type { PlainStep } from "../../modelling/model/plain.ts";
+import type { Refines } from "../../modelling/model/property.ts";
+import { type Summarize, summarizers } from "../../modelling/model/step-summary.ts";
+import { diff } from "../../modelling/schema/diff.ts";
+import { join } from "../../modelling/schema/drafts/errors.ts";
+import type { AnyType } from "../../modelling/schema/drafts/type.ts";
+import { isSameData } from "../../modelling/schema/plain/same.ts";
+import { CellsPlace, elementPath, RowsPlace } from "../../modelling/schema/types/array.ts";
+import { ListPlace } from "../../modelling/schema/types/list.ts";
+import { RecordPlace } from "../../modelling/schema/types/record.ts";
+import { RecordValueType } from "../../modelling/schema/types/record-values.ts";
+import { SequenceType } from "../../modelling/schema/types/values.ts";
+import {
+  type AdoEvent,
+  type AdoR,
+  branch,
+  eventsBetween,
+  type Position,
+  showMethod,
+  showPosition,
+} from "../../specifications/ado/ado-r.ts";
+import { type AdoView, requireAdoView } from "../../specifications/refine/ado-view.ts";
+import { eventsOf, linesOfView, viewOf } from "./abstraction.ts";
+import { areChannels } from "./networks.ts";
+import type { TraceStep } from "./trace.ts";
+
+type Refinement = Refines<unknown, unknown>;
+
+/** The function that summarizes each step. A plain model without a view has none: only its changed fields tell what a step does. */
+export function summarizerOf(instance: Instance, refines: Refinement | undefined): Summarize | undefined {
+  const system = systemOf.get(instance.transitions);
+  const own = system && summarizers.get(system);
+  if (refines === undefined) return own;
+  return (before, step) => {
+    const told = own?.(before, step) ?? { summary: { effects: lossesIn(instance, before, step) } };
+    const all = [...told.summary.effects, ...abstractEffects(instance, refines, before, step)];
+    const effects = all.length > 0 || own ? all : resetsIn(instance.root, before, step.after);
+    return { ...told, summary: { ...told.summary, effects } };
+  };
+}
+
+/** What a fault changes, or the lists that an action cuts back. That is often the bug, and no abstract event shows it. */
+function lossesIn({ root, transitions }: Instance, before: object, { label, after }: PlainStep): string[] {
+  const isFault = transitions.some(({ name, budget }) => name === label.action && budget !== undefined);
+  return isFault
+    ? diff(root, { ...before, [SPENT]: null }, { ...after, [SPENT]: null })
+    : cutLists(root, before, after, "");
+}
+
+/** The changes that take a field back to its initial value, as when a node forgets its vote. */
+function resetsIn(root: AnyType, before: object, after: object): string[] {
+  const towardsInitial = diff(root, before, root.initial);
+  return diff(root, before, after).filter(
+    (change) => change.includes(" → ") && towardsInitial.includes(change),
+  );
+}
+
+/** `log: [1, 1] → [1]` for each list that does not keep all its items, other than a channel. */
+function cutLists(type: AnyType, before: unknown, after: unknown, path: string): string[] {
+  if (before === after || areChannels(type)) return [];
+  if (type instanceof RecordPlace || type instanceof RecordValueType) {
+    const [was, is] = [before, after] as [object, object];
+    return type.fields.flatMap(([name, field]) =>
+      cutLists(field, Reflect.get(was, name), Reflect.get(is, name), join(path, name)),
+    );
+  }
+  const [was, is] = [before, after] as [unknown[], unknown[]];
+  if (type instanceof RowsPlace || type instanceof CellsPlace) {
+    const element: AnyType = type instanceof RowsPlace ? type.row : type.item;
+    return was.flatMap((value, i) => cutLists(element, value, is[i], elementPath(path, type.index, i)));
+  }
+  const isList = type instanceof ListPlace || type instanceof SequenceType;
+  if (!isList || isSameData(was, is.slice(0, was.length))) return [];
+  return [`${path}: ${type.print(was)} → ${type.print(is)}`];
+}
+
+function abstractEffects(
+  instance: Instance,
+  refines: Refinement,
+  before: object,
+  { label, after }: PlainStep,
+): readonly string[] {
+  const [was, is] = [before, after].map((state) => viewOf(instance, refines, state));
+  const events = (): readonly string[] => eventsOf(instance, refines, label.action, { before, after });
+  if (isSameData(was, is)) return events();
+  const words = isAdoView(was) && isAdoView(is) ? adoWords(was, is) : [];
+  if (words.length > 0) return words;
+  const [old, lines] = [before, after].map((state) => linesOfView(instance, refines, state));
+  const [come, gone] = [without(lines!, old!), without(old!, lines!)];
+  return [...events(), ...(come.length > 0 ? come : gone.map((line) => `− ${line}`))];
+}
+
+function isAdoView(view: unknown): view is AdoView {
+  try {
+    requireAdoView(view as AdoView);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** The events between two views, whether or not the ADO allows them. */
+function adoWords(before: AdoView, after: AdoView): string[] {
+  const events = eventsBetween(before.rounds, after.rounds);
+  if (typeof events === "string") return [events];
+  const words = events.map((event) => eventWords(event, after.rounds));
+  const answers = after.answers
+    .filter((answer) => !before.answers.some((known) => isSameData(known, answer)))
+    .map(({ at, result }) => {
+      const told = result === undefined ? "" : `, with the result ${JSON.stringify(result)}`;
+      return `a client is told that ${logAt(after.rounds, at)} is committed${told}`;
+    });
+  return [...words, ...answers];
+}
+
+function eventWords(event: AdoEvent, rounds: AdoR): string {
+  switch (event.kind) {
+    case "pull":
+      return `pull: round ${event.round} starts from ${logAt(rounds, event.parent)}`;
+    case "invoke":
+      return `invoke: round ${event.round} appends ${showMethod(event.method)}`;
+    case "push":
+      return `push: commits ${logAt(rounds, event)}`;
+  }
+}
+
+/** Shows the log up to a position. A step that the ADO refuses may name a position that no round has, so this does not throw. */
+function logAt(rounds: AdoR, position: Position): string {
+  try {
+    return `[${branch(rounds, position).map(showMethod).join(", ")}]`;
+  } catch (error) {
+    if (error instanceof RangeError) return `the unknown position ${showPosition(position)}`;
+    throw error;
+  }
+}
+
+const DELIVERY = /^receive\(message: ((n\d+→n\d+) .*)\)$/s;
+
+/** Adds to each delivery that a later message has overtaken when it was sent. Both messages may have the same words. */
+export function withOvertakings(steps: readonly TraceStep[]): TraceStep[] {
+  const latestByLink = new Map<string, number>();
+  return steps.map((step, i) => {
+    const [, message, link] = DELIVERY.exec(step.label) ?? [];
+    if (link === undefined || step.summary?.cause === undefined) return step;
+    const sent = steps
+      .slice(0, i)
+      .findLastIndex(({ changes }) => changes.some((one) => one.endsWith(`+ ${message}`)));
+    const latest = latestByLink.get(link) ?? sent;
+    latestByLink.set(link, Math.max(latest, sent));
+    if (sent < 0 || sent >= latest) return step;
+    return {
+      ...step,
+      summary: { ...step.summary, cause: `${step.summary.cause}, sent in step ${sent + 1}` },
+    };
+  });
+}

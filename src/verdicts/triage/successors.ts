@@ -1,0 +1,37 @@
+/** Extends a trail by each step that is enabled at its end. */
+
+import type { Instance } from "../../modelling/model/instance.ts";
+import { packedStepsOf } from "../../modelling/model/packed-steps.ts";
+import { EnabledSteps } from "../../search/explore/steps/enabled-steps.ts";
+import { StepRoles } from "../../systems/language/theorem/step-roles.ts";
+import type { Trail } from "./trail.ts";
+
+export type Successors = (before: Trail) => Trail[];
+
+/** The steps of a program get their roles. */
+export function successorsIn(instance: Instance): Successors {
+  const roles = StepRoles.of(instance);
+  const extend = (before: Trail, action: number, state: Int32Array, told: readonly string[]): Trail =>
+    roles === undefined
+      ? { state, before, action }
+      : { state, before, action, role: roles.roleOf(action, before.state, state, told) };
+  const packed = packedStepsOf(instance)?.(instance);
+  if (packed === undefined) {
+    const steps = new EnabledSteps(instance);
+    return (before) => {
+      const found = steps.of(before.state);
+      const told = roles && steps.told();
+      return found.map(({ action, after }, i) => extend(before, action, after, told?.[i] ?? []));
+    };
+  }
+  const after = new Int32Array(instance.words);
+  return (before) => {
+    const successors: Trail[] = [];
+    after.set(before.state);
+    packed.expand(before.state, after, (action, told) => {
+      successors.push(extend(before, action, after.slice(), told));
+      after.set(before.state);
+    });
+    return successors;
+  };
+}

@@ -1,0 +1,267 @@
+/**
+ * `triage` tells the violations of a model apart, so that known ones can pass while any other fails. `search-violations.ts` visits the
+ * runs, and hands each violating step to the {@link Triage} of this file, which gives it a signature (`signature.ts`). A signature names
+ * the actions that a violation needs: `omission.ts` finds them by following the trail without one action after another. That of a
+ * program names procedures and methods, which `fewest-calls.ts` finds.
+ *
+ * Two violations get one signature only if a real run shows that they are alike. So an omission that is missed reports a violation
+ * twice, and hides none. Behind a violation, the system is broken already, and most of what goes wrong there follows from that. So only a
+ * further property or a further exception counts there.
+ */
+
+import { entry } from "../../base/entry.ts";
+import { blackBoxOf } from "../../modelling/model/black-box.ts";
+import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
+import { isCostly, isOfRuns } from "../../modelling/model/property.ts";
+import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
+import { theoremOf } from "../../systems/language/theorem/theorem-of.ts";
+import { FewestCalls } from "./fewest-calls.ts";
+import { type Attempt, Omission } from "./omission.ts";
+import { Referee } from "./referee.ts";
+import {
+  exceptionIn,
+  idOf,
+  isAmong,
+  isBare,
+  matches,
+  NO_TRAP,
+  namesActions,
+  patternOf,
+  propertyOfId,
+  reasonIn,
+  type Signature,
+} from "./signature.ts";
+import { successorsIn } from "./successors.ts";
+import { prefixesOf, type Trail } from "./trail.ts";
+
+/** A violation that is unlike all before it, with a run that shows it. */
+export interface Distinct {
+  readonly signature: Signature;
+  readonly trail: Trail;
+}
+
+/** The widths of the attempts to omit actions. Most succeed by skipping steps, which is far cheaper than replacing them. */
+const WIDTHS = [1, 24];
+
+export class Triage {
+  readonly #instance: Instance;
+  readonly #known: readonly Signature[];
+  readonly #ids: readonly string[];
+  readonly #referee: Referee;
+  readonly #omission: Omission;
+  /** Set if the model is a program. */
+  readonly #calls: FewestCalls | undefined;
+  /** The properties that a state or a step can violate, and those of them that are quick to ask. */
+  readonly #properties: readonly string[];
+  readonly #cheap: readonly string[];
+  /** For each transition, its name; `undefined` if its steps are no part of a signature. */
+  readonly #kinds: readonly (string | undefined)[];
+  /** For each transition, whether its steps add to the cost of a signature. */
+  readonly #isCosted: readonly boolean[];
+  /** The cheapest of each pattern. */
+  readonly #found = new Map<string, Distinct>();
+  /** For each exception, the lines that have thrown it. */
+  readonly #lines = new Map<string, string[]>();
+  #behind: readonly string[];
+
+  /**
+   * @param known signatures that a violation gets if its trail can be reduced to one of them
+   * @param expected the ids and the properties of the violations that a configuration expects
+   */
+  constructor(
+    instance: Instance,
+    properties: readonly string[],
+    known: readonly Signature[],
+    expected: readonly string[] = [],
+  ) {
+    const asked = propertiesNamed(instance, properties).filter(
+      ([, property]) => property.kind !== "sometimes" && !isOfRuns(property),
+    );
+    const scheduling = blackBoxOf(instance)?.schedulingActions ?? [];
+    this.#instance = instance;
+    // A violation is the costliest one that it matches, so that a cheaper one is gone once it is fixed.
+    this.#known = known.toSorted((a, b) => (b.cost ?? 0) - (a.cost ?? 0));
+    this.#ids = expected.filter((name) => propertyOfId(name) !== name);
+    this.#referee = new Referee(instance);
+    this.#omission = new Omission(instance);
+    this.#calls = theoremOf(instance) && new FewestCalls(successorsIn(instance));
+    this.#properties = asked.map(([name]) => name);
+    this.#cheap = asked.flatMap(([name, property]) => (isCostly(property) ? [] : name));
+    this.#kinds = instance.transitions.map(({ name }) => (scheduling.includes(name) ? undefined : name));
+    const inputs = blackBoxOf(instance) ? Object.keys(instance.bounds) : [];
+    this.#isCosted = instance.transitions.map(
+      ({ name, budget }) => budget !== undefined || inputs.includes(name),
+    );
+    this.#behind = this.#properties;
+  }
+
+  /** The distinct violations so far, in the order in which they were met. One that is known has its known signature. */
+  get found(): Distinct[] {
+    const all = Array.from(this.#found.values(), ({ signature, trail }) => ({
+      trail,
+      signature: this.#known.find((known) => matches(signature, known)) ?? signature,
+    }));
+    const told = all.flatMap(({ signature }) => (isBare(signature) ? [] : signature.property));
+    return all.filter(({ signature }) => !isBare(signature) || !told.includes(signature.property));
+  }
+
+  /** Whether anything behind a violation can still be a distinct one. */
+  get looksBehind(): boolean {
+    return this.#behind.length > 0;
+  }
+
+  /** The properties that the last step of a trail violates. Behind a violation, only those are asked that can still add one. */
+  violatedBy(trail: Trail, isBehind: boolean): string[] {
+    return (isBehind ? this.#behind : this.#properties).filter((name) =>
+      this.#referee.isViolated(name, trail),
+    );
+  }
+
+  /** Like {@link add}, for a trail of which nothing is known but that its last step violates the property. */
+  *addRun(trail: Trail, property: string): Interruptible<Distinct | undefined> {
+    const earlier = prefixesOf(trail).slice(0, -1);
+    const isBehind = earlier.some((at) => this.#cheap.some((name) => this.#referee.isViolated(name, at)));
+    return yield* this.add(trail, property, isBehind);
+  }
+
+  /**
+   * Takes a trail whose last step violates a property.
+   * @param isBehind whether an earlier step has violated any property
+   * @returns the violation, if it is unlike all before it
+   */
+  *add(trail: Trail, property: string, isBehind: boolean): Interruptible<Distinct | undefined> {
+    let distinct: Distinct | undefined;
+    if (property === NO_TRAP) distinct = { signature: this.#signatureOfException(trail), trail };
+    else if (isBehind) distinct = { signature: { property }, trail };
+    else if (this.#calls === undefined) distinct = yield* this.#reduce(trail, property);
+    else
+      distinct =
+        (yield* this.#knownByActions(trail, property)) ??
+        (yield* this.#reduceCalls(this.#calls, trail, property));
+    if (distinct === undefined || this.#isFound(distinct)) return undefined;
+    this.#found.set(patternOf(distinct.signature), distinct);
+    this.#behind = this.#behind.filter((name) => name !== property || name === NO_TRAP);
+    return distinct;
+  }
+
+  #isFound({ signature }: Distinct): boolean {
+    const found = this.#found.get(patternOf(signature));
+    return found !== undefined && (signature.cost ?? 0) >= (found.signature.cost ?? 0);
+  }
+
+  #signatureOfException(trail: Trail): Signature {
+    const { exception, lines } = exceptionIn(this.#referee.why(NO_TRAP, trail));
+    const all = entry(this.#lines, exception, () => []);
+    if (!all.includes(lines)) all.push(lines);
+    const nth = all.indexOf(lines) + 1;
+    return { property: NO_TRAP, exception, ...(nth > 1 && { nth }) };
+  }
+
+  /** A program's violation with the signature that release ebc706bf gave it, if a file or a configuration still has that. */
+  *#knownByActions(trail: Trail, property: string): Interruptible<Distinct | undefined> {
+    const former = this.#known.filter(namesActions);
+    if (former.length + this.#ids.length === 0) return undefined;
+    const distinct = yield* this.#reduce(trail, property);
+    const { signature } = distinct;
+    return isAmong(signature, former) || this.#ids.includes(idOf(signature)) ? distinct : undefined;
+  }
+
+  /** Leaves out the steps that a program's violation does not need.  @returns `undefined` if an earlier violation is left */
+  *#reduceCalls(calls: FewestCalls, trail: Trail, property: string): Interruptible<Distinct | undefined> {
+    const symptom = this.#symptomOf(trail, property);
+    const signed = (trail: Trail): Distinct => ({
+      signature: { ...symptom, ...calls.partsOf(trail) },
+      trail,
+    });
+    if (this.#isFound(signed(trail))) return undefined;
+    const least = yield* calls.reduce(trail, patternOf(symptom), (other) => this.#judge(other, symptom));
+    return least && signed(least);
+  }
+
+  #symptomOf(trail: Trail, property: string): Signature {
+    return { property, ...reasonIn(this.#referee.why(property, trail)) };
+  }
+
+  /** Whether the last step of a trail violates this property for this reason, or else anything. */
+  #judge(trail: Trail, { property, reason }: Signature): ReturnType<Attempt["judge"]> {
+    if (!this.#referee.isViolated(property, trail))
+      return this.#cheap.some((name) => this.#referee.isViolated(name, trail)) ? "other" : "none";
+    return this.#symptomOf(trail, property).reason === reason ? "same" : "other";
+  }
+
+  /** Omits actions until the trail has a signature that was found before, or needs all that are left. */
+  *#reduce(trail: Trail, property: string): Interruptible<Distinct> {
+    const symptom = this.#symptomOf(trail, property);
+    const found = Array.from(this.#found.values(), ({ signature }) => signature);
+    let least = this.#signed(trail, symptom);
+    while (!this.#isFound(least)) {
+      const { needs = [] } = least.signature;
+      const withoutOne = needs.map((omitted) => needs.filter((kind) => kind !== omitted));
+      // Known signatures come last. Otherwise a search could sort its violations differently once they are known.
+      const smaller =
+        (yield* this.#within(least, lesserNeeds(least.signature, found))) ??
+        (yield* this.#within(least, withoutOne)) ??
+        (isAmong(least.signature, this.#known)
+          ? undefined
+          : yield* this.#within(least, lesserNeeds(least.signature, this.#known)));
+      if (smaller === undefined) break;
+      least = this.#signed(smaller, symptom);
+    }
+    return least;
+  }
+
+  /**
+   * A trail to the same violation that has only the actions of one of these lists. It ends with the same kind of step. Otherwise an
+   * old bug could take the place of a new one wherever both are enabled.
+   */
+  *#within(
+    { signature, trail }: Distinct,
+    lists: readonly (readonly string[])[],
+  ): Interruptible<Trail | undefined> {
+    const judge: Attempt["judge"] = (other) => {
+      const outcome = this.#judge(other, signature);
+      return outcome === "same" && this.#kindOfLastStep(other) !== signature.at ? "other" : outcome;
+    };
+    for (const width of WIDTHS)
+      for (const kinds of lists) {
+        yield;
+        const isAllowed = (action: number): boolean => {
+          const kind = this.#kinds[action];
+          return kind === undefined || kinds.includes(kind);
+        };
+        const smaller = this.#omission.follow(trail, { isAllowed, judge, width });
+        if (smaller !== undefined) return smaller;
+      }
+    return undefined;
+  }
+
+  #signed(trail: Trail, symptom: Signature): Distinct {
+    const actions = prefixesOf(trail).map(({ action }) => action);
+    const needs = [...new Set(actions.flatMap((action) => this.#kinds[action] ?? []))].sort();
+    const cost = actions.filter((action) => this.#isCosted[action]).length;
+    const at = this.#kindOfLastStep(trail);
+    return { signature: { ...symptom, ...(at && { at }), needs, ...(cost > 0 && { cost }) }, trail };
+  }
+
+  #kindOfLastStep(trail: Trail): string | undefined {
+    const action = this.#kinds[trail.action];
+    const input = action && blackBoxOf(this.#instance)?.inputKindOf(this.#omission.nameOf(trail).choice);
+    return input ? `${action} ${input}` : action;
+  }
+}
+
+/** What those of the signatures need that have the same property, reason and last step, and need less. */
+function lesserNeeds(
+  { property, reason, at, needs = [] }: Signature,
+  others: readonly Signature[],
+): string[][] {
+  const lists = others.flatMap((other) =>
+    other.property === property && other.reason === reason && other.at === at && other.needs
+      ? [[...other.needs]]
+      : [],
+  );
+  const lesser = lists.filter(
+    (list) => list.length < needs.length && list.every((kind) => needs.includes(kind)),
+  );
+  return [...new Map(lesser.map((list) => [list.join(), list])).values()];
+}
