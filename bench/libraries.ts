@@ -5,7 +5,7 @@ import { parentPort, Worker } from "node:worker_threads";
 import etcdRaft from "../models/libraries/etcd-raft/etcd-raft.ts";
 import twoPhaseCommit from "../models/protocols/two-phase-commit.ts";
 import { explore, type Instance, instantiate } from "../src/index.ts";
-import { blackBoxOf } from "../src/modelling/model/black-box.ts";
+import { blackBoxOf } from "../src/modelling/model/generated-parts.ts";
 import { finish } from "../src/search/explore/paths/interruptible.ts";
 import { startCpuClock } from "./measure.ts";
 import { table, whole, writeFigures } from "./report.ts";

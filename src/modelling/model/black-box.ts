@@ -2,8 +2,7 @@
 
 import type { AnyType } from "../schema/drafts/type.ts";
 import { notesIn } from "./foreign-code.ts";
-import { type Instance, systemOf } from "./instance.ts";
-import type { System } from "./model.ts";
+import type { Instance } from "./instance.ts";
 import type { NamedStep, PlainStep, StepLabel } from "./plain.ts";
 
 interface Path {
@@ -83,9 +82,6 @@ export interface NodeInput {
   readonly effects: readonly object[];
 }
 
-/** A field would be copied to systems with other actions. */
-export const blackBoxes = new WeakMap<System<unknown>, BlackBox>();
-
 /** By the field of the state that holds the nodes, which a wrapper keeps. */
 export const blackBoxesOfFields = new WeakMap<AnyType, BlackBox>();
 
@@ -93,13 +89,3 @@ export const blackBoxesOfFields = new WeakMap<AnyType, BlackBox>();
 export const blackBoxesIn = ({ root }: Instance): BlackBox[] => notesIn(blackBoxesOfFields, root);
 
 export const hasBlackBoxes = (instance: Instance): boolean => blackBoxesIn(instance).length > 0;
-
-/** Whether random runs can be scenarios, which keep to no restriction and seldom reach the end of a run. */
-export const hasScenarios = (instance: Instance): boolean =>
-  blackBoxOf(instance)?.isRestricted === false &&
-  instance.properties.every(([, { kind }]) => kind !== "atEnd");
-
-export function blackBoxOf({ transitions }: Instance): BlackBox | undefined {
-  const system = systemOf.get(transitions);
-  return system && blackBoxes.get(system);
-}

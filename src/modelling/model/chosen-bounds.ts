@@ -53,9 +53,6 @@ export function statedBounds(
   return Object.fromEntries(Object.entries(chosen).filter(([name, value]) => !isOff(bounds[name]!, value)));
 }
 
-/** All faults that a run can name, of a system that has some only if they are named. */
-export const faultNames = new WeakMap<System<unknown>, readonly string[]>();
-
 export class UnknownFault extends BoundsError {
   readonly fault: string;
 
@@ -74,7 +71,7 @@ export function chooseBudgets(
   const known = system.faults ?? {};
   const unknown = Object.keys(faults).find((name) => !Object.hasOwn(known, name));
   if (unknown !== undefined) {
-    const names = (faultNames.get(system) ?? Object.keys(known)).join(", ") || "none";
+    const names = (system.generated?.faultNames ?? Object.keys(known)).join(", ") || "none";
     const asBound = Object.hasOwn(model.bounds, unknown) ? ", but a bound of that name" : "";
     throw new UnknownFault(
       unknown,

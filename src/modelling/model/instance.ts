@@ -71,10 +71,13 @@ export interface Instance {
   readonly account: System<unknown>["account"];
   readonly cost: System<unknown>["cost"];
   readonly dead?: System<unknown>["dead"];
+  /** @internal What it was built from, and the transitions that came of that. Ask {@link systemOf}. */
+  readonly source: { readonly system: System<unknown>; readonly transitions: readonly Transition[] };
 }
 
 /** The system that the transitions of an instance came from. A copy of an instance with other transitions has none. */
-export const systemOf = new WeakMap<Instance["transitions"], System<unknown>>();
+export const systemOf = ({ source, transitions }: Instance): System<unknown> | undefined =>
+  source.transitions === transitions ? source.system : undefined;
 
 /** The same instance of the full model, if its model omits unobservable steps; see {@link Model.whole}. */
 export function wholeOf({ model, bounds, budgets }: Instance): Instance | undefined {
@@ -252,10 +255,10 @@ function build(
     dead: system.dead,
     isPure: system.isPure === true,
     warnings: [...(system.warnings ?? []), ...foreignWarningsIn(root)],
+    source: { system, transitions },
   };
   checkParameters(instance);
   beginRowWatch(instance);
-  systemOf.set(transitions, system);
   return instance;
 }
 

@@ -126,6 +126,8 @@ export interface System<D, _Choices = unknown> {
   shortfalls?(): readonly string[];
   /** Summarizes a complete run from the counts of its notes; see {@link Action.tells}. */
   account?(told: { readonly [what: string]: number }): Account;
+  /** @internal Set if Muchado has generated the system. `generated-parts.ts` declares the other parts. */
+  readonly generated?: { readonly faultNames?: readonly string[] | undefined };
 }
 
 /**

@@ -1,6 +1,5 @@
 /** How a system words its own steps, so that a trace can give each of them one line. */
 
-import type { System } from "./model.ts";
 import type { PlainStep } from "./plain.ts";
 
 /** A step in a few words: who, what, and its effect. */
@@ -40,6 +39,3 @@ export type Summarize = (
   before: object,
   step: PlainStep,
 ) => { readonly summary: StepSummary; readonly source?: SourceLine };
-
-/** For each system that words its own steps, how. A field would be copied to systems with other actions. */
-export const summarizers = new WeakMap<System<unknown>, Summarize>();

@@ -48,11 +48,19 @@ export interface Approach {
 export const approachOf = ({ before, after }: Arrival): Approach =>
   before === undefined ? { first: after, steps: [] } : { first: before, steps: [{ after }] };
 
-/** By a built-in property, what puts its violations into sentences. It is asked only when a trace is built. */
-export const explainers = new WeakMap<
-  object,
-  (instance: Instance, approach: Approach) => readonly string[] | undefined
->();
+/** Puts a violation into sentences. It is asked only when a trace is built. */
+type ExplainViolation = (instance: Instance, approach: Approach) => readonly string[] | undefined;
+
+/** A built-in property may explain its own violations. */
+export interface SelfExplaining {
+  readonly kind: string;
+  readonly explainViolation?: ExplainViolation;
+}
+
+/** The field is not enumerable, so that a copy of the property with another test lacks it. */
+export function setExplanation(property: SelfExplaining, explain: ExplainViolation): void {
+  Object.defineProperty(property, "explainViolation", { value: explain, enumerable: false });
+}
 
 /**
  * Why a state, or the step to it, violates a property; `undefined` if it does not.

@@ -4,8 +4,8 @@
  */
 
 import { findCachedAnswers, guarded } from "../../modelling/model/audit/audit.ts";
+import { isProgram } from "../../modelling/model/generated-parts.ts";
 import { type Instance, instantiate } from "../../modelling/model/instance.ts";
-import { isProgram } from "../../modelling/model/packed-steps.ts";
 import type { FinishedSearch } from "./explore.ts";
 import { type ExploreOptions, explore } from "./explore.ts";
 import { withinTime } from "./steps/within-time.ts";

@@ -5,7 +5,7 @@
  */
 
 import { variantOf } from "../../modelling/model/audit/row-watch.ts";
-import { blackBoxOf } from "../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, instantiate } from "../../modelling/model/instance.ts";
 import { initialStates, isSameState, type PlainStep, steps, stepsOf } from "../../modelling/model/plain.ts";
 import type { Lasso } from "./lasso.ts";

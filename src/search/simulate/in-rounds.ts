@@ -1,6 +1,6 @@
 /** Simulates black-box nodes. Random runs meet new local states without end, so each round of runs forgets the calls before it. */
 
-import { hasScenarios } from "../../modelling/model/black-box.ts";
+import { hasScenarios } from "../../modelling/model/generated-parts.ts";
 import { type Instance, instantiate } from "../../modelling/model/instance.ts";
 import { addCounts, addEvents } from "../explore/breadth-first/report.ts";
 import { BATCH_RUNS } from "./shared.ts";

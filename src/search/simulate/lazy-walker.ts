@@ -1,6 +1,6 @@
 /** A walker for black-box nodes, where each step costs a real call: it runs only the step that the strategy has chosen. */
 
-import { blackBoxOf } from "../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { NamedStep } from "../../modelling/model/plain.ts";
 import { choices, Stage } from "../../modelling/model/plain.ts";
 import { type PackedPath, Walker } from "./walker.ts";

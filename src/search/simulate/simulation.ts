@@ -3,8 +3,8 @@
 import fc from "fast-check";
 import { Abandoned } from "../../modelling/model/abandoned.ts";
 import { guarded, watching } from "../../modelling/model/audit/audit.ts";
-import { blackBoxOf } from "../../modelling/model/black-box.ts";
 import type { Blame } from "../../modelling/model/blame.ts";
+import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { steps } from "../../modelling/model/plain.ts";
 import { witnessesOf } from "../../modelling/model/property.ts";

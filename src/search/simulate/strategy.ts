@@ -1,7 +1,7 @@
 /** The strategies by which a random walk chooses its next step. */
 
 import type { Random } from "fast-check";
-import { hasScenarios } from "../../modelling/model/black-box.ts";
+import { hasScenarios } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 
 /** The candidate steps: those that change the state, as far as the walker knows. */

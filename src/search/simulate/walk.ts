@@ -4,7 +4,7 @@
  */
 
 import fc from "fast-check";
-import { hasScenarios } from "../../modelling/model/black-box.ts";
+import { hasScenarios } from "../../modelling/model/generated-parts.ts";
 import type { NamedStep } from "../../modelling/model/plain.ts";
 import { MAX_SEED } from "./shared.ts";
 import { type Choose, chooser, type StrategyName } from "./strategy.ts";

@@ -3,7 +3,7 @@
 import type { Instance } from "../../modelling/model/instance.ts";
 import { draftOf } from "../../modelling/model/plain.ts";
 import { type Property, viewIn } from "../../modelling/model/property.ts";
-import { type Approach, explainers, type ViewOf } from "../../modelling/model/violation.ts";
+import type { Approach, SelfExplaining, ViewOf } from "../../modelling/model/violation.ts";
 import type { AdoR } from "../ado/ado-r.ts";
 import type { AdoView } from "./ado-view.ts";
 import { explainObjection } from "./explain-objection.ts";
@@ -17,14 +17,14 @@ import { type HasObserver, hasObserver } from "./observer-parts.ts";
  */
 export function explainViolation(
   instance: Instance,
-  property: Property<unknown>,
+  property: Property<unknown> & SelfExplaining,
   why: string,
   approach: Approach,
   viewOf: ViewOf = (_, refinement, state) => viewIn(refinement, draftOf(instance, { state })),
 ): { readonly explanation?: readonly string[] } {
   try {
     const explanation =
-      explainers.get(property)?.(instance, approach) ??
+      property.explainViolation?.(instance, approach) ??
       explainByReason(instance, property, why, approach, viewOf);
     return explanation === undefined ? {} : { explanation };
   } catch {

@@ -139,6 +139,7 @@ function explainStep(before: AdoR, after: AdoR, options: AdoROptions): Explanati
 
 /** Why a client's answer is false: its position is not committed, or its result is not that of the log. `undefined` if it is true. */
 function wrongAnswer(rounds: AdoR, { at, result }: Answered, options: RefinesAdoOptions): string | undefined {
+  // The search warns if no property has compared the view with the data of the model.
   viewComparison.hasHappened = true;
   const isOnBranch = branchPositions(rounds, best(rounds)).some(
     (position) => comparePositions(position, at) === 0,

@@ -5,14 +5,15 @@
  */
 
 import { entry } from "../../base/entry.ts";
-import { blackBoxes, blackBoxesOfFields } from "../../modelling/model/black-box.ts";
-import { faultNames, isOff } from "../../modelling/model/chosen-bounds.ts";
+import { blackBoxesOfFields } from "../../modelling/model/black-box.ts";
+import { isOff } from "../../modelling/model/chosen-bounds.ts";
 import {
   foreignFiles,
   noteForeignAccount,
   noteForeignAssumptions,
   noteForeignCode,
 } from "../../modelling/model/foreign-code.ts";
+import { setGeneratedParts } from "../../modelling/model/generated-parts.ts";
 import {
   BoundsError,
   type Model,
@@ -21,10 +22,8 @@ import {
   type Vocabulary,
   vocabulary,
 } from "../../modelling/model/model.ts";
-import { packedSteps } from "../../modelling/model/packed-steps.ts";
 import { asCostly, isOfProgress, type Property } from "../../modelling/model/property.ts";
-import { summarizers } from "../../modelling/model/step-summary.ts";
-import { explainers } from "../../modelling/model/violation.ts";
+import { setExplanation } from "../../modelling/model/violation.ts";
 import { asJson } from "../../modelling/schema/plain/json.ts";
 import { possibleOf } from "../../modelling/schema/types/counters.ts";
 import { InboxType } from "../../modelling/schema/types/inbox.ts";
@@ -234,12 +233,14 @@ function registerNodes(
   noteForeignAssumptions(field, (run) => assumptionsOfRun(rules, run));
   noteForeignAccount(field, (wrapper) => original.accountWithin(wrapper, accountWith));
   blackBoxesOfFields.set(field, nodes);
-  blackBoxes.set(clusterSystem, nodes);
-  summarizers.set(clusterSystem, (before, step) => ({ summary: nodes.summaryOf(before, step) }));
-  faultNames.set(clusterSystem, Object.keys(nodes.actions.faults));
-  packedSteps.set(clusterSystem, (instance) => {
-    original.requireSameSteps();
-    return nodes.packedSteps(instance);
+  setGeneratedParts(clusterSystem, {
+    blackBox: nodes,
+    summarize: (before, step) => ({ summary: nodes.summaryOf(before, step) }),
+    faultNames: Object.keys(nodes.actions.faults),
+    packedSteps(instance) {
+      original.requireSameSteps();
+      return nodes.packedSteps(instance);
+    },
   });
 }
 
@@ -343,7 +344,7 @@ function builtInProperties(
 
 function linearizable({ always }: Vocabulary<Draft>, object: SequentialObject<unknown>): Property<Draft> {
   const property = always((s) => areLinearizable(s.requests, object));
-  explainers.set(property, (_, { first, steps }) => {
+  setExplanation(property, (_, { first, steps }) => {
     const states = [first, ...steps.map(({ after }) => after)] as Pick<Draft, "requests">[];
     return explainRequests(
       states.map(({ requests }) => requests),

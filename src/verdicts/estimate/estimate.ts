@@ -7,7 +7,7 @@
  * model's types can represent.
  */
 
-import { blackBoxOf } from "../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, instantiate } from "../../modelling/model/instance.ts";
 import { bitCount } from "../../modelling/schema/drafts/layout.ts";
 import { type Ending, type ExploreOptions, explore } from "../../search/explore/explore.ts";

@@ -72,7 +72,7 @@ export function withShortfalls(run: Run, instance: Instance): Run {
 
 function shortfallsOf(
   { verdict, limit, properties, unbounded = [] }: Run,
-  { transitions }: Instance,
+  instance: Instance,
 ): readonly string[] {
   if (verdict === "inconclusive" && limit !== null)
     return unbounded.map(
@@ -81,7 +81,7 @@ function shortfallsOf(
     );
   // A witness is one at any bounds.
   const isWitnessed = properties.every((one) => one.kind === "sometimes" && one.verdict === "holds");
-  return verdict === "holds" && !isWitnessed ? (systemOf.get(transitions)?.shortfalls?.() ?? []) : [];
+  return verdict === "holds" && !isWitnessed ? (systemOf(instance)?.shortfalls?.() ?? []) : [];
 }
 
 /** Attaches the theorem to a run only if the run checked all of the model's default properties. */

@@ -1,6 +1,6 @@
 /** Rebuilds and replays the traces of a search: to violations of safety properties, to witnesses, and to a fault of the model. */
 
-import { blackBoxOf } from "../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Property, StepProperty } from "../../modelling/model/property.ts";
 import { isOfRuns, witnessesOf } from "../../modelling/model/property.ts";

@@ -3,9 +3,9 @@
  * `docs/design.md` gives the argument, and `docs/reference/composition.md` its conditions.
  */
 
+import { unnamedFaultsOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Model } from "../../modelling/model/model.ts";
-import { unnamedFaultsOf } from "../../modelling/model/unnamed-faults.ts";
 import { isAdoSpecification } from "../../specifications/refine/refines-ado.ts";
 import type { Proof } from "./proof.ts";
 import type { Run } from "./run.ts";

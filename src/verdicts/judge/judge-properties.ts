@@ -2,8 +2,8 @@
 
 import { auditPath } from "../../modelling/model/audit/audit.ts";
 import { PropertyMisread } from "../../modelling/model/audit/breach.ts";
-import { blackBoxOf } from "../../modelling/model/black-box.ts";
 import type { Blame } from "../../modelling/model/blame.ts";
+import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { propertiesNamed } from "../../modelling/model/instance.ts";
 import { ActionError } from "../../modelling/model/plain.ts";

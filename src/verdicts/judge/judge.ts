@@ -11,10 +11,10 @@
 import { count } from "../../base/count.ts";
 import { restingOn } from "../../base/explanations/assumptions.ts";
 import { foreignAccountsIn } from "../../modelling/model/foreign-code.ts";
+import { unnamedFaultsOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed, systemOf } from "../../modelling/model/instance.ts";
 import type { Account } from "../../modelling/model/model.ts";
 import { witnessesOf } from "../../modelling/model/property.ts";
-import { unnamedFaultsOf } from "../../modelling/model/unnamed-faults.ts";
 import { growingFields } from "../../search/explore/breadth-first/growing.ts";
 import type { Exploration, FinishedSearch } from "../../search/explore/explore.ts";
 import { finish, type Interruptible } from "../../search/explore/paths/interruptible.ts";
@@ -122,14 +122,11 @@ function inDeclaredOrder(
 }
 
 /** The model's own summary of a run; available only if the run took every step and counted all its notes. */
-function accountOf(
-  { account, transitions }: Instance,
-  { ending, told, order }: Exploration,
-): Account | undefined {
+function accountOf(instance: Instance, { ending, told, order }: Exploration): Account | undefined {
   if (ending !== "complete" || order !== undefined) return undefined;
-  const system = systemOf.get(transitions);
+  const system = systemOf(instance);
   const [own, foreign] = [
-    told[""] === 0 ? account?.(told) : undefined,
+    told[""] === 0 ? instance.account?.(told) : undefined,
     system ? foreignAccountsIn(system) : [],
   ];
   const all = (part: "vacuous" | "remarks"): string[] => [

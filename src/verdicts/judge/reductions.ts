@@ -2,8 +2,8 @@
 
 import { assume } from "../../base/explanations/assumptions.ts";
 import { ASSUMED, foreignAssumptionsIn } from "../../modelling/model/foreign-code.ts";
+import { isProgram } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
-import { isProgram } from "../../modelling/model/packed-steps.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
 import { internedTypesIn, typesIn } from "../../modelling/schema/parts.ts";
 import { SetPlace } from "../../modelling/schema/types/set.ts";

@@ -1,6 +1,6 @@
 /** Adds to a violated run its distinct violations, and tells the known ones from the new. */
 
-import { blackBoxOf } from "../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
 import type { StepProperty } from "../../modelling/model/property.ts";
 import type { FinishedSearch } from "../../search/explore/explore.ts";

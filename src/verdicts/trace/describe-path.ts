@@ -1,6 +1,6 @@
 /** Turns a path into a trace, with the changes, abstract view and events of each step. */
 
-import { blackBoxOf } from "../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { draftOf, initialStates, isSameState } from "../../modelling/model/plain.ts";
 import type { Property } from "../../modelling/model/property.ts";

@@ -1,6 +1,7 @@
 /** Builds the trace document of a finding, adding the nodes, messages and trees that diagrams need. */
 
-import { type BlackBox, blackBoxOf } from "../../modelling/model/black-box.ts";
+import type { BlackBox } from "../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, internedTypes, type Transition } from "../../modelling/model/instance.ts";
 import { choiceOn, draftOf } from "../../modelling/model/plain.ts";
 import type { CacheTree, Property } from "../../modelling/model/property.ts";

@@ -7,7 +7,7 @@ import { type HasObserver, hasObserver } from "../../specifications/refine/obser
 export function objectionIn(instance: Instance, state: object): string | undefined {
   if (!hasObserver(instance)) return undefined;
   // The observer also objects for properties that the model has left out. Those objections are not reported.
-  const properties = systemOf.get(instance.transitions)?.properties ?? {};
+  const properties = systemOf(instance)?.properties ?? {};
   const found = Object.entries((state as HasObserver).ado.wrong).findLast(([name]) => name in properties);
   return found?.join(": ");
 }

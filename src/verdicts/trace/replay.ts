@@ -2,7 +2,7 @@
 
 import { without } from "../../base/without.ts";
 import { auditStates, guarded } from "../../modelling/model/audit/audit.ts";
-import { blackBoxOf } from "../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed, type Transition, wholeOf } from "../../modelling/model/instance.ts";
 import { BoundsError, type Model } from "../../modelling/model/model.ts";
 import {

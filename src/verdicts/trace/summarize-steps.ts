@@ -1,10 +1,11 @@
 /** Words each step of a trace in one line. Nodes and programs word their own steps, and a refinement adds its events. */
 
 import { without } from "../../base/without.ts";
-import { type Instance, SPENT, systemOf } from "../../modelling/model/instance.ts";
+import { generatedPartsOf } from "../../modelling/model/generated-parts.ts";
+import { type Instance, SPENT } from "../../modelling/model/instance.ts";
 import type { PlainStep } from "../../modelling/model/plain.ts";
 import type { Refines } from "../../modelling/model/property.ts";
-import { type Summarize, summarizers } from "../../modelling/model/step-summary.ts";
+import type { Summarize } from "../../modelling/model/step-summary.ts";
 import { diff } from "../../modelling/schema/diff.ts";
 import { join } from "../../modelling/schema/drafts/errors.ts";
 import type { AnyType } from "../../modelling/schema/drafts/type.ts";
@@ -32,8 +33,7 @@ type Refinement = Refines<unknown, unknown>;
 
 /** The function that summarizes each step. A plain model without a view has none: only its changed fields tell what a step does. */
 export function summarizerOf(instance: Instance, refines: Refinement | undefined): Summarize | undefined {
-  const system = systemOf.get(instance.transitions);
-  const own = system && summarizers.get(system);
+  const own = generatedPartsOf(instance).summarize;
   if (refines === undefined) return own;
   return (before, step) => {
     const told = own?.(before, step) ?? { summary: { effects: lossesIn(instance, before, step) } };

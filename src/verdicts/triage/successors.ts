@@ -1,7 +1,7 @@
 /** Extends a trail by each step that is enabled at its end. */
 
+import { packedStepsOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
-import { packedStepsOf } from "../../modelling/model/packed-steps.ts";
 import { EnabledSteps } from "../../search/explore/steps/enabled-steps.ts";
 import { StepRoles } from "../../systems/language/theorem/step-roles.ts";
 import type { Trail } from "./trail.ts";

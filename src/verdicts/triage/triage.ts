@@ -10,7 +10,7 @@
  */
 
 import { entry } from "../../base/entry.ts";
-import { blackBoxOf } from "../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
 import { isCostly, isOfRuns } from "../../modelling/model/property.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";

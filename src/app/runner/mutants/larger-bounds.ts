@@ -1,8 +1,8 @@
 /** Lists the settings that are one step beyond those of a run. */
 
 import type { Assignments } from "../../../modelling/model/assignments.ts";
+import { unnamedFaultsOf } from "../../../modelling/model/generated-parts.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { unnamedFaultsOf } from "../../../modelling/model/unnamed-faults.ts";
 import { isBound } from "../../../systems/language/types/check-theorem.ts";
 import type { Raised } from "../../../verdicts/gate/generated-mutants.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";

@@ -2,10 +2,10 @@
 
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { guarded } from "../../../modelling/model/audit/audit.ts";
+import { isProgram } from "../../../modelling/model/generated-parts.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import type { Model } from "../../../modelling/model/model.ts";
-import { isProgram } from "../../../modelling/model/packed-steps.ts";
 import { exploreInterruptibly } from "../../../search/explore/explore.ts";
 import type { Interruptible } from "../../../search/explore/paths/interruptible.ts";
 import { TimedOut, withinTime } from "../../../search/explore/steps/within-time.ts";

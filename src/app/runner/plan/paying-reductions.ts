@@ -1,8 +1,8 @@
 /** Chooses the reductions of `--reduce all`: those that the model allows, and that save more than they cost. */
 
 import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
+import { isProgram } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { isProgram } from "../../../modelling/model/packed-steps.ts";
 import { explore } from "../../../search/explore/explore.ts";
 import { findIndependence, NoOrder } from "../../../search/explore/order.ts";
 import { allowedReducers, type Reducers, type RunAnalysis } from "./reductions.ts";

@@ -1,12 +1,11 @@
 /** Plans a sweep: finds the axes of a model, within the ranges that the user has set. */
 
 import type { Assignments } from "../../../modelling/model/assignments.ts";
-import { blackBoxOf } from "../../../modelling/model/black-box.ts";
 import { MAX_BUDGET } from "../../../modelling/model/chosen-bounds.ts";
 import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
+import { blackBoxOf, unnamedFaultsOf } from "../../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
-import { unnamedFaultsOf } from "../../../modelling/model/unnamed-faults.ts";
 import { isFreeBound } from "../../../proofs/prove/stages/scope.ts";
 import { shellWord } from "../../../reports/text/shell-word.ts";
 import { type Axis, assignmentsOf } from "../../../verdicts/sweep/axes.ts";

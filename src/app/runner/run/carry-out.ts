@@ -1,8 +1,8 @@
 /** Carries out one planned run, stage by stage. Every entry point reaches its verdicts through this file. */
 
 import { isConfined } from "../../../base/address-space.ts";
-import { blackBoxOf } from "../../../modelling/model/black-box.ts";
 import { chosenProperties } from "../../../modelling/model/chosen-properties.ts";
+import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { instanceAt, isPlainOnly } from "../../../modelling/model/instance.ts";
 import { isSame } from "../../../modelling/schema/plain/same.ts";
 import { obstacleIn } from "../../../search/explore/dead/find-dead-values.ts";

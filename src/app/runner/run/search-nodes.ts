@@ -1,6 +1,7 @@
 /** The search of black-box nodes. It drops the messages that seem to be ignored, and is repeated until that has been verified. */
 
-import { type BlackBox, blackBoxOf } from "../../../modelling/model/black-box.ts";
+import type { BlackBox } from "../../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { afterAttempts, type FinishedSearch } from "../../../search/explore/explore.ts";
 import { Interrupted, type Interruptible } from "../../../search/explore/paths/interruptible.ts";
 import type { RunContext } from "./run-context.ts";

@@ -1,6 +1,6 @@
 /** Makes the random runs of one plan, and judges them. */
 
-import { blackBoxOf } from "../../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { finishUnless } from "../../../search/explore/paths/interruptible.ts";
 import { runsForTheCostOfOne, simulateInRounds } from "../../../search/simulate/in-rounds.ts";
 import type { SimulationResult } from "../../../search/simulate/simulate.ts";

@@ -1,6 +1,7 @@
 /** Asks the properties of a library about the steps of a novelty search. */
 
-import { blackBoxOf, type NovelStep } from "../../../modelling/model/black-box.ts";
+import type { NovelStep } from "../../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, pack } from "../../../modelling/model/instance.ts";
 import { initialStates } from "../../../modelling/model/plain.ts";
 import { DictionaryFull } from "../../../modelling/schema/types/interned.ts";

@@ -3,7 +3,7 @@
 import { isConfined } from "../../../base/address-space.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { prepareLibraries } from "../../../modelling/model/audit/audit.ts";
-import { blackBoxOf } from "../../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, instantiate, propertiesNamed } from "../../../modelling/model/instance.ts";
 import { loadModel, type ModelReference } from "../../../modelling/model/load.ts";
 import { explore } from "../../../search/explore/explore.ts";

@@ -1,7 +1,7 @@
 /** Tells the scheduler of a sweep what kind of target it has. It finds out what each feature changes by building the target with that alone. */
 
-import { blackBoxOf } from "../../../modelling/model/black-box.ts";
 import { foreignCodeIn } from "../../../modelling/model/foreign-code.ts";
+import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { propertiesNamed } from "../../../modelling/model/instance.ts";
 import { isOfProgress } from "../../../modelling/model/property.ts";
 import { type Axis, type Choice, hasFeature, type Space } from "../../../verdicts/sweep/axes.ts";

@@ -1,6 +1,6 @@
 /** Turns what the scouts and random runs of a sweep suspect into verdicts, by ordinary checks, and keeps those that are bad. */
 
-import { blackBoxOf } from "../../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { finish } from "../../../search/explore/paths/interruptible.ts";
 import { hasOnlyKnown, lacksAnswer, type PropertyResult, type Run } from "../../../verdicts/judge/run.ts";
 import { signRandomRun } from "../../../verdicts/judge/sort-violations.ts";

@@ -226,10 +226,10 @@ export class StateAudit {
 
   /** @throws Misread if a step has changed nothing because its body assigned the next state to a variable */
   #requireEffect(transition: Transition, before: object, after: object): void {
-    const { root, init, transitions } = this.#instance;
+    const { root, init } = this.#instance;
     if (!root.keys.every((name) => isSame(before[name as never], after[name as never]))) return;
     // The body of a fault's transition only wraps the one that the model wrote.
-    const fault = transition === init ? undefined : systemOf.get(transitions)?.faults?.[transition.name];
+    const fault = transition === init ? undefined : systemOf(this.#instance)?.faults?.[transition.name];
     requireNoAssignment((fault ?? transition).body);
   }
 

@@ -17,8 +17,8 @@ export interface ModelFunction {
 
 const MAX_DEPTH = 5;
 
-export function functionsOf({ transitions }: Instance): ModelFunction[] {
-  const { init, actions, faults, properties } = systemOf.get(transitions)!;
+export function functionsOf(instance: Instance): ModelFunction[] {
+  const { init, actions, faults, properties } = systemOf(instance)!;
   return functionsIn([{ init }, actions, faults, properties]);
 }
 

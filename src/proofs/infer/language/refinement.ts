@@ -27,7 +27,7 @@ export interface Refinement {
 export const BRANCH_NAMES = ["matchesBranch", "view", "replay"];
 
 export function refinementOf(instance: Instance, { free, properties }: ProofScope): Refinement | undefined {
-  const { properties: own = {}, hints = {} } = systemOf.get(instance.transitions)!;
+  const { properties: own = {}, hints = {} } = systemOf(instance)!;
   const optionsOf = (name: string) =>
     own[name]?.kind === "refines"
       ? adoOptionsOf((own[name] as Refines<unknown, AdoView>).specification)
@@ -47,11 +47,11 @@ export function refinementOf(instance: Instance, { free, properties }: ProofScop
     ...copies.declarations,
     `const replay${UNTYPED} = ${replay};`,
   ];
-  const at: Refinement["at"] = ({ transitions, bounds }) => {
+  const at: Refinement["at"] = (sized) => {
     const code = `${declarations.join("\n")} return { view, replay };`;
     return new Function("system", ...free.map(boundCode), code)(
-      systemOf.get(transitions),
-      ...free.map((name) => bounds[name]),
+      systemOf(sized),
+      ...free.map((name) => sized.bounds[name]),
     );
   };
   try {

@@ -232,7 +232,7 @@ function thresholdOf({ formula }: Arithmetic, { bounds }: Instance): number | un
 }
 
 function hintsOf(nearby: NearbySizes): HintForm[] {
-  const all = nearby.instances.map(({ transitions }) => systemOf.get(transitions)!.hints ?? {});
+  const all = nearby.instances.map((instance) => systemOf(instance)!.hints ?? {});
   return Object.entries(all[0]!).map(([name, { of = [], is }]) => ({
     name,
     given: of.map((_, i) =>

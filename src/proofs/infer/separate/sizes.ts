@@ -57,7 +57,7 @@ export function sizeAt(
   } catch {
     return undefined;
   }
-  const hints = Object.entries(systemOf.get(instance.transitions)!.hints ?? {}).map(([name, hint]) => [
+  const hints = Object.entries(systemOf(instance)!.hints ?? {}).map(([name, hint]) => [
     name,
     (state: object, ...given: unknown[]) => {
       const value = hint.value(draftOf(instance, { state }), ...given);

@@ -163,7 +163,7 @@ export class FiniteInduction {
   #stateOf(store: Store): KnownState {
     const system = this.#system;
     const dataOf = (code: () => Value): Data => execute(true, () => this.#wires.dataOf(code())).result;
-    const [{ hints }, asked] = [systemOf.get(this.#instance.transitions)!, new Map<string, Data>()];
+    const [{ hints }, asked] = [systemOf(this.#instance)!, new Map<string, Data>()];
     let view: Value;
     return entry(this.#states, store, () => ({
       data: dataOf(() => system.draft(store).contents()),

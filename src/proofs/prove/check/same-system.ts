@@ -108,7 +108,7 @@ function requireSameParts(
   world: Interpretation,
   differ: (what: string, place?: CodeLocation) => never,
 ): void {
-  const real = systemOf.get(instance.transitions)!;
+  const real = systemOf(instance)!;
   const requireSame = (what: string, plain: readonly unknown[], symbolic: readonly unknown[]): void => {
     if (JSON.stringify(plain) !== JSON.stringify(symbolic))
       differ(

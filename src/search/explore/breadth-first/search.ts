@@ -3,8 +3,8 @@
 import { Abandoned } from "../../../modelling/model/abandoned.ts";
 import { guarded, now, watching } from "../../../modelling/model/audit/audit.ts";
 import { endRowWatch } from "../../../modelling/model/audit/row-watch.ts";
+import { packedStepsOf } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, internedTypes, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { packedStepsOf } from "../../../modelling/model/packed-steps.ts";
 import { initialStates, steps } from "../../../modelling/model/plain.ts";
 import { type AccessPatterns, areProvidedFor } from "../../../modelling/schema/drafts/replaced.ts";
 import { evictIfFull } from "../../../modelling/schema/plain/hash-consing.ts";

@@ -4,8 +4,8 @@
  */
 
 import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
+import { isProgram } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { isProgram } from "../../../modelling/model/packed-steps.ts";
 import { isOfRuns } from "../../../modelling/model/property.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import { TimedOut } from "../steps/within-time.ts";

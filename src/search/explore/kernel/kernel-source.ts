@@ -4,8 +4,9 @@
 
 import { BROKEN } from "../../../modelling/model/audit/breach.ts";
 import { sourceOf } from "../../../modelling/model/audit/sensors.ts";
+import { packedStepsOf } from "../../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { type PackedSteps, packedStepsOf } from "../../../modelling/model/packed-steps.ts";
+import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
 import type { Unit } from "../../../modelling/schema/drafts/unit.ts";
 import type { DeadProof } from "../dead/proof.ts";
 import { watchedCall } from "../dead/watched-call.ts";

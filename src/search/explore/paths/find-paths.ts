@@ -4,7 +4,7 @@
  */
 
 import { Breach } from "../../../modelling/model/audit/breach.ts";
-import { blackBoxOf } from "../../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, pack } from "../../../modelling/model/instance.ts";
 import { isSameState, type PlainStep, steps, stepsOf } from "../../../modelling/model/plain.ts";
 import type { Memory } from "../kernel/memory.ts";

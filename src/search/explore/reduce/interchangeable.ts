@@ -10,8 +10,8 @@
  */
 
 import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
+import { isProgram } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, pack, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { isProgram } from "../../../modelling/model/packed-steps.ts";
 import { initialStates } from "../../../modelling/model/plain.ts";
 import { isOfRuns } from "../../../modelling/model/property.ts";
 import { BrokenRename } from "../../../modelling/schema/types/interned.ts";

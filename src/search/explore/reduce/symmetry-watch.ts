@@ -8,8 +8,8 @@
  */
 
 import { seen, watchBranches } from "../../../modelling/model/audit/sensors.ts";
+import { isProgram } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { isProgram } from "../../../modelling/model/packed-steps.ts";
 import { muted } from "../../../modelling/schema/drafts/alarm.ts";
 import { Asymmetry } from "../steps/fault.ts";
 import { randomBelow } from "../steps/sample.ts";

@@ -1,8 +1,8 @@
 /** Keeps the threads of finished searches for later ones: a new thread has to load and compile the engine first. */
 
 import type { Piscina } from "piscina";
+import { isProgram } from "../../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { isProgram } from "../../../modelling/model/packed-steps.ts";
 import { type PoolOptions, workerPool } from "./worker-pool.ts";
 
 /** Memory of finished searches that a thread may still hold: only its own garbage collector frees that. */

@@ -5,7 +5,7 @@ import type { Vocabulary } from "../../../modelling/model/model.ts";
 import { draftOf } from "../../../modelling/model/plain.ts";
 import type { Answer, Property } from "../../../modelling/model/property.ts";
 import { asCostly } from "../../../modelling/model/property.ts";
-import { explainers } from "../../../modelling/model/violation.ts";
+import { setExplanation } from "../../../modelling/model/violation.ts";
 import { type CompiledTheorem, evaluatePredicate, type Predicate } from "../compile/compile-theorem.ts";
 import type { PredicateView } from "../compile/evaluate.ts";
 import type { Value } from "../compile/values.ts";
@@ -47,7 +47,7 @@ function propertyOf<D extends Observed>(
   switch (claim.kind) {
     case "implements": {
       const property = always(({ seen }) => (typeof seen === "string" ? seen : true));
-      explainers.set(property, (instance, approach) =>
+      setExplanation(property, (instance, approach) =>
         explainCalls(claim.specification, queries.observer!, instance, approach),
       );
       return property;
@@ -69,7 +69,7 @@ function propertyOf<D extends Observed>(
           holds(s) === (claim.kind === "always") ||
           `${claim.predicate.text} ${claim.kind === "always" ? "does not hold" : "holds"}`,
       );
-      explainers.set(property, (instance, { first, steps }) => {
+      setExplanation(property, (instance, { first, steps }) => {
         const s = draftOf(instance, { state: steps.at(-1)?.after ?? first }) as D;
         return [explainPredicate(theorem, claim.predicate, worldOf(theorem, queries, s))];
       });

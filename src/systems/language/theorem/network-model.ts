@@ -14,7 +14,6 @@ import {
   type Vocabulary,
 } from "../../../modelling/model/model.ts";
 import { draftOf } from "../../../modelling/model/plain.ts";
-import { summarizers } from "../../../modelling/model/step-summary.ts";
 import { byNode, byObject, interned, range, record } from "../../../modelling/schema/schema.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { printState } from "../compile/print-state.ts";
@@ -35,6 +34,7 @@ import { isLivenessClaim } from "./calls-return.ts";
 import { propertiesOf } from "./claim.ts";
 import { drawSite } from "./draw-site.ts";
 import { shortfalls } from "./enough-times.ts";
+import { setProgramParts } from "./program-parts.ts";
 
 type Protocol = NonNullable<CompiledTheorem["protocol"]>;
 type Actions = { [name: string]: Action<NetworkDraft> };
@@ -179,7 +179,7 @@ export function networkSystem(
     const done = replay(type, s.ledgers[name]!, cluster.committed(s.objects[name]));
     return done.kind === "fault" ? {} : { committed: done.state };
   };
-  summarizers.set(made, programSummarizer(theorem, clients, objectIn));
+  setProgramParts(made, theorem, { summarize: programSummarizer(theorem, clients, objectIn) });
   return made;
 }
 

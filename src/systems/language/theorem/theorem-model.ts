@@ -3,7 +3,6 @@
 import { entry } from "../../../base/entry.ts";
 import { product } from "../../../base/product.ts";
 import type { Assignments } from "../../../modelling/model/assignments.ts";
-import { faultNames } from "../../../modelling/model/chosen-bounds.ts";
 import type { AdoImplementation, Over } from "../../../modelling/model/implementation.ts";
 import {
   BoundsError,
@@ -13,8 +12,6 @@ import {
   system,
   type Vocabulary,
 } from "../../../modelling/model/model.ts";
-import { packedSteps } from "../../../modelling/model/packed-steps.ts";
-import { summarizers } from "../../../modelling/model/step-summary.ts";
 import { byNode, byObject, node } from "../../../modelling/schema/schema.ts";
 import { type IdsWithin, InternedType } from "../../../modelling/schema/types/interned.ts";
 import type { NodeType } from "../../../modelling/schema/types/values.ts";
@@ -46,7 +43,7 @@ import { propertiesOf, type StateQueries } from "./claim.ts";
 import { drawObject } from "./draw-object.ts";
 import { enoughTimes, shortfalls } from "./enough-times.ts";
 import { networkSystem, protocolBounds } from "./network-model.ts";
-import { noteTheorem } from "./note-theorem.ts";
+import { setProgramParts } from "./program-parts.ts";
 import { fixedBounds, type Settings, settingsOf, timesBound } from "./settings.ts";
 
 /** The most distinct values that one part of the state (an object, a client or the observer) can take in a search. */
@@ -103,10 +100,7 @@ function modelWith(stated: CompiledTheorem, settings: Settings, over: Over | und
         if (implementation === undefined)
           throw new BoundsError(`${name}: ${protocolRefusal(protocol.name, over)}`);
         const given = Object.entries(all).filter(([bound]) => !(bound in fixed));
-        return noteTheorem(
-          networkSystem(theorem, implementation, Object.fromEntries(given), budgets),
-          theorem,
-        );
+        return networkSystem(theorem, implementation, Object.fromEntries(given), budgets);
       },
     });
   }
@@ -127,7 +121,7 @@ function modelWith(stated: CompiledTheorem, settings: Settings, over: Over | und
     },
     bounds: { ...fixed, ...(isBounded && { times: timesBound(theorem, times) }) },
     system: (bounds, budgets = {}) =>
-      systemOf(theorem, bounds.times ?? times ?? enoughTimes(theorem, budgets), budgets),
+      theoremSystem(theorem, bounds.times ?? times ?? enoughTimes(theorem, budgets), budgets),
   });
 }
 
@@ -159,7 +153,7 @@ function protocolRefusal(protocol: string, over: Over | undefined): string {
     : `there is no protocol called ${protocol} that programs can run over`;
 }
 
-function systemOf(
+function theoremSystem(
   theorem: CompiledTheorem,
   times: number,
   budgets: { readonly [fault: string]: number },
@@ -323,11 +317,13 @@ function systemOf(
     const { committed, ado } = (state as Draft).objects[objectNames[object]!]!;
     return { committed: committed as readonly Value[], uncommitted: ado.tree.length };
   };
-  noteTheorem(made, theorem);
-  if (sendsRequests(theorem)) faultNames.set(made, [...new Set([...Object.keys(made.faults!), "late"])]);
-  summarizers.set(made, programSummarizer(theorem, clients, objectIn));
-  if (!isLiveness)
-    packedSteps.set(made, (instance) => new PackedMoves(instance, moves, objectNames, kindsOf));
+  setProgramParts(made, theorem, {
+    faultNames: sendsRequests(theorem) ? [...new Set([...Object.keys(made.faults!), "late"])] : undefined,
+    summarize: programSummarizer(theorem, clients, objectIn),
+    packedSteps: isLiveness
+      ? undefined
+      : (instance) => new PackedMoves(instance, moves, objectNames, kindsOf),
+  });
   return made;
 }
 

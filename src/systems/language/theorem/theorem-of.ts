@@ -1,5 +1,6 @@
 /** Leads from a model back to the theorem that it was built from. It loads nothing of the compiler, so any run may ask. */
-import { type Instance, systemOf } from "../../../modelling/model/instance.ts";
+import { type GeneratedParts, generatedPartsOf } from "../../../modelling/model/generated-parts.ts";
+import type { Instance } from "../../../modelling/model/instance.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 
 /** A theorem at the bounds of a run, with what the plan of its proof must know. */
@@ -11,12 +12,14 @@ export interface ModelledTheorem {
   invariants(): string[];
 }
 
-/** By their systems. */
-export const theorems = new WeakMap<object, ModelledTheorem>();
+/** What the system of a program hands to the engine. */
+export interface ProgramParts extends GeneratedParts {
+  readonly theorem?: ModelledTheorem;
+}
 
 /** `undefined` if the model is no program. */
-export const theoremOf = ({ transitions }: Instance): ModelledTheorem | undefined =>
-  theorems.get(systemOf.get(transitions) ?? {});
+export const theoremOf = (instance: Instance): ModelledTheorem | undefined =>
+  (generatedPartsOf(instance) as ProgramParts).theorem;
 
 /** Why a proof cannot cover a theorem; `undefined` if it can. */
 export function unprovableReason({ claim, protocol, expected }: CompiledTheorem): string | undefined {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { blackBoxOf } from "../../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, instantiate, pack } from "../../../modelling/model/instance.ts";
 import { initialStates, stepsOf } from "../../../modelling/model/plain.ts";
 import { randomNodes } from "./fixtures/random-nodes.ts";

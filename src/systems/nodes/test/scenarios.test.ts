@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { blackBoxOf } from "../../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { instantiate, pack } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import { initialStates, stepsOf } from "../../../modelling/model/plain.ts";

@@ -1,6 +1,7 @@
 /** Tries a short search on the calling thread, which often ends before worker threads would have started. */
 
-import { blackBoxOf, hasBlackBoxes } from "../../../../modelling/model/black-box.ts";
+import { hasBlackBoxes } from "../../../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../../../modelling/model/generated-parts.ts";
 import { exploreInterruptibly } from "../../../../search/explore/explore.ts";
 import { exploreBriefly } from "../../../../search/explore/explore-briefly.ts";
 import type { Engine } from "./engine.ts";

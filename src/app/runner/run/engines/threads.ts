@@ -1,8 +1,7 @@
 /** Searches on the worker threads of this machine, with checkpoints and a file for the states if the run has them. */
 
 import { setTimeout as wait } from "node:timers/promises";
-import { blackBoxOf } from "../../../../modelling/model/black-box.ts";
-import { isProgram } from "../../../../modelling/model/packed-steps.ts";
+import { blackBoxOf, isProgram } from "../../../../modelling/model/generated-parts.ts";
 import { exploreParallel } from "../../../../search/explore/explore.ts";
 import type { Engine } from "./engine.ts";
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { check } from "../../../../app/embed/check.ts";
-import { blackBoxOf } from "../../../../modelling/model/black-box.ts";
+import { blackBoxOf } from "../../../../modelling/model/generated-parts.ts";
 import { instantiate } from "../../../../modelling/model/instance.ts";
 import { nodeModel } from "../../nodes.ts";
 import { searchWhole } from "../fixtures/searches.ts";
