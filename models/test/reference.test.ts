@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { explore, instantiate } from "../../src/index.ts";
-import { searchPlainly } from "../../src/search/explore/test/fixtures/plain-search.ts";
+import { searchPlainly } from "../../src/search/explore/plain-search.ts";
 import * as tree from "../../src/specifications/ado/ado-21.ts";
 import { catalog } from "../catalog.ts";
 

@@ -18,7 +18,7 @@ import { carryOut } from "./run/carry-out.ts";
 import type { Results, RunListener } from "./run/run-jobs.ts";
 import { runJobs } from "./run/run-jobs.ts";
 import type { Job } from "./run/scheduler.ts";
-import { checkOrSweep } from "./sweep/check-or-sweep.ts";
+import { sweepLazily } from "./sweep/sweep-lazily.ts";
 
 /** A Redis server that shares each search among several processes. */
 export interface Queue {
@@ -58,7 +58,8 @@ async function localJobs(asked: readonly PlannedRun[], settings: CheckSettings):
   return plans.map((planned, i) => {
     const checkpoints = checkpointsByRun[i];
     const plan = checkpoints?.planToResume(planned) ?? planned;
-    return { plan, carryOut: (resources) => checkOrSweep(plan, { ...settings, checkpoints }, resources) };
+    const run = plan.sweep === undefined ? carryOut : sweepLazily;
+    return { plan, carryOut: (resources) => run(plan, { ...settings, checkpoints }, resources) };
   });
 }
 
@@ -86,6 +87,6 @@ async function sharedSweeps(
   const shares = await Promise.all(plans.map((plan) => planToShareSweep(plan, settings.stepSeconds, server)));
   return plans.map((plan, i) => ({
     plan,
-    carryOut: (resources) => checkOrSweep(plan, { ...settings, shareScouts: shares[i] }, resources),
+    carryOut: (resources) => sweepLazily(plan, { ...settings, shareScouts: shares[i] }, resources),
   }));
 }

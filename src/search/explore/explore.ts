@@ -1,11 +1,13 @@
 /**
  * `explore` visits the reachable states of an instance breadth first, until all are seen, a property is violated, or a limit is reached.
+ * `plain-search.ts` is the same search in twenty lines.
+ *
  * This file reserves the shared memory (`kernel/memory.ts`), runs the search on this thread or on workers (`threads/`), and merges their
- * reports into an {@link Exploration}. Each worker runs the loop of `search/search.ts`. The loop hands each state to generated code
+ * reports into an {@link Exploration}. Each worker runs the loop of `breadth-first/search.ts`. The loop hands each state to generated code
  * (`kernel/kernel.ts`), which computes the successors and looks them up in the visited table. `properties/checks.ts` evaluates the
  * properties. The search records no paths: `paths/find-paths.ts` rebuilds them afterwards.
  *
- * No worker begins a level before all have finished the previous one (`search/barrier.ts`), so a state is first found at its least
+ * No worker begins a level before all have finished the previous one (`breadth-first/barrier.ts`), so a state is first found at its least
  * depth. A search may rest on guesses: how bodies use their drafts, which values are dead (`dead/`), and which steps are independent
  * (`reduce/`). It checks them as it goes, and starts again with a corrected guess if one is wrong.
  */
@@ -13,12 +15,10 @@
 import { guarded } from "../../modelling/model/audit/audit.ts";
 import { warnOfUnknownProperties } from "../../modelling/model/chosen-properties.ts";
 import { type Instance, internedTypes } from "../../modelling/model/instance.ts";
-import { hold } from "./breadth-first/barrier.ts";
-import { GrowthWatch } from "./breadth-first/growing.ts";
-import { type Progress, progressOf } from "./breadth-first/progress.ts";
+import type { Progress } from "./breadth-first/progress.ts";
 import { type SearchReport, unite, withOutcomes } from "./breadth-first/report.ts";
 import { Search } from "./breadth-first/search.ts";
-import type { SearchOptions } from "./breadth-first/search-options.ts";
+import type { Setting } from "./breadth-first/search-options.ts";
 import { type Snapshot, takeSnapshot } from "./checkpoints/snapshot.ts";
 import { SnapshotSchedule } from "./checkpoints/snapshot-schedule.ts";
 import { type DeadValues, reviseRules } from "./dead/rules.ts";
@@ -27,7 +27,6 @@ import { PATIENCE_MILLISECONDS } from "./dead/watched-call.ts";
 import {
   bytesUsed,
   Control,
-  countOf,
   countStates,
   hasNextLevel,
   type Memory,
@@ -35,20 +34,17 @@ import {
   Stop,
   stop,
 } from "./kernel/memory.ts";
-import { readState } from "./kernel/read-state.ts";
 import type { ExploreHereOptions, ExploreOptions, ParallelOptions } from "./options.ts";
 import { finish, type Interruptible } from "./paths/interruptible.ts";
 import type { Finding } from "./properties/finding.ts";
 import type { Independence } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
-import { Activity } from "./steps/activity.ts";
+import { LOOKS_PER_SECOND, SearchWatch } from "./search-watch.ts";
 import type { Fault } from "./steps/fault.ts";
 import { TimedOut } from "./steps/within-time.ts";
-import { EndlessWatch } from "./threads/endless.ts";
 import { EndlessOnDead } from "./threads/endless-on-dead.ts";
 import { modelTask } from "./threads/model-task.ts";
 import { newThreads } from "./threads/spare-threads.ts";
-import { STEP_SECONDS } from "./threads/watchdog.ts";
 import { WorkerGroup } from "./threads/worker-group.ts";
 
 export type { ExploreHereOptions, ExploreOptions, ParallelOptions, Progress };
@@ -116,14 +112,9 @@ const GIBIBYTE = 2 ** 30;
  * reserved most of the memory cannot start other processes.
  */
 export const DEFAULT_BYTES = 4 * GIBIBYTE;
-const PROGRESS_MILLISECONDS = 100;
 /** The bounds for a worker's heap limit. */
 const MIN_HEAP_BYTES = GIBIBYTE / 2;
 const MAX_HEAP_BYTES = 4 * GIBIBYTE;
-const LOOKS_PER_SECOND = 1000 / PROGRESS_MILLISECONDS;
-const SECONDS_BETWEEN_GROWTH = 10;
-/** How long the workers may take to load the model. It is generous, since loading is slow on a busy machine. */
-const MAX_LOADING_SECONDS = 120;
 
 /**
  * Explores synchronously on this thread: for small models and for tests.
@@ -187,7 +178,7 @@ export async function exploreOnce(
   instance: Instance,
   options: ParallelOptions,
 ): Promise<Exploration | (SearchReport & RevisedReductions & Pick<Exploration, "states">)> {
-  const { workers, others, signal, onProgress, snapshots, partition, stepSeconds = STEP_SECONDS } = options;
+  const { workers, others, snapshots, partition } = options;
   if (options.order !== undefined && (snapshots ?? options.resume) !== undefined)
     throw new RangeError(
       "partial-order reduction may restart the search, so it cannot be combined with snapshots",
@@ -211,10 +202,6 @@ export async function exploreOnce(
     canPause: partition?.canPause ?? snapshots !== undefined,
     routers: partition?.routers,
   });
-  const abortReason = (): number => (signal?.reason === "time" ? Stop.time : Stop.interrupted);
-  const onAbort = (): void => stop(memory, abortReason());
-  signal?.addEventListener("abort", onAbort);
-  if (signal?.aborted) onAbort();
   const uniteReports = (reports: readonly SearchReport[]): SearchReport =>
     unite(instance, [...before, ...reports]);
   const schedule =
@@ -232,57 +219,14 @@ export async function exploreOnce(
         }),
       ),
   });
-  const growth = new GrowthWatch(instance, memory, LOOKS_PER_SECOND * SECONDS_BETWEEN_GROWTH);
-  const { activity, words } = memory;
-  const stateAt = (index: number): Int32Array => {
-    try {
-      return readState(memory, index);
-    } catch {
-      // The file of states cannot be read. The worker will report that; a timer that throws would end the process.
-      return new Int32Array(words);
-    }
-  };
-  const endless = new EndlessWatch(instance, task, {
-    seconds: stepSeconds,
-    looks: stepSeconds * LOOKS_PER_SECOND,
-    activities: Array.from(
-      { length: workers },
-      (_, worker) => new Activity(activity, worker, words, stateAt),
-    ),
-    countOf: (worker) => memory.transitions[countOf(worker)]!,
-    signal,
-  });
-  const onDead = new EndlessOnDead(instance, setting);
-  let watch: NodeJS.Timeout | undefined;
-  let looks = 0;
-  const notLoaded = new Promise<never>((_, reject) => {
-    watch = setInterval(() => {
-      onProgress?.({
-        ...progressOf(instance, memory, earlier, growth.look()),
-        restarts: setting.dead?.restarts,
-      });
-      hold(memory, !signal?.aborted && options.isHeld?.() === true);
-      schedule?.look();
-      if (!workerGroup.hasLoaded && ++looks > MAX_LOADING_SECONDS * LOOKS_PER_SECOND)
-        reject(new Error(`some thread did not load the model within ${MAX_LOADING_SECONDS} s`));
-      // Workers that are held make no progress, and are not to be blamed for that.
-      if (control[Control.held] === 1) return;
-      endless.look();
-      onDead.look(Math.min(PATIENCE_MILLISECONDS, 500 * stepSeconds) / PROGRESS_MILLISECONDS);
-    }, PROGRESS_MILLISECONDS);
-  });
+  const watch = new SearchWatch(instance, options, { setting, task, workerGroup, schedule, earlier });
   try {
-    const ended = await Promise.race([
-      workerGroup.run().catch(onDead.excuse),
-      onDead.outcome,
-      endless.outcome,
-      notLoaded,
-    ]);
+    const ended = await watch.during(workerGroup.run());
     if (ended === "given up") {
       // The workers may have finished the search and been in their last audit. Their findings are lost with them, so the search counts as
       // stopped by the limit.
       if (["complete", "violation"].includes(endingOf(control)))
-        Atomics.store(control, Control.stop, abortReason());
+        Atomics.store(control, Control.stop, watch.abortReason);
       return summarize(instance, setting, uniteReports([]));
     }
     if ("worker" in ended) {
@@ -300,17 +244,11 @@ export async function exploreOnce(
       isCut && snapshots ? takeSnapshot(instance, setting, found) : undefined,
     );
   } finally {
-    clearInterval(watch);
-    hold(memory, false);
-    signal?.removeEventListener("abort", onAbort);
-    await endless.end();
+    await watch.end();
     await workerGroup.end(bytesUsed(memory, internedTypes(instance)));
     await schedule?.done();
   }
 }
-
-/** What all workers of a run have in common. */
-type Setting = Pick<SearchOptions, "limits" | "properties" | "memory" | "groups" | "dead" | "order">;
 
 /** Whether the search must start again with what it has learnt. */
 function mustRestart({ memory }: Setting): boolean {

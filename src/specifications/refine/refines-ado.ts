@@ -1,7 +1,7 @@
 /**
  * Refinement of the ADO: every step of a protocol must be a sequence of events that ADO-R allows, or a stutter. A model maps each of
  * its states to a view (`ado-view.ts`). The specification in this file derives the events of a step from the views before and after
- * it, and checks each against the guards of `specifications/ado/ado-r.ts`. A model never names its pulls, invokes and pushes, so it cannot claim
+ * it, and checks each against the guards of `../ado/ado-r.ts`. A model never names its pulls, invokes and pushes, so it cannot claim
  * one that its view does not show. A refused step gets a short reason, which `explain-violation.ts` later puts into sentences.
  *
  * A model or library without a view of its own reports the term, log and commit index of each node (`observation.ts`). `observer.ts`
@@ -55,15 +55,7 @@ export interface RefinesAdoOptions extends AdoROptions {
  */
 export function adoSpecification(options: RefinesAdoOptions = {}, ...more: []): Specification<AdoView> {
   requireNoMore("adoSpecification(options)", more, ONE_OBJECT);
-  requireSpelling("adoSpecification", options, ["leastPush", "result", "events", "outcomes", "isAbstract"]);
-  requireArity(options.result, 1, "result", "the methods", "result");
-  const leastPush: unknown = options.leastPush ?? 0;
-  if (Object(leastPush) === leastPush || Number.isNaN(Number(leastPush)))
-    throw new TypeError("leastPush is no number: write 0 or 1");
-  const known = [...EVENTS, ...LATE_EVENTS, ...Object.values(options.outcomes ?? {})];
-  const stray = options.events?.find((event) => !known.includes(event));
-  if (stray !== undefined)
-    throw new TypeError(`${stray} is no event of the ADO, which are ${known.join(", ")}`);
+  requireValidOptions(options);
   const specification: Specification<AdoView> = {
     initial(view) {
       requireAdoView(view);
@@ -174,6 +166,19 @@ export function matchesBranch(
   const expected = replay(branch(rounds, at));
   if (isSameData(content, expected)) return true;
   return `${where} holds ${JSON.stringify(content)} at ${showPosition(at)}, where the branch says ${JSON.stringify(expected)}`;
+}
+
+/** @throws TypeError for an option that is misspelt or has a wrong value */
+function requireValidOptions(options: RefinesAdoOptions): void {
+  requireSpelling("adoSpecification", options, ["leastPush", "result", "events", "outcomes", "isAbstract"]);
+  requireArity(options.result, 1, "result", "the methods", "result");
+  const leastPush: unknown = options.leastPush ?? 0;
+  if (Object(leastPush) === leastPush || Number.isNaN(Number(leastPush)))
+    throw new TypeError("leastPush is no number: write 0 or 1");
+  const known = [...EVENTS, ...LATE_EVENTS, ...Object.values(options.outcomes ?? {})];
+  const stray = options.events?.find((event) => !known.includes(event));
+  if (stray !== undefined)
+    throw new TypeError(`${stray} is no event of the ADO, which are ${known.join(", ")}`);
 }
 
 function printView({ rounds, answers }: AdoView): string[] {

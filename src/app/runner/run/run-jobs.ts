@@ -11,13 +11,13 @@ import { wasSignalled } from "../process/command-thread.ts";
 import { runPreparation, watchForInterrupts } from "../process/interrupts.ts";
 import { readTool } from "../process/tool.ts";
 import { typeErrorsIn } from "../targets/type-errors.ts";
-import { notBegun } from "./carry-out.ts";
 import { keepViolation } from "./last-violation.ts";
 import type { ProgressDisplay } from "./progress.ts";
 import type { TraceFiles } from "./result-files.ts";
 import { ResultFiles } from "./result-files.ts";
 import type { Job } from "./scheduler.ts";
 import { schedule } from "./scheduler.ts";
+import { notBegun } from "./unfinished-runs.ts";
 
 /** How a caller follows the runs. */
 export interface RunListener {

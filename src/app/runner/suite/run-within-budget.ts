@@ -4,10 +4,11 @@ import type { Budget } from "../../../verdicts/gate/config.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { callSeconds } from "../process/call-limit.ts";
-import { notBegun } from "../run/carry-out.ts";
+import { carryOut } from "../run/carry-out.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
 import { type Job, schedule } from "../run/scheduler.ts";
-import { checkOrSweep } from "../sweep/check-or-sweep.ts";
+import { notBegun } from "../run/unfinished-runs.ts";
+import { sweepLazily } from "../sweep/sweep-lazily.ts";
 import { BudgetTracker } from "./budget.ts";
 
 export interface BudgetedRun {
@@ -43,7 +44,7 @@ export async function* runWithinBudget(
           pastViolations: plan.known?.source?.file.accepts === true,
         };
         const options = { workers, isFresh, limits, stepSeconds: callSeconds() };
-        const run = await checkOrSweep(plan, options, resources);
+        const run = await (plan.sweep === undefined ? carryOut : sweepLazily)(plan, options, resources);
         tracker.add(run);
         return run;
       },

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { explore } from "../../../search/explore/explore.ts";
-import { searchPlainly } from "../../../search/explore/test/fixtures/plain-search.ts";
+import { searchPlainly } from "../../../search/explore/plain-search.ts";
 import { received } from "../../schema/received.ts";
 import { messages, node, range, record } from "../../schema/schema.ts";
 import { embedAction } from "../embed.ts";

@@ -31,3 +31,6 @@ export interface SearchOptions extends Merging {
   /** Set if this machine keeps only a partition of the states. */
   readonly router?: PartitionRouter | undefined;
 }
+
+/** What all workers of a run have in common. */
+export type Setting = Pick<SearchOptions, "limits" | "properties" | "memory" | "groups" | "dead" | "order">;

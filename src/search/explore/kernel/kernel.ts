@@ -1,7 +1,7 @@
 /**
  * The hot loop, generated for one instance: take a state, run every action for every choice, and look the results up.
  *
- * Read `searchPlainly` in `../test/fixtures/plain-search.ts` first: it is the same search in twenty lines, and the tests hold this one
+ * Read `searchPlainly` in `../plain-search.ts` first: it is the same search in twenty lines, and the tests hold this one
  * to it. Here a state takes this route, which `Search` starts for each state of a level:
  *
  *     load     kernel-source.ts  copies the state from the arena into `before` and `w`; folding.ts unfolds a wide one

@@ -6,12 +6,13 @@ import { instantiate } from "../../../modelling/model/instance.ts";
 import { sampleOf } from "../../../test/fixtures/tiers.ts";
 import { explore } from "../explore.ts";
 import { whyFull } from "../kernel/disk.ts";
+import { searchPlainly } from "../plain-search.ts";
 import { diskHolding } from "./fixtures/disk.ts";
 import { planned } from "./fixtures/models.ts";
 import { crowd, maxBytes, moduleOf } from "./fixtures/parallel.ts";
-import { searchPlainly, statesIn } from "./fixtures/plain-search.ts";
 import { modelPlans } from "./fixtures/plans.ts";
 import { copyOf, fan, ledger, resumeFrom, Subject, unfolded, words } from "./fixtures/resume.ts";
+import { statesIn } from "./fixtures/searched-states.ts";
 
 describe("a search on disk", () => {
   test("sees the states of a plain search once each, and finds what a search in memory finds", () => {

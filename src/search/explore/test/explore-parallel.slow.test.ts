@@ -4,10 +4,10 @@ import { instantiate } from "../../../modelling/model/instance.ts";
 import { loadModel } from "../../../modelling/model/load.ts";
 import { isLong, sampleOf } from "../../../test/fixtures/tiers.ts";
 import { exploreParallel } from "../explore.ts";
+import { searchPlainly } from "../plain-search.ts";
 import { planned } from "./fixtures/models.ts";
 import { gateFor } from "./fixtures/paced.ts";
 import { agreedAnswer, commit, crowd, maxBytes, moduleOf, paced, run } from "./fixtures/parallel.ts";
-import { searchPlainly } from "./fixtures/plain-search.ts";
 import { modelPlans } from "./fixtures/plans.ts";
 import { STATES } from "./fixtures/scatter.ts";
 

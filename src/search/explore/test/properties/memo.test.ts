@@ -2,10 +2,11 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { instantiate, pack } from "../../../../modelling/model/instance.ts";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
+import { searchPlainly } from "../../plain-search.ts";
 import { PairMemo, StateMemo } from "../../steps/memo.ts";
 import { holds, planned } from "../fixtures/models.ts";
-import { look, searchPlainly } from "../fixtures/plain-search.ts";
 import { type GuardPlan, modelPlans } from "../fixtures/plans.ts";
+import { look } from "../fixtures/searched-states.ts";
 
 /** How many guards hold before the first that does not: what is read depends on what was read. */
 function ask(plan: Parameters<typeof holds>[0], guards: readonly GuardPlan[], state: unknown): number {

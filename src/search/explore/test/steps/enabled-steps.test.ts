@@ -5,9 +5,9 @@ import { model, system } from "../../../../modelling/model/model.ts";
 import { steps as plainSteps } from "../../../../modelling/model/plain.ts";
 import { range } from "../../../../modelling/schema/schema.ts";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
+import { searchPlainly } from "../../plain-search.ts";
 import { EnabledSteps } from "../../steps/enabled-steps.ts";
 import { planned } from "../fixtures/models.ts";
-import { searchPlainly } from "../fixtures/plain-search.ts";
 import { modelPlans } from "../fixtures/plans.ts";
 
 describe("the enabled steps of any state of any model", () => {

@@ -9,7 +9,8 @@ import { sampleOf } from "../../../../test/fixtures/tiers.ts";
 import { simulateAndReplay } from "../../../simulate/test/fixtures/simulated.ts";
 import { explore } from "../../explore.ts";
 import { findIndependence } from "../../order.ts";
-import { searchPlainly, statesIn } from "../fixtures/plain-search.ts";
+import { searchPlainly } from "../../plain-search.ts";
+import { statesIn } from "../fixtures/searched-states.ts";
 
 const digit = range(0, 3);
 const point = record({ x: digit });

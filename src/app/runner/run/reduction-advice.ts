@@ -1,0 +1,32 @@
+/** Tells the user when a reduction may help a run, or has not. */
+
+import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
+import { obstacleIn } from "../../../search/explore/dead/find-dead-values.ts";
+import type { Run } from "../../../verdicts/judge/run.ts";
+import type { Plan } from "../plan/plan-model.ts";
+
+/** After a search of more seconds than this, the result may advise a reduction. */
+const LONG_SECONDS = 20;
+/** A library with fewer states spends its time on its build and its calls, so a smaller dump would not help. */
+const MANY_STATES = 100_000;
+
+/** Adds advice to a result: that `--reduce all` may help, or that it was asked for and no reduction suits the run. */
+export function withReductionAdvice(run: Run, { instance, properties, isChosen, dead, order }: Plan): Run {
+  if (run.reductionAdvice !== undefined || run.failure !== null) return run;
+  if (isChosen)
+    return run.reductions.length > 0 || run.states === 0
+      ? run
+      : { ...run, reductionAdvice: "not reduced: no reduction suits this run" };
+  const isLong =
+    run.seconds > LONG_SECONDS ||
+    (run.verdict === "inconclusive" && ![null, "interrupted"].includes(run.limit));
+  const isLarge = run.verdict === "inconclusive" || run.states > MANY_STATES;
+  const varied = isLong && isLarge ? blackBoxOf(instance)?.variedFields() : undefined;
+  if (varied !== undefined) return { ...run, reductionAdvice: varied };
+  const mayHelp =
+    isLong &&
+    run.growing === undefined &&
+    (dead ?? order) === undefined &&
+    obstacleIn(instance, properties) === undefined;
+  return mayHelp ? { ...run, reductionAdvice: "--reduce all may make this search much smaller" } : run;
+}
