@@ -24,19 +24,15 @@ export function explainPredicate(
 ): string {
   const whole = { term: predicate.term, frame: new Array<Value>(predicate.locals).fill(unset), around: [] };
   const deciding = decidingParts(whole, world);
-  // A part such as `c != d` says no more than the values of its variables.
-  const aboutState = deciding.filter(({ term }) => readingsIn(term).length > 0);
-  const parts = aboutState.length > 0 ? aboutState : deciding;
+  const parts = deciding.filter((part) => !isShownByOthers(part, deciding));
   const textOf = sourceTexts(theorem);
   const verdicts = parts.map((part) => `${textOf(part.term)} is ${valueIn(part, world)}`);
   const bindings = parts.flatMap((part) => bindingsOf(theorem, part));
   const readings = parts.flatMap((part) =>
     readingsIn(part.term)
       .filter((term) => term !== part.term && !isStatedBy(part, term, world))
-      .flatMap((term) => {
-        const value = valueIn({ ...part, term }, world);
-        return value === undefined ? [] : `${textOf(term)} = ${printValue(value)}`;
-      }),
+      .flatMap((term) => knownPathsOf({ ...part, term }, world))
+      .map((term) => `${textOf(term)} = ${printValue(valueIn({ ...part, term }, world)!)}`),
   );
   const values = [...new Set([...bindings, ...readings])];
   return `${verdicts.join(", and ")}${values.length === 0 ? "" : `, where ${inWords(values)}`}.`;
@@ -74,6 +70,21 @@ function decidingParts(part: Part, world: PredicateView): Part[] {
     return decidingParts(witness!, world);
   }
   return [part];
+}
+
+/** Whether the part only compares variables, as `c != d` does, whose values are shown for the parts that read the state. */
+function isShownByOthers({ term }: Part, parts: readonly Part[]): boolean {
+  const read = parts.flatMap((part) => (readingsIn(part.term).length > 0 ? termsWithin(part.term) : []));
+  const isShown = (side: Term): boolean =>
+    side.kind === "slot" && read.some((one) => one.kind === "slot" && one.slot === side.slot);
+  return term.kind === "binary" && isShown(term.left) && isShown(term.right);
+}
+
+/** The longest beginning of a path that has a value, if any: `seats.held` for `seats.held[i]`, where no single `i` decides. */
+function knownPathsOf(path: Part, world: PredicateView): Term[] {
+  const { term } = path;
+  if (valueIn(path, world) !== undefined) return [term];
+  return "of" in term ? knownPathsOf({ ...path, term: term.of }, world) : [];
 }
 
 /** Whether the part is a true equation that gives this reading a value, so that it need not be shown again. */

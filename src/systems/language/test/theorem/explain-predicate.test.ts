@@ -41,7 +41,15 @@ test.each([
   ],
   [
     "always Office exists i in 1..2: b.held[i] == 0 && b.free > 0",
-    "exists i in 1..2: b.held[i] == 0 && b.free > 0 is false, where b.free = 2.",
+    "exists i in 1..2: b.held[i] == 0 && b.free > 0 is false, where b.held = [1: 1] and b.free = 2.",
+  ],
+  [
+    "always Office b.free < 3 ==> forall n in b.held: n < 2",
+    "b.free < 3 is true, and n < 2 is false, where n = 2 and b.free = 1.",
+  ],
+  [
+    "always Office forall c, d: c.calls > 0 && d.idle ==> c != d",
+    "c.calls > 0 is true, and d.idle is true, where c = c1, d = c1 and c.calls = 1.",
   ],
   ["always Office false", "false is false."],
 ])("the violation of `%s` names the parts that decide it", (claim, sentence) => {
