@@ -146,7 +146,7 @@ function answersOfPush(
     const value = seen as Value;
     // With unbounded times the tree is flattened, so the number of methods that led to an adopted state is unknown.
     const what = count === 1 ? "" : `, with ${object.left === ANY_TIMES ? "others" : count - 1} before it`;
-    const more = count === 1 ? [] : ["also commits an earlier call"];
+    const more = count === 1 ? [] : [COMMITS_OTHERS];
     return [
       {
         kind: "push",
@@ -166,6 +166,7 @@ function answersOfPush(
   return [...won, { kind, value: fail, after: asItWas, how: () => "FAIL" }];
 }
 
+export const COMMITS_OTHERS = "also commits an earlier call";
 const LOST = "FAIL, though it was committed";
 
 const briefAnswer = (value: Value): string[] => (sameValue(value, nothingValue) ? [] : [briefValue(value)]);

@@ -6,7 +6,7 @@ import type { SharedObjects } from "../../../specifications/ado/shared-objects.t
 import type { CompiledCall, CompiledTheorem } from "../compile/compile-theorem.ts";
 import { isAborted, isFail, printValue, type Value } from "../compile/values.ts";
 import { answerEvent } from "./account.ts";
-import { type Answer, answersOf, type Kind } from "./answers.ts";
+import { type Answer, answersOf, COMMITS_OTHERS, type Kind } from "./answers.ts";
 import { briefValue } from "./brief-values.ts";
 import {
   type Arrival,
@@ -142,11 +142,12 @@ export class Attempts {
       const text = () => arrivalText(client, arrival);
       if (delivery.kind === "fault")
         return { kind: "arrive", text, broken: runtimeErrorText(this.#theorem, delivery) };
-      const { after, answer, isCommitted } = delivery;
+      const { after, answer, isCommitted, commitsOthers } = delivery;
+      const others = commitsOthers ? [COMMITS_OTHERS] : [];
       return {
         kind: "arrive",
         text: isCommitted ? text : () => `${text()}, and is not committed`,
-        brief: () => ({ answer: isCommitted ? [] : ["not committed yet"] }),
+        brief: () => ({ answer: isCommitted ? others : ["not committed yet"] }),
         client: state,
         object: { index: request.object, after },
         told: [

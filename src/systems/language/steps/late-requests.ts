@@ -52,6 +52,8 @@ export interface Delivery {
   readonly after: Condensed;
   readonly answer: Value;
   readonly isCommitted: boolean;
+  /** Whether it commits earlier invocations too, which the service's pull has adopted. */
+  readonly commitsOthers: boolean;
 }
 
 /**
@@ -87,8 +89,9 @@ export function deliveriesOf(
       after: pushed!.after("gone"),
       answer: done.answer,
       isCommitted: true,
+      commitsOthers: pushed!.count > 1,
     } as const;
     if (!canSkipTimes && !spendsTimes) return [committed];
-    return [committed, { ...committed, after: invoked("gone"), isCommitted: false }];
+    return [committed, { ...committed, after: invoked("gone"), isCommitted: false, commitsOthers: false }];
   });
 }

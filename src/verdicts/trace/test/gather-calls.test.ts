@@ -97,3 +97,20 @@ test("a gathered random run is a run of the program, with the same length and th
   fc.assert(property, { numRuns: 30, seed: 3 });
   expect(reordered).toBeGreaterThan(3);
 });
+
+test("the row of a late request says that it commits an earlier call too", () => {
+  const instance = instantiate(
+    theoremIn(`
+      ADO Counter { shared n : int := 0; method add(k) { this.n := this.n + k; } }
+      theorem t: always Counter n < 3 given clients = 2, client 1 add(1), client 2 add(2), late = 1;`),
+  );
+  const labels = [/c2: add/, /on its way/, /c1: add/, /c1: .*pull\(\) = OK/, /c1: .*\.add/];
+  const { first, steps: taken } = pathOf(instance, labels, (enabled, text) =>
+    enabled.find(({ label }) => text.test(label.text)),
+  );
+  const arrivals = [...steps(instance, taken.at(-1)!.after)].filter(({ label }) => label.action === "arrive");
+  const effects = arrivals.map(
+    (arrival) => describePath(instance, { first, steps: [...taken, arrival] }).steps.at(-1)!.summary!.effects,
+  );
+  expect(effects).toEqual([["n: 0 → 2"], ["also commits an earlier call", "n: 0 → 3"]]);
+});
