@@ -3,6 +3,7 @@
 import type { CatalogEntry } from "../../modelling/model/catalog.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Bound, Model } from "../../modelling/model/model.ts";
+import { unnamedFaultsOf } from "../../modelling/model/unnamed-faults.ts";
 import { plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";
@@ -59,7 +60,9 @@ export function catalogText(catalog: readonly CatalogEntry[], width: number): st
 export function targetText({ name, instance, variants }: ListedTarget, width: number): string {
   const { model, budgets, properties, defaultProperties } = instance;
   const others = properties.map(([one]) => one).filter((one) => !defaultProperties.includes(one));
-  const faults = Object.entries(budgets).map(([fault, budget]) => `${fault}=${budget}`);
+  const faults = [...Object.keys(budgets), ...unnamedFaultsOf(instance)].map(
+    (fault) => `${fault}=${budgets[fault] ?? 0}`,
+  );
   const sections: readonly (readonly [string, readonly string[]])[] = [
     [
       "Bounds (--bound NAME=N)",

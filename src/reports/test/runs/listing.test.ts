@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { model, range, system } from "../../../index.ts";
 import type { CatalogEntry } from "../../../modelling/model/catalog.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
+import { theoremIn } from "../../../systems/language/test/fixtures/client-symmetry.ts";
 import { catalogText, overviewText, targetsDocument, targetText } from "../../runs/listing.ts";
 
 const lamp = model({
@@ -64,4 +65,12 @@ Properties that only --property NAME checks
   expect(targetsDocument([target]).targets).toMatchObject([
     { kind: "file", faults: { blow: 0 }, properties: ["lasts", "is-new"], defaultProperties: ["lasts"] },
   ]);
+});
+
+test("a program that sends requests shows the fault `late`, although its theorem does not name it", () => {
+  const theorem = theoremIn(`
+    ADO Register { shared v : int := 0; method set(n) { this.v := n; } }
+    theorem t: always Register v < 2 given clients = 1, each set(1);`);
+  const target = { name: "t.ado", instance: instantiate(theorem), entry: undefined, variants: [] };
+  expect(targetText(target, 100)).toContain("crash=0, lost=0, late=0\n");
 });
