@@ -226,6 +226,11 @@ theorem TM_releases_locks: always Transactions
     forall c, account in [checking, savings]: c.idle && account.lock != None ==> the(account.lock).tx.manager != c
   given clients = 2, client 1 save(1) | spend_checking(2), client 2 spend_savings(2) | total() | read_savings(), late = 1;
 
+// The late copy of a refused `prepare` may find enough money, which another manager has brought since.
+theorem TM_refusal_is_final: always Transactions
+    forall c: c.idle && savings.lock != None ==> the(savings.lock).tx.manager != c
+  given clients = 2, client 1 withdraw(3), client 2 save(1), late = 1;
+
 // An ABORT may stay, since a reader can propose it for a transaction that its manager gives up in phase one.
 theorem TM_forgets_commits: always Transactions
     forall c, number in 1..3: c.idle ==> log.decisions[Id { manager: c, number: number }] != Some(COMMIT)

@@ -48,6 +48,7 @@ const holding = {
   TM_two_recoveries: { states: 43_128, steps: 254_443, depth: 37 },
   TM_broken_locks: { states: 157_992, steps: 538_900, depth: 69 },
   TM_conserves_money: { states: 104_616, steps: 546_651, depth: 46 },
+  TM_refusal_is_final: { states: 24_251, steps: 106_598, depth: 46 },
   TM_can_empty_account: { states: 99, steps: 170, depth: 40 },
   TM_recovers_commit: { states: 1_924, steps: 7_714, depth: 34 },
   TM_recovers_abort: { states: 1_924, steps: 7_714, depth: 34 },

@@ -184,6 +184,14 @@ test.each<[string, string, Edits]>([
     "a payment below the minimum keeps its locks",
     { "finish(tx, payer, other, ABORT);": "" },
   ],
+  [
+    "TM_refusal_is_final",
+    "a NO for lack of money leaves no mark",
+    {
+      "this.ended[tx.manager] := tx.number;\n    return None;":
+        "if (this.lock != None) { this.ended[tx.manager] := tx.number; }\n    return None;",
+    },
+  ],
   ["TM_forgets_commits", "a decision stays in the log", { [forget]: "" }],
   [
     "TM_forgets_commits",
