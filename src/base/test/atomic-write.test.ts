@@ -6,7 +6,7 @@ import { folder } from "../../app/cli/test/fixtures/command.ts";
 import { writeAtomically } from "../atomic-write.ts";
 import { writeFailureOf } from "../write-error.ts";
 
-test("A write follows a link, and keeps the mode of the file", () => {
+test("An atomic write follows a link, and keeps the mode of the file", () => {
   const cwd = folder({ real: "old" });
   const [real, link] = [join(cwd, "real"), join(cwd, "link")];
   chmodSync(real, 0o660);
@@ -16,7 +16,7 @@ test("A write follows a link, and keeps the mode of the file", () => {
   expect(lstatSync(link).isSymbolicLink()).toBe(true);
 });
 
-test("A write that fails names the file, and leaves nothing behind", () => {
+test("An atomic write that fails names the file, and leaves nothing behind", () => {
   const cwd = folder();
   const taken = join(cwd, "taken");
   mkdirSync(taken);

@@ -45,9 +45,12 @@ test("macOS has half of its memory available, though Node 20 and 22 report next 
   expect(figuresOf(machine("darwin", 40))).toEqual(UNLIMITED);
 });
 
-test.for(["win32", "linux"] as const)("Without control groups, %s has what it reports", (platform) => {
-  expect(figuresOf(machine(platform, 3))).toEqual({ ...UNLIMITED, availableGib: 3 });
-});
+test.for(["win32", "linux"] as const)(
+  "Without control groups, %s has the memory and cores that it reports",
+  (platform) => {
+    expect(figuresOf(machine(platform, 3))).toEqual({ ...UNLIMITED, availableGib: 3 });
+  },
+);
 
 describe("with control groups of version 2", () => {
   const member = (path: string): Files => ({
@@ -58,7 +61,7 @@ describe("with control groups of version 2", () => {
     ].join("\n"),
   });
 
-  test("no limit changes nothing", () => {
+  test("a group without limits leaves the machine's figures as they are", () => {
     const files = {
       "memory.max": "max",
       "memory.high": "max",
@@ -68,7 +71,7 @@ describe("with control groups of version 2", () => {
     expect(onLinux(member("/"), group("", files))).toEqual(UNLIMITED);
   });
 
-  test("the page cache is available, and shared memory is not", () => {
+  test("the page cache counts as available memory, and shared memory does not", () => {
     const files = {
       "memory.max": 8 * GIB,
       "memory.current": 8 * GIB,
@@ -77,11 +80,11 @@ describe("with control groups of version 2", () => {
     expect(onLinux(member("/"), group("", files))).toEqual({ availableGib: 5, allowedGib: 8, cores: 32 });
   });
 
-  test("a limit above the machine's memory adds none", () => {
+  test("a limit above the machine's memory adds no memory", () => {
     expect(onLinux(member("/"), group("", { "memory.max": 128 * GIB }))).toEqual(UNLIMITED);
   });
 
-  test("nothing is available above the limit at which the kernel throttles", () => {
+  test("no memory is available above the limit at which the kernel throttles", () => {
     const files = { "memory.max": 8 * GIB, "memory.high": 2 * GIB, "memory.current": 3 * GIB };
     expect(onLinux(member("/"), group("", files))).toMatchObject({ availableGib: 0, allowedGib: 2 });
   });
@@ -135,7 +138,7 @@ describe("with control groups of version 1", () => {
   };
   const LIMITED = { availableGib: 3, allowedGib: 4, cores: 2 };
 
-  test("no limit changes nothing", () => {
+  test("a group without limits leaves the machine's figures as they are", () => {
     const files = [group("/memory", NO_LIMIT), group("/cpu,cpuacct", quota(-1))];
     expect(onLinux(member("/", "/"), ...files)).toEqual(UNLIMITED);
   });

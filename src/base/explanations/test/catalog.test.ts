@@ -13,7 +13,7 @@ const particularsFor = (template: string, choice: boolean): Particulars =>
   );
 
 test.for([true, false])(
-  "each sentence leads back to its entry and its particulars (choices: %s)",
+  "a sentence of the catalogue is traced back to its entry and particulars (choices: %s)",
   (choice) => {
     for (const entries of [ASSUMPTIONS, REMARKS])
       for (const [id, { sentence, note = "" }] of Object.entries(entries)) {
@@ -32,7 +32,7 @@ test("a summary is one short line, and an example and a remedy are sentences", (
   }
 });
 
-test("a template shows its places to a reader, and refuses to leave one open", () => {
+test("a template shows its placeholders in an outline, and refuses to leave one unfilled", () => {
   expect(outline("{ids} {up?rise|fall}{fast? fast}")).toBe("IDS [rise / fall][ fast]");
   expect(() => assume("small-quorum", { size: 1 })).toThrow("needs nodes");
 });
@@ -43,7 +43,7 @@ test("an assumption that several hosts share belongs to the contract that the ru
   expect(contracts(assume("whole-dump"), assume("observing"))).toEqual([undefined, "nodes"]);
 });
 
-test("a run has an id and a summary beside each sentence, and a model's own stays as it is", () => {
+test("a run lists each assumption with an id and a summary, and keeps a model's own as it is", () => {
   const assumptions = [
     ...assumeOf("entry-fields", ["type", "time"]),
     ...assumeOf("stand-ins", []),

@@ -18,10 +18,10 @@ test.for([
   ["({ s }) => s", []],
   ["(s) => { var s = 1; return s; }", undefined],
   ["() => s", undefined],
-] as const)("the first parameter of %s is used in %j", ([text, parents]) => {
+] as const)("the first parameter of %s is used in syntax nodes of the types %j", ([text, parents]) => {
   expect(parameterOf(functionFrom(text), 0)?.uses.map(({ parent }) => parent.type)).toEqual(parents);
 });
 
-test("a parameter is used in the default of an earlier one", () => {
+test("a use of a parameter is found in the default value of an earlier parameter", () => {
   expect(parameterOf(functionFrom("(read = () => s, s) => read()"), 1)?.uses).toHaveLength(1);
 });

@@ -12,15 +12,18 @@ test.for([
   expect(source.slice(offset, syntax.end)).toBe(text);
 });
 
-test.for(["class Queue {}", String(Math.max), "() => super.size"])("%s is no function by itself", (text) => {
-  expect(parseFunction(text)).toBeUndefined();
-});
+test.for(["class Queue {}", String(Math.max), "() => super.size"])(
+  "the text %s is not parsed as a function",
+  (text) => {
+    expect(parseFunction(text)).toBeUndefined();
+  },
+);
 
 test("the source of a method has no name from its computed key", () => {
   expect(parseFunction("[key](a) {}")?.source).toBe("({[111](a) {}})");
 });
 
-test("a function may use a private field only on request", () => {
+test("the parser accepts a private field in a function only on request", () => {
   expect(parseFunction("() => this.#size")).toBeUndefined();
   expect(parseFunction("() => this.#size", { checkPrivateFields: false })?.syntax.expression).toBe(true);
 });
@@ -30,6 +33,6 @@ test.for([
   ["model.js", "export const size: number = 1;", undefined],
   ["sizes.json", '{ "a": 1, "b": 2 }', "Program"],
   ["notes.txt", "size", undefined],
-] as const)("the name of %s chooses its parser", ([file, text, type]) => {
+] as const)("the parser for %s is chosen by the file's name", ([file, text, type]) => {
   expect(parseFile(file, text)?.type).toBe(type);
 });

@@ -34,7 +34,7 @@ test.for([
   ['import { b as a } from "b"; a', ["b as a"]],
   ["export default function a() {} a", ["function a() {}"]],
   ["let a = 1; namespace N { let a = 2; } f<number>(a as number)", ["a = 1"]],
-] as const)("the last a in %s is declared by %j", ([code, declarations]) => {
+] as const)("the last `a` in %s is declared by %j", ([code, declarations]) => {
   const texts = lastUseIn(code).variable?.declarations.map(({ start, end }) => code.slice(start, end));
   expect(texts).toEqual(declarations);
 });
@@ -46,7 +46,7 @@ test.for([
   ["[b = a] = c", false],
   ["a.b = 1", false],
   ["let a = 1", false],
-] as const)("whether %s assigns a is %s", ([code, isAssignment]) => {
+] as const)("whether %s assigns the variable `a`: %s", ([code, isAssignment]) => {
   expect(lastUseIn(code).isAssignment).toBe(isAssignment);
 });
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { parse } from "../parse.ts";
 import { assignedPatternOf, namesIn, nodesIn, targetsIn } from "../syntax-tree.ts";
 
-test("a walk goes level by level, and each level in the order of the text", () => {
+test("a walk of a syntax tree goes level by level, and each level in the order of the text", () => {
   const names = nodesIn(parse("do [c]; while (a + b)")).flatMap((node) => namesIn(node));
   expect(names).toEqual(["a", "b", "c"]);
 });

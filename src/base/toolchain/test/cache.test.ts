@@ -78,7 +78,7 @@ describe("the cache", () => {
     expect([cacheFolder(), readdirSync(home)]).toEqual([spare, []]);
   });
 
-  test("moves away from a link that leads to such a folder", () => {
+  test("moves away from a link that leads to an unsafe folder", () => {
     symlinkSync(made(join(made(join(home, "open"), 0o777), "inner"), 0o700), usual);
     expect(cacheFolder()).toBe(spare);
   });
@@ -92,7 +92,7 @@ describe("the cache", () => {
     expect(cacheFolder()).toBe(spare);
   });
 
-  test("moves without a word if it cannot be made", () => {
+  test("moves without a warning if its folder cannot be made", () => {
     writeFileSync(usual, "");
     expect([cacheFolder(), notices]).toEqual([spare, []]);
   });
@@ -139,7 +139,7 @@ describe("a file in the cache", () => {
     expect(readFileSync(target, "utf8")).toBe("unsat");
   });
 
-  test("that cannot be written is no error, and leaves nothing behind", () => {
+  test("is skipped without an error or leftovers if it cannot be written", () => {
     mkdirSync(join(cacheFolder(), "answer"));
     writeCached("answer", "unsat");
     expect(readdirSync(usual)).toEqual(["answer"]);
@@ -164,7 +164,7 @@ describe("a build in the cache", () => {
     expect(notices).toEqual([expect.stringMatching(/^another user could write in .* built again/)]);
   });
 
-  test("of Cargo may have files of any mode only while nobody else can enter its folder", () => {
+  test("may have Cargo's files in any mode only while nobody else can enter its folder", () => {
     const target = made(join(cacheFolder(), "cargo"), 0o700);
     made(join(target, "debug/deps"), 0o777);
     expect(existsSync(cachedFolder("cargo", { isShielded: true }))).toBe(true);

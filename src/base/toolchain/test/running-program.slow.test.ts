@@ -38,14 +38,14 @@ describe.each([
     }
   });
 
-  test("tells of a second line that comes with the first", async () => {
+  test("reports a second line of output that comes with the first", async () => {
     const program = start("printf 'a\\nb\\n'; cat");
     expect(program.read(SECONDS)).toBe("a");
     await expect.poll(() => program.unasked()).toBe("b");
     expect(program.unasked()).toBeUndefined();
   });
 
-  test("may pause within a character", () => {
+  test("may pause its output between the bytes of one character", () => {
     expect(start("printf 'caf\\303'; sleep 1; printf '\\251\\r\\n'").read(SECONDS)).toBe("café");
   });
 

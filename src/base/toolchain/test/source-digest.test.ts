@@ -19,7 +19,7 @@ test("a digest covers the names and texts of files, and neither their order nor 
   expect(digests.map((one) => digests.indexOf(one))).toEqual([0, 0, 2, 3]);
 });
 
-test("an accent in a name counts the same, however it is stored", () => {
+test("an accent in a file name gives the same digest, however it is encoded", () => {
   expect(digestOf({ "e\u0301.go": "" })).toBe(digestOf({ "\u00e9.go": "" }));
 });
 
@@ -30,11 +30,11 @@ test.each([
   ["a.json", ["a.json"], false],
   ["a.sh", [], false],
   ["a.bin", [], false],
-])("whether CRLF is LF in %s, with %j embedded: %s", (name, embedded, isSame) => {
+])("whether a digest takes CRLF for LF in %s, with the files %j embedded: %s", (name, embedded, isSame) => {
   expect(digestOf({ [name]: "a\r\n" }, embedded) === digestOf({ [name]: "a\n" }, embedded)).toBe(isSame);
 });
 
-test("the files of editors and file managers are stray, and what may be data is not", () => {
+test("files of editors and file managers count as stray, and files that may be data do not", () => {
   const stray = ["src/.DS_Store", "._a.go", "Thumbs.db", "a.rs~", "#a.rs#", ".#a.rs", ".a.rs.swp"];
   expect([...stray, "a.rs", ".env", "state.bak"].filter(isStrayFile)).toEqual(stray);
 });
