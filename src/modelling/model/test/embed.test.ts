@@ -48,7 +48,7 @@ const pair = model({
   },
 });
 
-test("systems side by side have the product of their states, packed as on plain data", () => {
+test("embedded systems side by side have the product of their states, packed or plain", () => {
   const one = searchPlainly(instantiate(alone)).states.length;
   const two = explore(instantiate(pair));
   expect(one).toBeGreaterThan(20);
@@ -56,7 +56,7 @@ test("systems side by side have the product of their states, packed as on plain 
   expect(searchPlainly(instantiate(pair)).states).toHaveLength(one ** 2);
 });
 
-test("the choices of an embedded action are named as those of the action", () => {
+test("an embedded action names its choices as the original action does", () => {
   const { transitions } = instantiate(pair);
   const [, domain] = transitions.find(({ name }) => name === "b.add")!.parameters[0]!;
   expect(domain.print({ type: "add", by: 2, at: 1 })).toBe("add{by: 2, at: n2}");

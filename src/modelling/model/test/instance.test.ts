@@ -36,7 +36,7 @@ const counter = model({
 });
 
 describe("bounds and budgets", () => {
-  test("leave out an optional one only while it is 0 and would be without being named", () => {
+  test("omit an optional bound only while both its value and its default are 0", () => {
     const boundsWith = (declared: object, given = {}) => {
       const extra = { default: 0, min: 0, max: 1, about: "a feature", isOptional: true, ...declared };
       return instantiate({ ...counter, bounds: { ...counter.bounds, extra } } as never, given).bounds;
@@ -48,7 +48,7 @@ describe("bounds and budgets", () => {
     expect(boundsWith({ simulated: 1 })).toEqual({ limit: 2, extra: 0 });
   });
 
-  test("stay as they were given if the model changes its own", () => {
+  test("stay as they were given if the model changes its copy of them", () => {
     const system: typeof counter.system = (bounds) =>
       counter.system(Object.assign(bounds, { limit: bounds.limit + 1 }));
     expect(instantiate({ ...counter, system }).bounds).toEqual({ limit: 2 });
@@ -72,7 +72,7 @@ describe("bounds and budgets", () => {
     [{}, { burn: 1 }, 'counter has no fault "burn"; its faults: lose, jump'],
     [{}, { lose: -1 }, "counter: fault lose=-1 is not an integer in 0..255"],
     [{}, { lose: 0.5 }, "counter: fault lose=0.5 is not an integer in 0..255"],
-  ])("are refused where they cannot be: %j %j", (bounds, faults, message) => {
+  ])("are refused if they are invalid: %j %j", (bounds, faults, message) => {
     expect(() => instantiate(counter, bounds, faults)).toThrow(BoundsError);
     expect(() => instantiate(counter, bounds, faults)).toThrow(message);
   });
@@ -130,13 +130,13 @@ describe("first states", () => {
         })),
     });
 
-  test("are one for each choice of init's parameters", () => {
+  test("there is a first state for each choice of init's parameters", () => {
     const states = initialStates(instantiate(start(false)));
     expect(states).toHaveLength(8);
     expect(states[3]).toEqual({ x: 1, y: 1 });
   });
 
-  test("leave out the choices for which init is not enabled", () => {
+  test("there is no first state for a choice for which init is not enabled", () => {
     expect(initialStates(instantiate(start(true))).map((state) => (state as { x: number }).x)).toEqual([
       1, 1, 3, 3,
     ]);
@@ -144,7 +144,7 @@ describe("first states", () => {
 });
 
 describe("a parameter", () => {
-  test("that is drawn from a network other than the state's is refused", () => {
+  test("is refused if it is drawn from a network other than the state's", () => {
     const ping = () => messages({ ping: { at: range(0, 1) } });
     const broken = model({
       name: "broken",
@@ -160,7 +160,7 @@ describe("a parameter", () => {
     );
   });
 
-  test("that is drawn from a message type the network does not have is refused", () => {
+  test("is refused if it is drawn from a message type that the network does not have", () => {
     const sent = messages({ ping: {} });
     expect(() => received(sent, "pong" as "ping")).toThrow("the network has no messages of type pong");
   });
@@ -229,7 +229,7 @@ test.each<[string, (words: Vocabulary<unknown>) => unknown]>([
     "received takes the type of the messages too: one of a, b",
     () => received(messages({ a: {}, b: {} }) as never),
   ],
-])("a declaration that is none is refused in a sentence: %s", (sentence, parts) => {
+])("an invalid declaration is refused in a sentence: %s", (sentence, parts) => {
   const broken = model({
     name: "broken",
     about: "",

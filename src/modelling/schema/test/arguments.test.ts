@@ -84,7 +84,7 @@ describe.each<[string, () => unknown]>([
   });
 
   test.each(["notes", "few"])(
-    "takes interned objects for one element whatever their order, in %s",
+    "takes interned objects that differ only in order for one element, in %s",
     (name) => {
       const answers =
         run(`const [one, other] = [{ a: 1, b: [{ c: 2, d: 3 }] }, { b: [{ d: 3, c: 2 }], a: 1 }];

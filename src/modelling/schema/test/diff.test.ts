@@ -17,8 +17,8 @@ function changes(before: object, after: object): string[] {
   return diff(state, { ...state.initial, ...before }, { ...state.initial, ...after });
 }
 
-describe("what changed", () => {
-  test("in a sequence is what left at its front, came at its end, or is another where it stands", () => {
+describe("the difference between two values", () => {
+  test("a sequence shows the items that left its front, came at its end, or changed in place", () => {
     expect(changes({ log: [a] }, { log: [a, b] })).toEqual(["log: + {round: 1, text: b}"]);
     expect(changes({ log: [a, b] }, { log: [b, c] })).toEqual([
       "log: − {round: 0, text: a}",
@@ -28,22 +28,22 @@ describe("what changed", () => {
     expect(changes({ log: [a, b] }, { log: [a, { ...b, round: 3 }] })).toEqual(["log[1].round: 1 → 3"]);
   });
 
-  test("in a sequence that is cut or turned is the whole of it", () => {
+  test("a sequence that is cut short or reordered is shown whole", () => {
     expect(changes({ log: [a, b] }, { log: [a] })).toEqual([
       "log: [{round: 0, text: a}, {round: 1, text: b}] → [{round: 0, text: a}]",
     ]);
   });
 
-  test("in a value that may be missing is its parts, unless it is missing", () => {
+  test("an optional value shows its changed parts, or all of it if it was missing", () => {
     expect(changes({ best: a }, { best: b })).toEqual(["best.round: 0 → 1", "best.text: a → b"]);
     expect(changes({}, { best: a })).toEqual(["best: none → {round: 0, text: a}"]);
   });
 
-  test("in a subset is what came and went", () => {
+  test("a subset shows the elements that came and went", () => {
     expect(changes({ voters: [0] }, { voters: [1] })).toEqual(["voters: − n1", "voters: + n2"]);
   });
 
-  test("in a value of no known type is the printed parts that are others", () => {
+  test("a value of unknown type shows the printed parts that differ", () => {
     const type = interned({ parts: ["a"] }, { print: ({ parts }) => parts.join("; ") });
     const changed = (before: string[], after: string[]) =>
       diff(type, { parts: before }, { parts: after }, "x");
@@ -56,7 +56,7 @@ describe("what changed", () => {
     expect(changed(["leads", "4 left"], ["3 left"])).toEqual(["x: 4 left → 3 left", "x: − leads"]);
   });
 
-  test("in a channel is its messages, and parts of one that was replaced by its like", () => {
+  test("a channel shows its messages, or the changed parts of one replaced by a similar one", () => {
     const holding = (...messages: object[]) => ({
       links: [
         [[], messages],

@@ -54,7 +54,7 @@ describe("a value outside a field's range", () => {
     }
   });
 
-  test("is not in a row that does not exist", () => {
+  test("cannot be read or written as the index of a row", () => {
     const rows = record({ rows: array(range(1, 2), record({ x: range(0, 1) })) });
     for (const draft of [new Packed(rows).draft(), new Plain(rows).draft]) {
       const { rows: all } = draft as DraftOf<typeof rows>;
@@ -95,7 +95,7 @@ describe("a name that is no field", () => {
     }
   });
 
-  test("is refused where it is read, too, and where it is written", () => {
+  test("is refused both where it is read and where it is written", () => {
     type Loose = { readonly [name: string]: { [name: string]: unknown } };
     const cases: readonly (readonly [string, (s: Loose) => unknown])[] = [
       ["kk is not a field of the state; it has lock, last, sent, links", (s) => s.kk],
@@ -110,7 +110,7 @@ describe("a name that is no field", () => {
     }
   });
 
-  test("is refused where it is written or asked of a set, whoever looks", () => {
+  test("is refused in every kind of draft where it is written, or read from a set", () => {
     for (const draft of [
       new Packed(type).draft(),
       new Packed(type).draft(new Int32Array(9)),
@@ -123,7 +123,7 @@ describe("a name that is no field", () => {
     }
   });
 
-  test("is none of a part of the state itself, or message, which can be given whole", () => {
+  test("is not reported when a part of the state or a message is passed whole", () => {
     const parts = record({
       now: record({ x: range(0, 3) }),
       old: record({ x: range(0, 3) }),

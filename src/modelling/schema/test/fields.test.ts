@@ -13,7 +13,7 @@ const state = record({
 });
 
 describe("the printed fields of a value", () => {
-  test("are its parts by path, sets by their elements", () => {
+  test("are its parts, listed by path, with sets listed by their elements", () => {
     expect(printedFields(state, { ...state.initial, seen: [1] })).toEqual([
       { path: "nodes[n1].promised", text: "0" },
       { path: "nodes[n1].log", text: "[]" },
@@ -24,7 +24,7 @@ describe("the printed fields of a value", () => {
     ]);
   });
 
-  test("have changed wherever the difference says so, and nowhere else", () => {
+  test("change exactly where the difference of two values says so", () => {
     const twoValues = states.chain(({ type, value }) => fc.tuple(fc.constant(type), value, value));
     const property = fc.property(twoValues, ([type, before, after]) => {
       const changed = changedFields(type, before, after).map(({ path }) => path);

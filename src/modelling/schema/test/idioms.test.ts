@@ -10,7 +10,7 @@ import { RecordPlace } from "../types/record.ts";
 import { describeIdioms, drafts } from "./fixtures/idioms.ts";
 
 test.each(Object.entries(drafts))(
-  "an array that begins above 0 cannot be gone through from 0 on, in %s",
+  "an array whose indices begin above 0 refuses a loop from index 0, in %s",
   (_, draftOf) => {
     const type = new RecordPlace({ xs: array(range(1, 2), range(0, 3)), zero: array(2, range(0, 3)) });
     const { xs, zero } = draftOf(type as never, { xs: [3, 1], zero: [3, 1] }) as {
@@ -23,7 +23,7 @@ test.each(Object.entries(drafts))(
   },
 );
 
-test("One that is looked at closely cannot be gone through by its names or methods either", () => {
+test("in a strict draft, an array that begins above 0 refuses Object.values and array methods", () => {
   const type = new RecordPlace({ xs: array(range(1, 2), range(0, 3)) });
   const draft = drafts["a replay"](type as never, { xs: [3, 1] });
   const { xs } = strictDraft(type, draft, {}) as { readonly xs: Cells<number> & readonly number[] };
@@ -37,7 +37,7 @@ test("One that is looked at closely cannot be gone through by its names or metho
 });
 
 test.each(Object.entries(drafts))(
-  "Negative positions and indices mean what they say, in %s",
+  "Negative positions in lists and negative indices of arrays work in %s",
   (_, draftOf) => {
     const type = new RecordPlace({ log: list(range(0, 3), 3), xs: array(range(-1, 1), range(0, 3)) });
     const { log, xs } = draftOf(type as never, { log: [3, 1], xs: [1, 2, 3] }) as {
@@ -50,7 +50,7 @@ test.each(Object.entries(drafts))(
   },
 );
 
-test("Interned values and their parts are one object with all equal values", () => {
+test("Equal interned values are one object, and so are their equal parts", () => {
   const [one, other] = [interned<readonly object[]>([]), interned<readonly object[]>([])];
   const typed = sequence(record({ x: range(0, 1) }), 2).taken([{ x: 0 }, { x: 0 }], "");
   expect(one.initial).toBe(other.initial);

@@ -54,7 +54,7 @@ describe("the choices of a parameter", () => {
     fc.assert(property);
   });
 
-  test("of a type are its values", () => {
+  test("are the values of its type, if it is drawn from a type", () => {
     const small = scalars().filter(({ type }) => type.size <= 300);
     const property = fc.property(small, ({ type }) => {
       const found = looped(new Packed(record({ x: type })), asDomain(type), []);
@@ -80,12 +80,12 @@ describe("the choices of a parameter", () => {
     expect(high.choices([1, 4, 7], plain.draft)).toEqual([4, 7]);
   });
 
-  test("are refused where they are no array", () => {
+  test("are refused if they are not an array", () => {
     const nothing = new Chosen<unknown, number>((() => undefined) as never, String);
     expect(() => nothing.choices(undefined, undefined)).toThrow("`chosen` must return an array");
   });
 
-  test("in a bag are its different messages, also where there are more values than are kept in memory", () => {
+  test("are the distinct messages of a bag, even with more values than are kept in memory", () => {
     const bag = bags({ put: { key: range(0, 2 ** 22) } }, 3);
     const packed = new Packed(record({ bag }));
     const put = (key: number) => ({ type: "put", key });
@@ -95,7 +95,7 @@ describe("the choices of a parameter", () => {
     expect(domain.choices(current.put, undefined)).toEqual([put(1), put(2_000_000)]);
   });
 
-  test("in channels are the first messages, with the channel's ends", () => {
+  test("are the first message of each channel, with the channel's ends", () => {
     const links = channels(node(2), range(1, 2), { a: { n: range(0, 3) } }, 2);
     const packed = new Packed(record({ links }));
     const a = (n: number) => ({ type: "a" as const, n });
@@ -116,7 +116,7 @@ describe("the choices of a parameter", () => {
     expect(domain.print(heads[1] as never)).toBe("n2→1 a{n: 3}");
   });
 
-  test("in channels are named by numbers where their ends are only counted", () => {
+  test("name the ends of a channel by numbers if the ends are given only as a count", () => {
     const links = channels(1, node(2), { a: {} }, 2);
     const a = { type: "a" as const };
     const head = { from: 0, to: 1, message: a };

@@ -17,7 +17,7 @@ describe("the layout of any state", () => {
     fc.assert(property);
   });
 
-  test("is canonical: storing decides every bit marked and no other", () => {
+  test("is canonical: a store sets every marked bit and no other", () => {
     const property = fc.property(stateAndValue, ([{ type }, value]) => {
       const packed = new Packed(type);
       const storedOver = (bits: number): Int32Array => {

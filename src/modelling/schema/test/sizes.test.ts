@@ -84,7 +84,7 @@ describe("the sizes in a state", () => {
     ]);
   });
 
-  test("are none where nothing can become large", () => {
+  test("are not listed where nothing can become large", () => {
     const type = record({
       ballot: range(0, 9),
       node: option(node(200)),

@@ -132,7 +132,7 @@ test.each([
   ["parts({ cost: (s, depth) => depth })", "cost has 2 parameters"],
   ["parts({ isPure: 'false' })", "isPure is a text"],
   ["parts({ fault: {} })", "did you mean `faults`?"],
-])("%s is refused", (code, message) => {
+])("The audit refuses %s", (code, message) => {
   expect(() => evaluate(code)).toThrow(message);
 });
 
@@ -154,11 +154,11 @@ test.each([
   "parts({ properties: { p: { ...always(Boolean), about: 'a text of my own' } } })",
   "parts({ properties: { p: step(function f(a, b, mode) { return mode !== 'strict'; }) } })",
   "((go) => parts({ init: go, actions: { go } }))(action({}, () => {}, { fair: 'weak' }))",
-])("%s is accepted", (code) => {
+])("The audit accepts %s", (code) => {
   expect(() => evaluate(code)).not.toThrow();
 });
 
-test("A limit between two whole numbers counts as the one within it", () => {
+test("A type's limit between two whole numbers is rounded to the stricter one", () => {
   expect(evaluate("sequence(flag(), 1.5).size")).toBe(3);
   expect(evaluate("subset(node(17), { atLeast: 15.5 }).size")).toBe(18);
 });
@@ -185,7 +185,7 @@ test.each([
   expect(() => audit(`actions: { go: action({}, ${body}) }`)).not.toThrow();
 });
 
-test("The audit refuses a test that wants the index of an element", () => {
+test("The audit refuses a callback of a set that takes the index of an element", () => {
   const parts = "properties: { odd: always((s) => s.seen.every((x, i) => x === i)) }";
   expect(() => audit(parts)).toThrow("the test for seen has 2 parameters");
 });

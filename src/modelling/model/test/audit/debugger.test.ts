@@ -33,7 +33,7 @@ function pauseIn(this: unknown): void {
   debugger;
 }
 
-test("A pause in a method of any part of the state is no mistake of the model", () => {
+test("A debugger's pause in a method of any part of the state is no mistake of the model", () => {
   const session = new Session();
   let pauses = 0;
   session.connect();

@@ -53,11 +53,11 @@ test.each<[string, () => unknown]>([
   ["the types of messages are a Map", () => loosely(messages, new Map())],
   ["volatile marks a whole field", () => loosely(option, volatile(flag()))],
   ["volatile marks a whole field", () => loosely(messages, { ping: { on: volatile(flag()) } })],
-])("A type is refused: %s", (message, declare) => {
+])("A wrongly declared type is refused: %s", (message, declare) => {
   expect(declare).toThrow(message);
 });
 
-test("A further argument that changes nothing is accepted", () => {
+test("A declaration may have an extra argument that changes nothing", () => {
   expect([loosely(flag, false).size, loosely(range, 1, 3, 1).size, ["a"].map(() => flag()).length]).toEqual([
     2, 3, 1,
   ]);
@@ -83,7 +83,7 @@ test.each<[string, (words: Vocabulary<unknown>) => object]>([
     "invariants is no option of the specification of property",
     ({ refines }) => ({ properties: { p: loosely(refines, { events: [], invariants: yes }, yes) } }),
   ],
-])("A system is refused: %s", (message, parts) => {
+])("A wrongly declared system is refused: %s", (message, parts) => {
   expect(() => built({ on: flag() }, parts)).toThrow(message);
 });
 
@@ -143,7 +143,7 @@ test.each<[object, string]>([
   expect(explore(instance).ending).toBe(ending);
 });
 
-test("A constant is found that only one step of a small search stores", () => {
+test("The audit finds a comparison with a constant that only one step of a small search stores", () => {
   const ENTRY = { term: 1 };
   const instance = built(
     { n: range(0, 3), last: option(record({ term: range(0, 1) })) },

@@ -63,16 +63,16 @@ test.each([
   (s: State<typeof alike>) => new Set(s.peers.map(({ seen }) => seen)).size === 2,
   (s: State<typeof alike>) => s.logs[1] === s.logs[2],
   (s: State<typeof alike>) => s.votes === s.acks,
-])("Lists, sets and arrays that are compared so are told of, wherever they stand: %s", (test) => {
+])("The audit reports lists, sets and arrays that are compared by identity: %s", (test) => {
   expect(told(test)).toContain("parts of the state are never the same object");
 });
 
-test("Records of one array can be told apart", () => {
+test("Records of one array can be told apart by identity", () => {
   const others = (s: State<typeof alike>, me: number) => s.peers.filter((peer) => peer !== s.peers[me]);
   expect(told((s) => others(s, 0).length === 1 && s.peers.indexOf(s.peers[1]!) === 1)).toBeUndefined();
 });
 
-test("Parts of a state that are compared by === are told of, in guards and in properties", () => {
+test("The audit reports parts of a state that are compared by ===, in guards and in properties", () => {
   const isSame = ({ a, b }: Draft): boolean => a === b;
   const isEqual = ({ a, b }: Draft): boolean => equal(a, b);
   for (const start of [
@@ -87,7 +87,7 @@ test("Parts of a state that are compared by === are told of, in guards and in pr
   }
 });
 
-test("A variable can be tested for which of two equal parts it holds", () => {
+test("Code may test by === which of two equal parts of the state a variable holds", () => {
   const isSecond = (s: Draft): boolean => {
     const me = s.ready === 0 ? s.b : s.a;
     return me !== s.a && me === s.b;
@@ -96,7 +96,7 @@ test("A variable can be tested for which of two equal parts it holds", () => {
   expect(() => auditStates(instance, [instance.root.initial], instance.properties)).not.toThrow();
 });
 
-test("Code is not told off for what a stored object lacks, or for the order of its fields", () => {
+test("The audit does not blame code for what a stored object lacks, or for the order of its fields", () => {
   const FRESH = { seen: [], last: { y: 0, x: 0 } };
   const digit = range(0, 3);
   const node = record({ seen: set(digit), last: record({ x: digit, y: digit }) });
@@ -116,7 +116,7 @@ test("Code is not told off for what a stored object lacks, or for the order of i
   expect(() => auditStates(instance, [instance.root.initial], instance.properties)).not.toThrow();
 });
 
-test("sets of different types with as many values are not taken for each other", () => {
+test("The audit does not confuse sets of different types that have equally many values", () => {
   expect(told((s) => !s.peers[0]!.seen.has(0) && !s.terms.has(4))).toBeUndefined();
 });
 
@@ -144,23 +144,26 @@ function auditTwoLevels(build: Parameters<typeof model>[0]["system"]): void {
   auditStates(instance, [initial, ...next], instance.properties);
 }
 
-test.for(["a value", "a part"])("A sequence is the equal one in a stored record that is %s", (kind) => {
-  const log = sequence(range(0, 1), 2);
-  const saved = record({ log });
-  const snapshot = (kind === "a value" ? option(saved) : saved) as typeof saved;
-  const build = () =>
-    system({ log, snapshot, isClean: flag() }, ({ action }) => ({
-      actions: {
-        append: action({}, (s) => s.log.length === 0 && void Object.assign(s, { log: [1] })),
-        save: action({}, (s) => {
-          s.snapshot = { log: s.log.slice(0, 1) };
-          s.isClean = s.snapshot.log === s.log;
-        }),
-      },
-      properties: {},
-    }));
-  expect(() => auditTwoLevels(build)).not.toThrow();
-});
+test.for(["a value", "a part"])(
+  "A sequence is === to an equal sequence in a stored record that is %s",
+  (kind) => {
+    const log = sequence(range(0, 1), 2);
+    const saved = record({ log });
+    const snapshot = (kind === "a value" ? option(saved) : saved) as typeof saved;
+    const build = () =>
+      system({ log, snapshot, isClean: flag() }, ({ action }) => ({
+        actions: {
+          append: action({}, (s) => s.log.length === 0 && void Object.assign(s, { log: [1] })),
+          save: action({}, (s) => {
+            s.snapshot = { log: s.log.slice(0, 1) };
+            s.isClean = s.snapshot.log === s.log;
+          }),
+        },
+        properties: {},
+      }));
+    expect(() => auditTwoLevels(build)).not.toThrow();
+  },
+);
 
 const entry = record({ term: range(0, 1) });
 const entries = {
@@ -230,7 +233,7 @@ test("A sequence includes a value that was stored from another, equal constant",
   expect(() => auditTwoLevels(build)).not.toThrow();
 });
 
-test("A map from the values of a type may give the name of a field, but a missing key may not", () => {
+test("A Map keyed by a type's values may supply a field's name, but a missing key is refused", () => {
   const voters = subset(range(0, 2), { atMost: 1 });
   const noting = (keys: readonly (readonly number[])[]) => () => {
     const names = new Map(keys.map((key) => [key, key.length === 0 ? ("none" as const) : ("one" as const)]));
@@ -247,7 +250,7 @@ test("A map from the values of a type may give the name of a field, but a missin
   expect(() => auditTwoLevels(noting([]))).toThrow("undefined is not a field of seen");
 });
 
-test("Records whose arrays have sets of different types are not taken for each other", () => {
+test("The audit does not confuse records whose arrays hold sets of different types", () => {
   const back = record({ inbox: array(2, set(range(0, 1))) });
   const front = record({ inbox: array(2, set(range(5, 6))) });
   const build = () =>
@@ -258,7 +261,7 @@ test("Records whose arrays have sets of different types are not taken for each o
   expect(() => auditTwoLevels(build)).not.toThrow();
 });
 
-test("A value that was read before a store is the equal item of the sequence that was stored", () => {
+test("A value that was read before a store is === to the equal item of the stored sequence", () => {
   const entry = record({ term: range(0, 1) });
   const build = () =>
     system({ log: sequence(entry, 1), awaited: option(entry), isFound: flag() }, ({ action }) => ({

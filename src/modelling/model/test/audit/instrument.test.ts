@@ -45,12 +45,12 @@ test.each([
   expect(sourceOf(code)).toBe(source);
 });
 
-test("Probes keep the meaning of optional chains, `this` and directives", () => {
+test("Instrumented code keeps the meaning of optional chains, `this` and directives", () => {
   const source = `function (a) { "use strict"; return [this, a?.b.includes(a), a?.b === a?.c, [a].includes(a), Object.is(a, a)]; }`;
   expect(probed<(a?: object) => unknown>(source)()).toEqual([undefined, undefined, true, true, true]);
 });
 
-test("A large library still works with probes", () => {
+test("A large library still works when it is instrumented", () => {
   const library = readFileSync(createRequire(import.meta.url).resolve("lodash"), "utf8");
   const source = `(module) => { const exports = module.exports; ${library} }`;
   expect(() =>

@@ -97,7 +97,7 @@ test.each<[string, string, Body]>([
     "vote is not a field of the record; it has votes",
     (s) => field(s.last, "vote"),
   ],
-])("Whoever %s is told of it, in guards and in properties", (_, message, look) => {
+])("Code that %s gets an error, in guards and in properties", (_, message, look) => {
   expect(told(look)).toEqual([
     expect.stringContaining(`TypeError: ${message}`),
     expect.stringContaining(`TypeError: ${message}`),
@@ -119,6 +119,6 @@ test.each<Body>([
   // A message of one type may be asked for a field of another.
   (_, message) => field(message, "to"),
   (s, message) => s.sent.vote.has(message) && s.sent.vote.match(message) === message,
-])("Nothing is told of %s", (look) => {
+])("The audit reports no lost result in %s", (look) => {
   expect(told(look)).toEqual([undefined, undefined]);
 });

@@ -71,7 +71,7 @@ test.each<[string, Body]>([
       yield s.n++;
     },
   ],
-])("An idiom is refused: %s", (message, body) => {
+])("The audit refuses a misleading idiom: %s", (message, body) => {
   expect(() => look(body)).toThrow(message);
 });
 
@@ -87,7 +87,7 @@ test.each<Body>([
   },
   (s) => s.notes.text,
   (s) => expect(s.peers.indexOf(s.peers[1]!)).toBe(1),
-])("Harmless idiom %# runs to its end", (body) => {
+])("The audit lets harmless idiom %# run to its end", (body) => {
   const ends: boolean[] = [];
   look((s) => {
     ends.push(false);

@@ -21,9 +21,12 @@ describe("a recording view", () => {
     fc.assert(property);
   });
 
-  test.each(kindsOfStates)("%s notes every bit that matters: the rest may be anything", (_, states) => {
-    expectNoted(states, 5);
-  });
+  test.each(kindsOfStates)(
+    "notes every bit that matters in states %s; the other bits may be anything",
+    (_, states) => {
+      expectNoted(states, 5);
+    },
+  );
 
   test("refuses to be written to", () => {
     const property = fc.property(scenes, ([{ type }, value, _, operations]) => {

@@ -3,7 +3,7 @@ import { shareOrders } from "../../common-order.ts";
 import { evictIfFull, hashCons } from "../../plain/hash-consing.ts";
 import { flag, option, range, record, sequence } from "../../schema.ts";
 
-test("the initial value of a large type outlasts an eviction", () => {
+test("the initial value of a large type keeps its identity after an eviction from the cache", () => {
   const log = sequence(range(0, 3), 12);
   const [empty, other] = [log.initial, log.decode(log.size - 1)];
   hashCons(Object.freeze(["x".repeat(2 ** 24)]), false);
@@ -11,7 +11,7 @@ test("the initial value of a large type outlasts an eviction", () => {
   expect([log.decode(0) === empty, log.decode(log.size - 1) === other]).toEqual([true, false]);
 });
 
-test("the listed values of a large type outlast an eviction", () => {
+test("the listed values of a large type keep their identity after an eviction from the cache", () => {
   const pair = option(record({ term: range(1, 1024), index: range(1, 1024) }));
   const last = pair.values().at(-1);
   hashCons(Object.freeze(["y".repeat(2 ** 24)]), false);
@@ -22,14 +22,14 @@ test("the listed values of a large type outlast an eviction", () => {
 const twoOrders = () =>
   [option(record({ a: flag(), b: flag() })), option(record({ b: flag(), a: flag() }))] as const;
 
-test("values that were listed before the orders are shared stay those of both types", () => {
+test("values that were listed before two types share their order stay the values of both", () => {
   const types = twoOrders();
   const early = types[1].values();
   shareOrders(types);
   expect(types.every((type) => type.values().every((value) => early.includes(value)))).toBe(true);
 });
 
-test("values that were listed in two orders are refused", () => {
+test("two types cannot share their order once each has listed its values in its own", () => {
   const types = twoOrders();
   for (const type of types) type.values();
   expect(() => shareOrders(types)).toThrow("declare both in one order");

@@ -14,12 +14,15 @@ const { value } = fc.letrec((tie) => ({
   ),
 }));
 
-describe("a patch", () => {
-  testForAll([value, value])("makes one value of another, and leaves that as it was", (before, after) => {
-    const text = JSON.stringify(before);
-    expect(JSON.stringify(applyPatch(before, patchOf(before, after)))).toBe(JSON.stringify(after));
-    expect(JSON.stringify(before)).toBe(text);
-  });
+describe("a JSON patch", () => {
+  testForAll([value, value])(
+    "turns one value into another, and leaves the original as it was",
+    (before, after) => {
+      const text = JSON.stringify(before);
+      expect(JSON.stringify(applyPatch(before, patchOf(before, after)))).toBe(JSON.stringify(after));
+      expect(JSON.stringify(before)).toBe(text);
+    },
+  );
 
   test("is as small as what changed", () => {
     const before = { sent: [1, 2, 4], at: { n1: "idle", n2: "idle" } };
@@ -30,7 +33,12 @@ describe("a patch", () => {
     ]);
   });
 
-  test.each(["/b", "/a/7", "/a/x", "/a/0/b"])("with a path that is not there is refused: %s", (path) => {
-    expect(() => applyPatch({ a: [1] }, [{ op: "replace", path, value: 0 }])).toThrow(`there is no ${path}`);
-  });
+  test.each(["/b", "/a/7", "/a/x", "/a/0/b"])(
+    "is refused if it has a path that does not exist: %s",
+    (path) => {
+      expect(() => applyPatch({ a: [1] }, [{ op: "replace", path, value: 0 }])).toThrow(
+        `there is no ${path}`,
+      );
+    },
+  );
 });

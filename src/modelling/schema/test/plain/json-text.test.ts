@@ -3,9 +3,9 @@ import { describe, expect } from "vitest";
 import { testForAll } from "../../../../test/fixtures/for-all.ts";
 import { jsonText } from "../../plain/json-text.ts";
 
-describe("the text of a document", () => {
+describe("the JSON text of a document", () => {
   testForAll([fc.array(fc.anything({ maxDepth: 9, maxKeys: 2, withDate: true }), { maxLength: 3 })])(
-    "is that of JSON with two spaces, though it is written in pieces",
+    "is what JSON.stringify gives with two spaces, though it is written in pieces",
     (document) => {
       expect(jsonText(document)).toBe(`${JSON.stringify(document, null, 2)}\n`);
     },

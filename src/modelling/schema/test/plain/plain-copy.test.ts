@@ -10,7 +10,7 @@ describe("a plain copy", () => {
     expect(new PlainCopies().of([value])).toEqual(JSON.parse(JSON.stringify([value])));
   });
 
-  test("shares what the value shares", () => {
+  test("keeps the sharing between the parts of the original value", () => {
     const part = { a: [1] };
     const copy = new PlainCopies().of([part, { part }]) as [object, { part: object }];
     expect(copy[0]).not.toBe(part);

@@ -9,8 +9,8 @@ const values = fc.oneof(
   fc.constantFrom([undefined], [null], { a: undefined }, {}, [], -0, 0, Number.NaN, new Date(0), new Date(1)),
 );
 
-describe("two values are the same", () => {
-  testForAll([values, values])("if their JSON is", (a, b) => {
+describe("isSame", () => {
+  testForAll([values, values])("takes two values for the same exactly if their JSON is the same", (a, b) => {
     expect(isSame(a, b)).toBe(JSON.stringify([a]) === JSON.stringify([b]));
     expect(isSame(a, structuredClone(a))).toBe(true);
   });
@@ -34,8 +34,11 @@ test("Values are the same data if they have the same JSON text once their fields
   fc.assert(property, { numRuns: 500 });
 });
 
-test.for([isSameData, equal])("a field that is no key stands in for no other (%#)", (compare) => {
-  const state = Object.defineProperty({ up: true, x: 0 }, "spent", { value: 1 });
-  expect(compare({ up: true, spent: 1 }, state)).toBe(false);
-  expect(compare({ x: 0, up: true }, state)).toBe(true);
-});
+test.for([isSameData, equal])(
+  "a comparison does not take a non-enumerable field for an ordinary one (%#)",
+  (compare) => {
+    const state = Object.defineProperty({ up: true, x: 0 }, "spent", { value: 1 });
+    expect(compare({ up: true, spent: 1 }, state)).toBe(false);
+    expect(compare({ x: 0, up: true }, state)).toBe(true);
+  },
+);

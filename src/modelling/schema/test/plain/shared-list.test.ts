@@ -16,7 +16,7 @@ const changes: readonly ((list: readonly number[], item: number) => readonly num
 
 describe("a list that shares its items", () => {
   const steps = fc.array(fc.tuple(fc.nat(), fc.nat(changes.length - 1), fc.nat(3)), { maxLength: 30 });
-  testForAll([steps])("is to a model what an array would be, whatever becomes of the others", (steps) => {
+  testForAll([steps])("behaves like an array, whatever happens to the lists that it shares with", (steps) => {
     const lists = new SharedLists<number>((item) => item);
     const versions: [shared: readonly number[], plain: readonly number[]][] = [[lists.of([]), []]];
     for (const [which, change, item] of steps) {
@@ -35,7 +35,7 @@ describe("a list that shares its items", () => {
     }
   });
 
-  test("costs only what it adds to another", () => {
+  test("takes memory only for the items that it adds to another list", () => {
     const lists = new SharedLists<string>((item) => item);
     const versions = [lists.of(["a"])];
     for (let i = 0; i < 100; i++) versions.push(lists.of(versions.at(-1)!.concat(`m${i}`)));
@@ -44,7 +44,7 @@ describe("a list that shares its items", () => {
     expect(sharedPart(lists.of([...versions[50]!, "m50"]))!.trunk).toBe(sharedPart(versions[50]!)!.trunk);
   });
 
-  test("shares what it begins with also where another went on differently", () => {
+  test("shares its prefix with a list that continues differently", () => {
     const lists = new SharedLists<number>((item) => item);
     const long = lists.of(Array.from({ length: 1000 }, (_, i) => i));
     const other = lists.of(long.slice(0, 700)).concat(-1);

@@ -13,7 +13,7 @@ const character = fc
   .map((code) => String.fromCodePoint(code));
 
 describe("a dictionary", () => {
-  test("numbers texts as a map would, for all who share it", () => {
+  test("numbers texts as a Map would, alike for all who share it", () => {
     const property = fc.property(fc.array(fc.string({ unit: character })), (texts) => {
       const here = new Dictionary(64);
       const there = new Dictionary(64, here.buffer);
@@ -37,7 +37,7 @@ describe("a dictionary of texts", () => {
     expect([dictionary.numberOf("6789"), dictionary.numberOf("0"), dictionary.size]).toEqual([1, 2, 3]);
   });
 
-  test("comes back from what was written", () => {
+  test("is restored from its written form", () => {
     const [here, there] = [new Dictionary(64), new Dictionary(64)];
     for (const text of ["", "one", "two", "ein Bär"]) here.numberOf(text);
     const { size, length } = here;
@@ -77,7 +77,7 @@ describe("an interned field", () => {
     fc.assert(property, { numRuns: 6 });
   });
 
-  test("cannot be changed behind its back", () => {
+  test("freezes the object that is stored in it, so that nobody can change it later", () => {
     const packed = new Packed(record({ log: logs() }));
     const draft = packed.draft() as { log: [number, string][] };
     const mine: [number, string][] = [[1, "a"]];
@@ -87,7 +87,7 @@ describe("an interned field", () => {
     expect(draft.log).toEqual([[1, "a"]]);
   });
 
-  test("says when there are more values than were foreseen", () => {
+  test("reports an error when it gets more values than its capacity", () => {
     const packed = new Packed(record({ log: logs(2) }));
     const draft = packed.draft() as { log: Log };
     draft.log = [[1, "a"]];

@@ -5,7 +5,7 @@ import { forget } from "../../types/record.ts";
 import { Packed, Plain } from "../fixtures/packed.ts";
 import { states } from "../fixtures/states.ts";
 
-describe("forget", () => {
+describe("forgetting the volatile fields of a record", () => {
   const type = record({
     promised: range(1, 5),
     leading: volatile(flag()),
@@ -26,14 +26,14 @@ describe("forget", () => {
     expect(plain.value).toEqual(after);
   });
 
-  test("is refused for a record that has nothing to lose", () => {
+  test("is refused for a record without volatile fields", () => {
     const durable = record({ x: range(0, 1) });
     for (const draft of [new Packed(durable).draft(), new Plain(durable).draft]) {
       expect(() => forget(draft as object)).toThrow("takes a record of the state with volatile fields");
     }
   });
 
-  test("does to any state what it does to a plain one", () => {
+  test("has the same effect on packed and on plain states", () => {
     const lossy = states.filter(({ type }) => type.isVolatile);
     const stateAndValue = lossy.chain((state) => fc.tuple(fc.constant(state), state.value));
     const property = fc.property(stateAndValue, ([{ type }, value]) => {
@@ -47,7 +47,7 @@ describe("forget", () => {
 });
 
 describe("a record", () => {
-  test.each(["0x", "a-b", "", "constructor", "__proto__"])("has no field called %j", (name) => {
+  test.each(["0x", "a-b", "", "constructor", "__proto__"])("may not have a field called %j", (name) => {
     expect(() => record(Object.fromEntries([[name, flag()]]))).toThrow(/is not a name for a field/);
   });
 });

@@ -16,8 +16,8 @@ import {
 import { asScalar } from "../../types/values.ts";
 import { scalars, valuesOf } from "../fixtures/scalars.ts";
 
-describe("codes", () => {
-  test("are given back by the value they stand for", () => {
+describe("the codes of a type's values", () => {
+  test("decoding a code and encoding the value gives the same code", () => {
     const typeAndCode = scalars().chain(({ type }) => fc.tuple(fc.constant(type), fc.nat(type.size - 1)));
     const property = fc.property(typeAndCode, ([type, code]) => {
       expect(type.encode(type.decode(code), "")).toBe(code);
@@ -25,7 +25,7 @@ describe("codes", () => {
     fc.assert(property);
   });
 
-  test("give back the value they were made of", () => {
+  test("encoding a value and decoding the code gives the same value", () => {
     const typeAndValue = scalars().chain(({ type }) => fc.tuple(fc.constant(type), valuesOf(type)));
     const property = fc.property(typeAndValue, ([type, value]) => {
       expect(type.decode(type.encode(structuredClone(value), ""))).toEqual(value);
@@ -33,7 +33,7 @@ describe("codes", () => {
     fc.assert(property);
   });
 
-  test("enumerate the values without repetition", () => {
+  test("the codes enumerate the values without repetition", () => {
     const small = scalars().filter(({ type }) => type.size <= 300);
     const property = fc.property(small, ({ type }) => {
       const values = type.values().map((value) => JSON.stringify(value));
@@ -42,7 +42,7 @@ describe("codes", () => {
     fc.assert(property);
   });
 
-  test("are as many as the combinations", () => {
+  test("a type has as many codes as its parts have combinations", () => {
     expect(option(range(1, 5)).size).toBe(6);
     expect(sequence(range(0, 2), 3).size).toBe(1 + 3 + 9 + 27);
     expect(subset(node(4), { atLeast: 1, atMost: 2 }).size).toBe(4 + 6);

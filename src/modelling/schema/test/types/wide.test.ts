@@ -41,7 +41,7 @@ describe.each(families)("%s", (_, make) => {
     { maxLength: 6 },
   );
 
-  test.each(sizes)("are compared as their codes are, in a domain that is %s", (_, high, length) => {
+  test.each(sizes)("values are compared as their codes are, in a domain that is %s", (_, high, length) => {
     const types = [make(high, length), boundlessly(() => make(high, length))];
     const property = fc.property(some, (values) => {
       for (const type of types)
@@ -52,7 +52,7 @@ describe.each(families)("%s", (_, make) => {
     fc.assert(property, { numRuns: scaled(25) });
   });
 
-  test.each(sizes)("come out of a set in order, in a domain that is %s", (_, high, length) => {
+  test.each(sizes)("values come out of a set in order, in a domain that is %s", (_, high, length) => {
     const type = set(make(high, length), { capacity: 6 });
     const property = fc.property(some, (values) => {
       const expected = [...new Set(values)].sort((a, b) => small.compareValues(a, b));
