@@ -32,7 +32,7 @@ async function agreed(...asked: Parameters<typeof search>) {
   return run;
 }
 
-describe("several machines give the counts, verdicts and traces of one", () => {
+describe("a search on several machines gives the counts, verdicts and traces of a search on one", () => {
   const plans = fc.sample(modelPlans, { numRuns: 9, seed: 27 });
 
   test.each(sampleOf([...plans.keys()], 2))("for random model %i", async (i) => {
@@ -99,14 +99,14 @@ describe("several machines give the counts, verdicts and traces of one", () => {
   });
 });
 
-describe("several machines do not say that a model holds", () => {
-  test("if a piece is lost", async () => {
+describe("a search on several machines does not say that a model holds", () => {
+  test("if a piece of the exchanged data is lost", async () => {
     let pieces = 0;
     const carry = async (deliver: () => void) => void (++pieces === 20 || deliver());
     await expect(search(crowd, {}, { carry })).rejects.toThrow("states were lost between the machines");
   });
 
-  test("if an action throws, and show the way there", async () => {
+  test("if an action throws, and it shows the trace to the error", async () => {
     const { run } = await search(crowd, { broken: 7 });
     expect(run.verdict).toBe("inconclusive");
     expect(run.failure?.way).toHaveLength(7);

@@ -21,42 +21,39 @@ function coin(seed: number, tenths: number): () => boolean {
   return () => digits[tosses++ % digits.length]! < tenths;
 }
 
-describe("a broken body", () => {
+describe("the run ends with an error of the model", () => {
   test.each([
     [0, 1],
     [9000, 1],
     [0, 400],
     [9000, 400],
-  ])(
-    "that writes before it returns false ends the run as a fault of its action, after %i steps and beside %i flags",
-    (from, flags) => {
-      const eager = model({
-        name: "eager",
-        about: "writes too soon",
-        bounds: {},
-        system: () =>
-          system({ x: range(0, 9999), y: range(0, 299), flags: array(flags, flag()) }, ({ action }) => ({
-            actions: {
-              up: action({}, (s) => {
-                if (s.x === 9999) return false;
-                s.x++;
-              }),
-              eager: action({}, (s) => {
-                if (s.x < from) return false;
-                s.y = 299;
-                return false;
-              }),
-            },
-          })),
-      });
-      const { ending, fault } = run(eager);
-      expect(ending).toBe("fault");
-      expect(fault?.message).toBe("action eager wrote to the state and then returned false (y: 0 → 299)");
-      expect(fault?.depth).toBe(from);
-    },
-  );
+  ])("if an action writes and then returns false, after %i steps and beside %i flags", (from, flags) => {
+    const eager = model({
+      name: "eager",
+      about: "writes too soon",
+      bounds: {},
+      system: () =>
+        system({ x: range(0, 9999), y: range(0, 299), flags: array(flags, flag()) }, ({ action }) => ({
+          actions: {
+            up: action({}, (s) => {
+              if (s.x === 9999) return false;
+              s.x++;
+            }),
+            eager: action({}, (s) => {
+              if (s.x < from) return false;
+              s.y = 299;
+              return false;
+            }),
+          },
+        })),
+    });
+    const { ending, fault } = run(eager);
+    expect(ending).toBe("fault");
+    expect(fault?.message).toBe("action eager wrote to the state and then returned false (y: 0 → 299)");
+    expect(fault?.depth).toBe(from);
+  });
 
-  test("that writes to a subset ends the run, be it a parameter, part of the state or inside a value", () => {
+  test("if a body writes to a subset that is a parameter, a part of the state or inside a value", () => {
     const shown = (s: Quorums, given: unknown): unknown[] => [given, s.quorum, s.kept?.quorum];
     for (const at of [0, 1, 2]) {
       const spoiler = model({
@@ -87,7 +84,7 @@ describe("a broken body", () => {
   test.each([
     ["where it answers true", (s: Draft) => s.x === 200 && ++s.y > 0],
     ["where it answers false", (s: Draft) => s.x === 200 && ++s.y < 0],
-  ])("whose parameter's test writes to the state ends the run, %s", (_, test) => {
+  ])("if the test of a parameter writes to the state, %s", (_, test) => {
     const forward = (s: Draft, { to }: { to: number }): void => {
       s.y = to;
     };
@@ -110,7 +107,7 @@ describe("a broken body", () => {
     }
   });
 
-  test("that is not a function of the state ends the run as a fault of its action", () => {
+  test("if an action is not a function of the state", () => {
     let calls = 0;
     const moody = counters(({ action }) => ({
       actions: {
@@ -122,7 +119,7 @@ describe("a broken body", () => {
     expect(run(moody).fault?.message).toMatch(/^action moody did something else when it was run again/);
   });
 
-  test("that is sometimes enabled and sometimes not ends the run as a fault of its action", () => {
+  test("if an action is only sometimes enabled in the same state", () => {
     let calls = 0;
     const shy = counters(({ action }) => ({
       actions: { shy: action({}, () => calls++ % 3 === 0) },
@@ -130,7 +127,7 @@ describe("a broken body", () => {
     expect(run(shy).fault?.message).toBe("action shy did something else when it was run again");
   });
 
-  test("that is enabled by chance ends the run, be it as small as can be", () => {
+  test("if an action is enabled by chance, even in the smallest model", () => {
     for (let seed = 0; seed < 20; seed++) {
       const toss = coin(seed, 5);
       const tossed = counters(({ action }) => ({
@@ -145,7 +142,7 @@ describe("a broken body", () => {
     }
   });
 
-  test("ends the run where it is a property's that answers by chance, though it looks at no state", () => {
+  test("if a property answers by chance without looking at the state", () => {
     // It is asked eight times at least, and more often where there is time.
     for (let seed = 0; seed < 20; seed++) {
       const tossed = counters(({ always }) => ({ properties: { luck: always(coin(seed, 3)) } }));
@@ -155,7 +152,7 @@ describe("a broken body", () => {
     }
   });
 
-  test("that is enabled only from the second time on ends the run as a fault of its action", () => {
+  test("if an action is enabled only from its second call on", () => {
     const tried = new Set<number>();
     const slow = counters(({ action }) => ({
       actions: {
@@ -168,7 +165,7 @@ describe("a broken body", () => {
     expect(run(slow).fault?.message).toBe("action slow did something else when it was run again");
   });
 
-  test("that counts outside of the state how often it may happen ends the run, with the state and the way there", () => {
+  test("if an action counts its calls outside the state, and the state and trace are shown", () => {
     let crashes = 0;
     const bounded = counters(({ action }) => ({
       actions: {
@@ -184,7 +181,7 @@ describe("a broken body", () => {
     expect(fault?.depth).toBe(2);
   });
 
-  test.each(["init", "stamp"])("that reads a clock which stands still for a while ends the run: %s", (at) => {
+  test.each(["init", "stamp"])("if a body reads a clock that stands still for a while: %s", (at) => {
     let clock = 0;
     const dated = counters(({ action, always }) => ({
       init: action({}, (s) => {
@@ -206,7 +203,7 @@ describe("a broken body", () => {
     expect(run(dated).fault?.message).toBe(`action ${at} did something else when it was run again`);
   });
 
-  test("that is a generator ends the run, since nobody runs it", () => {
+  test("if a body is a generator, which nobody would run", () => {
     const idle = counters(({ action }) => ({
       actions: {
         idle: action({}, function* (s: { x: number }) {
@@ -217,7 +214,7 @@ describe("a broken body", () => {
     expect(run(idle).fault?.message).toBe("action idle answered a generator, which nobody runs");
   });
 
-  test("that throws ends the run with the action, its choice and the error", () => {
+  test("if an action throws, and the action, its choice and the error are shown", () => {
     const rash = counters(({ action }) => ({
       actions: {
         rash: action({ by: range(1, 2) }, (s, { by }) => {
@@ -232,7 +229,7 @@ describe("a broken body", () => {
     expect(fault?.depth).toBe(7);
   });
 
-  test("that throws hides no violation that was found before", () => {
+  test("if an action throws, but a violation that was found before is still reported", () => {
     const rash = counters(({ action, always }) => ({
       actions: {
         pick: action({ y: range(1, 299) }, (s, { y }) => {
@@ -254,7 +251,7 @@ describe("a broken body", () => {
     expect(steps.map(({ label }) => label.text)).toEqual(["pick(y: 5)", "rash()"]);
   });
 
-  test("of init ends the run before it begins", () => {
+  test("if init is broken, before the search begins", () => {
     const stillborn = counters(({ action }) => ({
       init: action({ x: range(299, 300) }, (s, { x }) => {
         s.x = x;

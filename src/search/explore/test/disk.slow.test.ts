@@ -39,14 +39,14 @@ describe("a search on disk", () => {
       ] as const,
       2,
     ),
-  )("answers the same with any number of workers, where it %s", async (_, reference, bounds) => {
+  )("gives the same result with any number of workers, where it %s", async (_, reference, bounds) => {
     const subject = new Subject(reference, bounds);
     const inMemory = await subject.answer({ workers: 1 });
     for (const options of [{ workers: 1 }, { workers: 2 }, { workers: 3, others: Promise.resolve() }])
       expect(await subject.answer({ ...options, disk: diskHolding(100) })).toEqual(inMemory);
   });
 
-  test("completes in memory that is too small for a search without it", async () => {
+  test("completes in memory that is too small for a search without a disk", async () => {
     const subject = new Subject(crowd, { counters: 5 });
     const { maxHeld: _, ...disk } = diskHolding(1);
     const [, without] = await subject.run({ maxBytes: 2 ** 20 });
@@ -75,12 +75,12 @@ describe("a search on disk", () => {
   });
 });
 
-describe("a snapshot", () => {
+describe("a snapshot of a search", () => {
   test.each([
     ["tiny", crowd],
     ["folded", ledger],
   ])(
-    "of %s states goes from memory to a disk, from a full one to another, and back",
+    "moves its %s states from memory to a disk, from a full disk to another, and back",
     async (_, reference) => {
       const subject = new Subject(reference);
       let [, cut] = await subject.run({ maxDepth: 1 });
@@ -96,7 +96,7 @@ describe("a snapshot", () => {
     },
   );
 
-  test("of the first release goes to a disk", async () => {
+  test("can be resumed on a disk if the first release wrote it", async () => {
     const subject = new Subject(ledger);
     const [, { snapshot, memory }] = await subject.run({ maxStates: 1000 });
     const resume = resumeFrom(unfolded(snapshot!, memory));

@@ -17,7 +17,7 @@ test("Any number of workers finds the same states, steps and witnesses", async (
   expect(found.witnesses).toMatchObject([{ property: "even", depth: 6 }]);
 });
 
-test.runIf(isLong)("Workers that are held stand still, and then go on where they were", async () => {
+test.runIf(isLong)("Workers that are paused stand still, and then go on where they were", async () => {
   const counts: number[] = [];
   let heldAt: number | undefined;
   const found = await run(
@@ -36,7 +36,7 @@ test.runIf(isLong)("Workers that are held stand still, and then go on where they
   expect(found).toMatchObject({ ending: "complete", states: 1_000_000, depth: 54 });
 });
 
-test("Workers that come later end the run where they cannot load the model", async () => {
+test("Workers that join later end the run if they cannot load the model", async () => {
   const forTwo = paced("slowCrowdForTwo", gateFor(0));
   const running = run(forTwo, { counters: 8 }, { others: Promise.resolve() });
   await expect(running).rejects.toThrow("there are two already");
@@ -77,25 +77,25 @@ describe("any number of workers", () => {
     expect(found.witnesses).toMatchObject([{ property: "even", depth: 6 }]);
   });
 
-  test("finds the same one of many violations", async () => {
+  test("reports the same violation out of many", async () => {
     const { ending, violations } = await agreedAnswer(crowd, { bad: 15 });
     expect(ending).toBe("violation");
     expect(violations.map(({ property, depth }) => [property, depth])).toEqual([["fewer", 15]]);
   });
 
-  test("finds the same where states are folded", async () => {
+  test("gives the same results when states are folded", async () => {
     const { witnesses, ...found } = await agreedAnswer({ ...crowd, export: "ledger" });
     expect(found).toMatchObject({ ending: "complete", depth: 3 });
     expect(witnesses).toMatchObject([{ property: "both", depth: 2 }]);
   });
 
-  test("asks about every state, whoever learnt first what the properties read", async () => {
+  test("checks every state, whichever worker first learns what the properties read", async () => {
     const { witnesses } = await agreedAnswer({ ...crowd, export: "relay" });
     const depths = witnesses.map(({ depth }) => depth).sort((a, b) => a - b);
     expect(depths).toEqual(Array.from({ length: 30 }, (_, i) => 2 * i + 1));
   });
 
-  test("gives the same answers about made-up models", async () => {
+  test("gives the same results on random models", async () => {
     const plans = fc.sample(modelPlans, { numRuns: 2, seed: 14 });
     for (const argument of plans) {
       const reference = { module: moduleOf("./models.js"), export: "planned", argument };
@@ -107,14 +107,14 @@ describe("any number of workers", () => {
   });
 });
 
-describe("workers that come later", () => {
+describe("workers that join a search later", () => {
   const large = { participants: isLong ? 8 : 7 };
   const counts = isLong
     ? { ending: "complete", states: 1_745_408, transitions: 18_507_777, depth: 25 }
     : { ending: "complete", states: 296_448, transitions: 2_744_705, depth: 22 };
 
   test.each(sampleOf([2, 3], 1))(
-    "take part in what is left, so that there are %i in the end",
+    "take part in the rest of the search, so that there are %i in the end",
     async (workers) => {
       const slow = paced("slowCommit", gateFor(workers));
       const { memory, ...found } = await run(slow, large, { workers, others: Promise.resolve() });
@@ -122,7 +122,7 @@ describe("workers that come later", () => {
     },
   );
 
-  test("are not needed", async () => {
+  test("are not waited for if the search ends first", async () => {
     const { memory, ...found } = await run(commit, large, { others: new Promise(() => {}) });
     expect(found).toMatchObject({ ...counts, workers: 1 });
   });
@@ -142,7 +142,7 @@ describe("several workers", () => {
     expect(fault?.depth).toBe(12);
   });
 
-  test("do not begin when that was told beforehand", async () => {
+  test("do not begin if the search was aborted beforehand", async () => {
     const found = await run(crowd, { counters: 8 }, { signal: AbortSignal.abort("time") });
     expect(found).toMatchObject({ ending: "time", states: 0, transitions: 0 });
   });

@@ -55,8 +55,8 @@ const grown = (model: Model, options: { maxDepth?: number; maxStates?: number })
   return growingFields(instance, explore(instance, options).memory);
 };
 
-describe("the field that grows without end", () => {
-  test("is named before all others, with its range and what it came to", () => {
+describe("the diagnosis of a field that grows without end", () => {
+  test("the growing field is named first, with its range and the value that it reached", () => {
     const [first, ...others] = grown(tickets, { maxDepth: 8 });
     expect(first).toEqual({
       field: "next",
@@ -68,12 +68,12 @@ describe("the field that grows without end", () => {
     expect(others.map(({ field }) => field)).toEqual(["held[*]"]);
   });
 
-  test("is found by the samples of a large level", () => {
+  test("a growing field is found from the samples of a large level", () => {
     const found = grown(tickets, { maxStates: 200_000 });
     expect(found.map(({ field }) => field)).toEqual(["next", "held[*]"]);
   });
 
-  test("may count down", () => {
+  test("a field that counts down is found too", () => {
     const countdown = named(() =>
       system({ left: range(-500, 500), isOn: flag() }, ({ action }) => ({
         init: action({}, (s) => {
@@ -93,7 +93,7 @@ describe("the field that grows without end", () => {
     ]);
   });
 
-  test("may be a list, messages with a number, or an interned value", () => {
+  test("a growing list, messages with a growing number, and interned values are found", () => {
     const logs = named(() =>
       system(
         {
@@ -118,7 +118,7 @@ describe("the field that grows without end", () => {
     ]);
   });
 
-  test("may be a number in the elements of a small set", () => {
+  test("a growing number in the elements of a small set is found", () => {
     const clocks = named(() =>
       system({ ticks: set(record({ at: range(-9, 500) }), { capacity: 2 }) }, ({ action }) => ({
         actions: {
@@ -135,7 +135,7 @@ describe("the field that grows without end", () => {
     ]);
   });
 
-  test("is none that has gone a good part of its way, or comes to rest", () => {
+  test("a field is not named if it has used much of its range, or stops growing", () => {
     const counter = (top: number, pause: number): Model =>
       named(() =>
         system({ slow: range(0, top), steps: range(0, 99) }, ({ action }) => ({
@@ -153,14 +153,14 @@ describe("the field that grows without end", () => {
     expect(fields(counter(200, 15))).toEqual(["steps"]);
   });
 
-  test("is none where a protocol is stopped before it ends", () => {
+  test("no field is named if a finite protocol is stopped before its end", () => {
     const protocol = named(() =>
       system(voting, ({ action }) => ({ actions: { vote: action({ from: node(4) }, vote) } })),
     );
     for (const maxDepth of [8, 16, 32]) expect(grown(protocol, { maxDepth })).toEqual([]);
   });
 
-  test("is none after few levels, or where levels get smaller", () => {
+  test("no field is named after only a few levels, or where levels get smaller", () => {
     expect(grown(tickets, { maxDepth: 5 })).toEqual([]);
     const two = named(() =>
       system({ clock: range(0, 999), done: array(6, flag()) }, ({ action }) => ({
@@ -177,7 +177,7 @@ describe("the field that grows without end", () => {
   });
 });
 
-test("while a search goes on, it is looked for now and then", () => {
+test("a running search looks for a growing field from time to time", () => {
   const instance = instantiate(tickets);
   const { memory } = explore(instance, { maxDepth: 8 });
   const watch = new GrowthWatch(instance, memory, 3);

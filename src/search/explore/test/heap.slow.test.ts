@@ -15,12 +15,12 @@ describe("a worker whose heap is small", () => {
     expect({ ending, states }).toEqual({ ending: "complete", states: 61 * 61 });
   });
 
-  test("stops with the limit of memory where the model keeps what it makes", async () => {
+  test("stops at the limit of memory if the model keeps all that it allocates", async () => {
     const { ending } = await run({ module, export: "hoarder" });
     expect(ending).toBe("memory");
   });
 
-  test("ends the run with the reason where one step takes all there is", async () => {
+  test("ends the run with the reason if one step takes the whole heap", async () => {
     await expect(run({ module, export: "glutton" })).rejects.toThrow(/memory/);
   });
 

@@ -30,12 +30,12 @@ function keeping(key: (s: Draft) => string): Guard {
   };
 }
 
-test("A body that keeps answers by less than they depend on is found, before a search misses steps by it", () => {
+test("A body that caches answers under too small a key is found before a search misses steps", () => {
   const fault = auditBeforeSearch(returning(keeping(({ x }) => `${x}`)))?.exploration.fault;
   expect(fault?.message).toMatch(/^action back looked at other parts of the state when it was run again/);
 });
 
-test("So is a parameter that is drawn from what was kept", () => {
+test("A parameter that is drawn from a cached list is found to be a mistake", () => {
   let first: number[] | undefined;
   const chooser = model({
     name: "chooser",
@@ -57,12 +57,12 @@ test("So is a parameter that is drawn from what was kept", () => {
   expect(findCachedAnswers(instantiate(chooser))?.message).toMatch(/^action vote looked/);
 });
 
-test("One that keeps answers by all that they depend on, or none, is right", () => {
+test("A body passes the audit if it caches answers under a complete key, or caches nothing", () => {
   expect(findCachedAnswers(returning(keeping(({ x, y }) => `${x} ${y}`)))).toBeUndefined();
   expect(findCachedAnswers(returning(({ y }) => y > 1))).toBeUndefined();
 });
 
-test("So is one that puts whole records into arrays", () => {
+test("A body that puts whole records into arrays is not taken for one that caches answers", () => {
   const fields = { turn: range(0, 1), votes: array(2, record({ n: range(0, 3) })) };
   const instance = instantiate(
     model({

@@ -25,7 +25,7 @@ function counting(look: (s: { readonly x: number }) => number) {
   });
 }
 
-test("A property that keeps its first answer is at fault, since it would hold whatever comes later", () => {
+test("A property that caches its first answer is an error, since it would hold whatever follows", () => {
   let first: number | undefined;
   const { ending, fault } = run(
     counting((s) => {
@@ -37,7 +37,7 @@ test("A property that keeps its first answer is at fault, since it would hold wh
   expect(fault?.message).toContain("a property looked at other parts of the state when it was asked again");
 });
 
-test("So is one that keeps answers by the state that it is shown", () => {
+test("A property that caches answers by the identity of the state object is an error", () => {
   const known = new WeakMap<object, number>();
   const { ending } = run(
     counting((s) => {
@@ -48,7 +48,7 @@ test("So is one that keeps answers by the state that it is shown", () => {
   expect(ending).toBe("fault");
 });
 
-test("One that looks each time is asked about every state", () => {
+test("A property that caches nothing is checked in every state", () => {
   expect(run(counting((s) => s.x)).violations.map(({ property }) => property)).toEqual(["small"]);
 });
 
@@ -57,7 +57,7 @@ const known = new Map<number, boolean>();
 test.each([
   ["states", { property: "always" }],
   ["steps", { property: "step" }],
-] as const)("So is one of %s that keeps answers by a part of what they depend on", (_, { property }) => {
+] as const)("A property of %s that caches answers under too small a key is an error", (_, { property }) => {
   const isBelow = (s: { readonly x: number; readonly y: number }): boolean => {
     if (!known.has(s.x)) known.set(s.x, s.y < 9);
     return known.get(s.x)!;
@@ -69,7 +69,7 @@ test.each([
   expect(run(kept).ending).toBe("fault");
 });
 
-test("One that keeps answers by all that they depend on is right", () => {
+test("A property that caches answers under a complete key is accepted", () => {
   const known = new Map<string, boolean>();
   const kept = counters(({ always }) => ({
     properties: {

@@ -11,7 +11,7 @@ import { compare } from "./fixtures/order.ts";
 const maxStates = isLong ? 50_000 : 20_000;
 
 describe("a search reduced by partial order", () => {
-  test("decides the models and mutants of the project as the full one does, or is refused", () => {
+  test("gives the full search's verdicts on the bundled models and mutants, or is refused", () => {
     const decided: string[] = [];
     for (const { model } of sampleOfEach(catalog, ({ kind }) => kind, 2)) {
       const instance = instantiate(model);

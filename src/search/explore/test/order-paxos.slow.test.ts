@@ -7,7 +7,7 @@ import { findIndependence } from "../order.ts";
 import { findSymmetry } from "../reduce/interchangeable.ts";
 
 describe("a search reduced by partial order", () => {
-  test("of Paxos with three ballots has 91,533 states of 185,369, and with symmetry 8,830", () => {
+  test("visits 91,533 of 185,369 states of Paxos with three ballots, and 8,830 with symmetry", () => {
     const instance = instantiate(paxos, { ballots: 3 });
     const order = findIndependence(instance);
     expect(explore(instance, { order })).toMatchObject({ ending: "complete", states: 91_533, depth: 24 });
@@ -20,7 +20,7 @@ describe("a search reduced by partial order", () => {
   });
 
   test.runIf(isLong)(
-    "of Paxos with four ballots has less than half the states, and with symmetry in nodes a fourteenth",
+    "visits under half the states of Paxos with four ballots, and a fourteenth with symmetry",
     () => {
       const instance = instantiate(paxos, { ballots: 4 });
       const order = findIndependence(instance);

@@ -8,7 +8,7 @@ import { findIndependence } from "../order.ts";
 import { compare, compareOnRandomModels } from "./fixtures/order.ts";
 
 describe("a search reduced by partial order", () => {
-  test("decides many random models as the full one does, and most of those that can be smaller are", () => {
+  test("gives the full search's verdicts on many random models, often with fewer states", () => {
     const smaller = compareOnRandomModels(scaled(34));
     // A few models may have none that can be smaller.
     if (isLong) expect(smaller).toBeGreaterThanOrEqual(4);

@@ -26,12 +26,12 @@ function reduced(made: ReturnType<Model["system"]>): Exploration {
 }
 
 describe("a search reduced by partial order", () => {
-  test("decides random models as the full one does, alone and with symmetry", () => {
+  test("gives the full search's verdicts on random models, alone and with symmetry", () => {
     compareOnRandomModels(1);
   });
 
   test.for(["field", "row"])(
-    "does not take a body that catches all errors, and writes a %s, for one that is never enabled",
+    "does not take a body that catches all errors and writes a %s to be never enabled",
     (part) => {
       const state = { rows: array(1, record({ isOff: flag() })), payouts: range(0, 1), isLate: flag() };
       const made = system(state, ({ action, always }) => ({
@@ -99,7 +99,7 @@ describe("a search reduced by partial order", () => {
     expect(reduced(made).ending).toBe("violation");
   });
 
-  test("observes of all nodes what it sees of those that stand for the rest", () => {
+  test("applies what it observes of a representative node to all symmetric nodes", () => {
     const id = node(2);
     const state = {
       sent: messages({ fixed: { by: id } }),
@@ -141,7 +141,7 @@ describe("a search reduced by partial order", () => {
     );
   });
 
-  test("does not run into a circle that only a made-up state has", () => {
+  test("does not follow a cycle that only an unreachable state has", () => {
     const place = range(0, 2);
     const state = {
       rows: array(place, record({ next: range(0, 2) })),
@@ -169,7 +169,7 @@ describe("a search reduced by partial order", () => {
     compare(instance, explore(instance), { order: findIndependence(instance) });
   });
 
-  test("does not put a step off for ever while others go round in a circle", () => {
+  test("does not put a step off for ever while other steps form a cycle", () => {
     const id = node(2);
     const state = { isLit: array(id, flag()), sent: messages({ news: { by: id } }) };
     const circle = model({
@@ -232,12 +232,12 @@ describe("a search reduced by partial order", () => {
     );
   });
 
-  test("is refused where a property looks at last states", () => {
+  test("is refused where a property looks at terminal states", () => {
     const instance = instantiate(grabbing((words) => ({ ends: words.atEnd(() => true) })));
     expect(() => findIndependence(instance)).toThrow(/with ends, a property of terminal states;/);
   });
 
-  test("is refused where a property is not as stable as it is said to be", () => {
+  test("is refused where a property that is declared stable is not", () => {
     const instance = instantiate(
       grabbing((words) => ({ free: words.always((s) => s.taken.size === 0, { isStable: true }) })),
     );

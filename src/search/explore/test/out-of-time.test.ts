@@ -58,7 +58,7 @@ describe("a search that runs out of time", () => {
     return true;
   };
 
-  test("asks about no further state, and keeps the violation that it has found", () => {
+  test("checks no further state, and keeps the violation that it has found", () => {
     expect(searchUntilTenth(() => true)).toEqual(cut);
   });
 
@@ -69,7 +69,7 @@ describe("a search that runs out of time", () => {
     expect(polling()).toBe(true);
   });
 
-  test("does not blame a property that makes another error of that", () => {
+  test("does not blame a property that turns being abandoned into another error", () => {
     const wrapping = (): boolean => {
       try {
         return polling();

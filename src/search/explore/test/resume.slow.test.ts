@@ -8,8 +8,8 @@ import { crowd, moduleOf, paced } from "./fixtures/parallel.ts";
 import { modelPlans } from "./fixtures/plans.ts";
 import { copyOf, fan, ledger, resumeFrom, Subject, swapper, unfolded, words } from "./fixtures/resume.ts";
 
-describe("a run that was cut and is gone on with", () => {
-  test("comes to the same as one that was not", async () => {
+describe("a search that is stopped and resumed", () => {
+  test("gives the result of an uninterrupted search", async () => {
     const subject = new Subject(crowd, { counters: 3 });
     expect(await subject.answerWithCuts([1, 500])).toEqual(await subject.answer());
   });
@@ -22,7 +22,7 @@ describe("a run that was cut and is gone on with", () => {
     expect(resume).toHaveBeenCalledOnce();
   });
 
-  test("does not begin again for what it knew of its bodies before", async () => {
+  test("does not begin again for what it had already learnt about its bodies", async () => {
     const subject = new Subject(swapper);
     const [, { snapshot }] = await subject.run({ maxDepth: 150, workers: 1 });
     // Only a search that goes on from the snapshot has this count.
@@ -54,12 +54,12 @@ describe("a run that was cut and is gone on with", () => {
       ] as const,
       2,
     ),
-  )("comes to the same as one that was not, where it %s", async (_, reference, bounds, cuts) => {
+  )("gives the result of an uninterrupted search, where it %s", async (_, reference, bounds, cuts) => {
     const subject = new Subject(reference, bounds);
     expect(await subject.answerWithCuts(cuts)).toEqual(await subject.answer());
   });
 
-  test("may have been cut by the first release, which kept all words of a state", async () => {
+  test("may have been stopped by the first release, which kept all words of a state", async () => {
     const subject = new Subject(ledger);
     const [, { snapshot, memory }] = await subject.run({ maxStates: 1000 });
     const resume = resumeFrom(unfolded(snapshot!, memory));
@@ -79,7 +79,7 @@ describe("a run that was cut and is gone on with", () => {
     },
   );
 
-  test("comes to the same for made-up models", async () => {
+  test("gives the result of an uninterrupted search on random models", async () => {
     const plans = fc.sample(fc.tuple(modelPlans, fc.array(fc.nat(60), { minLength: 1, maxLength: 3 })), {
       numRuns: scaled(4),
       seed: 5,
@@ -108,8 +108,8 @@ describe("a run that was cut and is gone on with", () => {
   });
 });
 
-describe("a snapshot of a search that goes on", () => {
-  test.runIf(isLong)("is one to go on from, however much was found since", async () => {
+describe("a snapshot of a running search", () => {
+  test.runIf(isLong)("can be resumed, however much the search has found since", async () => {
     const gate = gateFor(2);
     const subject = new Subject(paced("slowCrowd", gate), { counters: isLong ? 5 : 4 });
     const kept: Snapshot[] = [];
@@ -132,7 +132,7 @@ describe("a snapshot of a search that goes on", () => {
 });
 
 test.runIf(isLong).each([1, 2])(
-  "loses nothing where memory runs out as it stops for another reason, with %i workers",
+  "a snapshot loses nothing if memory runs out while the search stops, with %i workers",
   async (workers) => {
     const subject = new Subject(fan);
     const [, cut] = await subject.run({ workers, maxStates: 1000, maxBytes: 2 ** 19 + 2 ** 16 });

@@ -16,7 +16,7 @@ test("A misspelt field is found in an action that one state in 90,000 enables", 
   expect(run(rare).fault).toMatchObject({ message: expect.stringContaining("z is not a field"), depth: 334 });
 });
 
-test.each([0, 1, 2, 3, 7, 8, 100, 1025])("The audit comes to each of %i blocks once", (count) => {
+test.each([0, 1, 2, 3, 7, 8, 100, 1025])("The audit visits each of %i blocks once", (count) => {
   expect([...spread(count)].sort((a, b) => a - b)).toEqual([...new Array(count).keys()]);
 });
 

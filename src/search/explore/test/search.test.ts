@@ -7,8 +7,8 @@ import { countTuples } from "../kernel/tuples.ts";
 import { counters, type Draft, fields, run } from "./fixtures/counters.ts";
 import { ledger } from "./fixtures/crowd.ts";
 
-describe("a limit", () => {
-  test("that is not reached does not matter", () => {
+describe("the limits of a search", () => {
+  test("a limit that is not reached does not change the result", () => {
     expect(run(counters(), { maxStates: 90_000, maxDepth: 599 })).toMatchObject({
       ending: "complete",
       states: 90_000,
@@ -17,28 +17,28 @@ describe("a limit", () => {
     });
   });
 
-  test("of states ends the search soon after", () => {
+  test("a limit of states ends the search soon after it is reached", () => {
     const { ending, states } = run(counters(), { maxStates: 5000 });
     expect(ending).toBe("states");
     expect(states).toBeGreaterThan(5000);
     expect(states).toBeLessThanOrEqual(5000 + 256);
   });
 
-  test.each([0, 1, 17])("of depth ends the search before steps from states %i deep", (maxDepth) => {
+  test.each([0, 1, 17])("a limit of depth ends the search before steps from states %i deep", (maxDepth) => {
     const { ending, states, transitions, depth } = run(counters(), { maxDepth });
     expect({ ending, depth }).toEqual({ ending: "depth", depth: maxDepth });
     expect(states).toBe(((maxDepth + 1) * (maxDepth + 2)) / 2);
     expect(transitions).toBe(maxDepth * (maxDepth + 1));
   });
 
-  test("of memory ends the search before more is used", () => {
+  test("a limit of memory ends the search before more is used", () => {
     const { ending, bytes, states } = run(counters(), { maxBytes: 2 ** 20 });
     expect(ending).toBe("memory");
     expect(states).toBeGreaterThan(10_000);
     expect(bytes).toBeLessThanOrEqual(2 ** 20);
   });
 
-  test("of memory counts what states are folded with", () => {
+  test("a limit of memory counts the dictionaries that fold states", () => {
     const maxBytes = 2 ** 20;
     const { ending, bytes, states, memory } = explore(instantiate(ledger, { steps: 5 }), { maxBytes });
     expect(ending).toBe("memory");
@@ -49,7 +49,7 @@ describe("a limit", () => {
     expect(bytes).toBeLessThan(maxBytes + 2 ** 16);
   });
 
-  test("of memory also where the table cannot grow and one state has very many successors", () => {
+  test("a limit of memory applies if the table cannot grow and a state has very many successors", () => {
     const leap = counters(({ action }) => ({
       actions: { leap: action(fields, (s, to) => void Object.assign(s, to)) },
     }));
@@ -81,7 +81,7 @@ describe("a violation", () => {
   const forbid = (x: number): Model =>
     counters(({ always }) => ({ properties: { kept: always((s) => s.x < x || s.y < 2) } }));
 
-  test("is found where it comes first, in the least state", () => {
+  test("is found at the least depth, in the least state", () => {
     const { ending, violations, states } = run(forbid(3));
     expect(ending).toBe("violation");
     expect(violations).toMatchObject([{ property: "kept", depth: 5 }]);
@@ -101,7 +101,7 @@ describe("a violation", () => {
     expect(run(forbid(3), { properties: [] }).ending).toBe("complete");
   });
 
-  test("of one of many parts is found", () => {
+  test("is found in one of the many parts of a property", () => {
     const parts = counters(({ alwaysEach }) => ({
       properties: { kept: alwaysEach(3, (s, part) => part !== 2 || s.y < 4) },
     }));
@@ -120,9 +120,12 @@ describe("a broken property", () => {
     ["sometimes", ({ sometimes }) => ({ properties: { meddles: sometimes((s) => !meddle(s)) } })],
     ["step", ({ step }) => ({ properties: { meddles: step((_, after) => meddle(after)) } })],
   ];
-  test.each(properties)("of kind %s that writes ends the run by name", (_, more) => {
-    const { ending, fault } = run(counters(more));
-    expect(ending).toBe("fault");
-    expect(fault?.message).toBe(message);
-  });
+  test.each(properties)(
+    "ends the run, and is named, if it is of kind %s and writes to the state",
+    (_, more) => {
+      const { ending, fault } = run(counters(more));
+      expect(ending).toBe("fault");
+      expect(fault?.message).toBe(message);
+    },
+  );
 });

@@ -15,7 +15,7 @@ const withBody = (body: (s: { on: boolean }) => boolean): Instance =>
     }),
   );
 
-test("reuses threads for other bodies, but not for the same bodies, after a large search, or after the end", async () => {
+test("spare threads are reused for other bodies only, and not after a large search or the end", async () => {
   const [one, other] = [withBody((s) => s.on), withBody((s) => !s.on)];
   const spare = new SpareThreads();
   const lease = async (instance: Instance) => {

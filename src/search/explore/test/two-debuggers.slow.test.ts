@@ -28,6 +28,6 @@ test("a thread goes on after it was paused while its own debugger was on", async
   expect(await watch("asking", 1)).toBe("ended with 0\n");
 });
 
-test("a thread goes on while several watches pause it and evaluate code in it", async () => {
+test("a thread goes on while several debuggers pause it and evaluate code in it", async () => {
   expect(await watch("busy", 8)).toBe("ended with 0\n");
 });

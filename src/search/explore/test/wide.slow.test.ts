@@ -83,12 +83,12 @@ describe("values of a domain that is too large for codes", () => {
     },
   );
 
-  test("are refused outside of it, with the part that is wrong", () => {
+  test("are refused outside the domain, with the part that is wrong", () => {
     const { fault } = explore(instantiate(sending([0, 10])), { maxBytes: 2 ** 22 });
     expect(fault?.message).toMatch(/sent\.log\.log\[1\]: 10 is not in 0\.\.9/);
   });
 
-  test("cannot be tried all as a parameter", () => {
+  test("cannot be enumerated as the choices of a parameter", () => {
     const vast = () => instantiate(parameter());
     expect(vast).toThrow(
       /has 1\d+ values, which are too many for a parameter: draw it from what is in the state/,

@@ -7,7 +7,7 @@ const module = new URL("./fixtures/answering-worker.js", import.meta.url);
 /** Blocks this thread, so that an answer has to wait for it. */
 const block = (): unknown => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
 
-test("a pool drops the answer to a task that was cancelled meanwhile", async () => {
+test("a pool of workers drops the answer to a task that was cancelled meanwhile", async () => {
   const pool = await workerPool({ module, threads: 1 });
   await pool.run(null);
   const cancel = new AbortController();
@@ -20,7 +20,7 @@ test("a pool drops the answer to a task that was cancelled meanwhile", async () 
   await pool.destroy();
 });
 
-test("a pool hides no other error", async () => {
+test("a pool of workers does not hide an error of a thread that cannot start", async () => {
   const pool = await workerPool({ module, threads: 1 });
   expect(() => pool.emit("error", new Error("a thread cannot start"))).toThrow("a thread cannot start");
   await pool.destroy();

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { scaled } from "../../../test/fixtures/tiers.ts";
 import { compareRandomModels } from "./fixtures/agreement.ts";
 
-test("many random models have the verdicts of a plain search, and every loop replays", () => {
+test("liveness gets the verdicts of a plain search on many random models, and every loop replays", () => {
   const { held, forward, loops, rests } = compareRandomModels(scaled(100), 26);
   expect(Math.min(held, forward, loops, rests)).toBeGreaterThan(scaled(50));
 });

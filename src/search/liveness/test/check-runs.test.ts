@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { compareRandomModels } from "./fixtures/agreement.ts";
 
-describe("properties of runs", () => {
+describe("liveness properties", () => {
   test("have the verdicts of a plain search on random models, and every loop replays", () => {
     const { held, forward, loops, rests } = compareRandomModels(40, 25);
     expect(Math.min(held, forward, loops, rests)).toBeGreaterThan(20);

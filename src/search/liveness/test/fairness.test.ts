@@ -3,7 +3,7 @@ import { flag, model, oneOf, option, system } from "../../../index.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { Constraints } from "../fairness.ts";
 
-test("Values that print alike have a fairness constraint each", () => {
+test("Different values that print alike each get their own fairness constraint", () => {
   const alike = model({
     name: "alike",
     about: "two kinds of none",

@@ -24,7 +24,7 @@ const run = (instance: Instance, options: Partial<SimulationOptions> = {}) =>
   });
 
 describe("a simulation of any model", () => {
-  test("finds only what a whole search finds too, never in fewer steps, on a way that plain steps can go", async () => {
+  test("finds only what a full search finds, never in fewer steps, by a trace that replays", async () => {
     const sometimes = { violated: 0, witnessed: 0 };
     const property = fc.asyncProperty(modelPlans, fc.nat(), async (plan, seed) => {
       const instance = instantiate(planned(plan));
@@ -74,8 +74,8 @@ function counting(parts: (words: Vocabulary<Counting>) => Partial<Parts<Counting
   });
 }
 
-describe("what is found", () => {
-  test("is shrunk to the fewest steps, and then to the fewest changes of hands", async () => {
+describe("the findings of a simulation", () => {
+  test("a trace is shrunk to the fewest steps, and then to the fewest switches between agents", async () => {
     const instance = instantiate(
       counting(({ always }) => ({ properties: { low: always((s) => at(s)[0]! < 3 || at(s)[2]! < 3) } })),
     );
@@ -89,7 +89,7 @@ describe("what is found", () => {
     expect(turns.filter((turn, i) => i > 0 && turn !== turns[i - 1])).toHaveLength(1);
   });
 
-  test("is reported though the model throws at walks that are tried to make it shorter", async () => {
+  test("a violation is reported even if the model throws while its trace is shrunk", async () => {
     const fragile = counting(({ action, always }) => ({
       actions: {
         // Nearly every way leads here after the first node has counted, but shrinking tries to leave that out.
@@ -109,7 +109,7 @@ describe("what is found", () => {
     }
   });
 
-  test("has a fault only where that makes it shorter", async () => {
+  test("a shrunk trace has a fault only if that makes it shorter", async () => {
     const faulty = (by: number) =>
       counting(({ always, fault }) => ({
         faults: {
@@ -131,7 +131,7 @@ describe("what is found", () => {
     expect(shorter!.violation!.actions).toHaveLength(2);
   });
 
-  test("can be a violation in the first state, in a step that changes nothing, or beside the way", async () => {
+  test("a violation is found in the first state, in a stuttering step, or in a step not taken", async () => {
     const first = counting(({ always }) => ({ properties: { never: always(() => "no") } }));
     expect((await run(instantiate(first))).violation).toMatchObject({ run: 0, actions: [] });
     const idle = counting(({ action, step }) => ({
@@ -141,7 +141,7 @@ describe("what is found", () => {
     expect((await run(instantiate(idle))).violation!.actions).toEqual(["count", "count", "idle"]);
   });
 
-  test("is the least witness of what should happen sometimes, and is never taken for a proof", async () => {
+  test("a `sometimes` property gets its shortest witness, and runs never count as a proof", async () => {
     const instance = instantiate(
       counting(({ sometimes }) => ({
         properties: {
@@ -155,7 +155,7 @@ describe("what is found", () => {
     expect(ending).toBe("runs");
   });
 
-  test("is an exception, with the state it was thrown in", async () => {
+  test("an exception is reported with the state in which it was thrown", async () => {
     const thrown = counting(({ action }) => ({
       actions: {
         leap: action({}, (s) => {
@@ -170,7 +170,7 @@ describe("what is found", () => {
     expect((fault!.state as { hands: number[] }).hands[0]).toBe(4);
   });
 
-  test("is a body that writes and then says that it is not enabled", async () => {
+  test("a body that writes and then returns false is reported", async () => {
     const wrong = counting(({ action }) => ({
       actions: {
         half: action({}, (s) => {
@@ -189,12 +189,12 @@ describe("what is found", () => {
     ["is not a function of the state", () => calls++ % 3 === 0, /^action odd did something else/],
     ["answers a promise", async () => false, /^action odd answered a promise/],
     ["is a generator", function* () {}, /^action odd answered a generator/],
-  ])("is a body that %s", async (_, body, message) => {
+  ])("a body that %s is reported", async (_, body, message) => {
     const wrong = counting(({ action }) => ({ actions: { odd: action({}, body as () => boolean) } }));
     expect((await run(instantiate(wrong))).fault!.message).toMatch(message);
   });
 
-  test("is an exception in a property, by its name", async () => {
+  test("an exception in a property is reported with the property's name", async () => {
     const wrong = counting(({ always }) => ({
       properties: {
         odd: always((s) => {
@@ -207,7 +207,7 @@ describe("what is found", () => {
   });
 });
 
-describe("runs", () => {
+describe("random runs", () => {
   const instance = instantiate(
     counting(({ always }) => ({ properties: { low: always((s) => at(s).join() !== "7,0,2") } })),
   );

@@ -57,19 +57,19 @@ const mixed = offer([
   { agent: 3, action: FAULT },
 ]);
 
-describe("a strategy", () => {
-  test.each(STRATEGIES)("chooses among what is on offer, and every step sooner or later: %s", (name) => {
+describe("a strategy of random runs", () => {
+  test.each(STRATEGIES)("chooses only enabled steps, and each of them sooner or later: %s", (name) => {
     expect(new Set(walks(name, mixed).flat())).toEqual(new Set([0, 1, 2, 3, 4]));
   });
 
-  test("gives each step the same chance, or each action", () => {
+  test("gives the same chance to each step (uniform) or to each action (actions)", () => {
     const [uniform, actions] = (["uniform", "actions"] as const).map((name) => walks(name, mixed));
     for (const step of [0, 1, 2, 3, 4]) expect(part(uniform!, step)).toBeCloseTo(1 / 5, 1);
     expect(part(actions!, 3)).toBeCloseTo(1 / 3, 1);
     expect(part(actions!, 0)).toBeCloseTo(1 / 9, 1);
   });
 
-  test("stays with an agent", () => {
+  test("switches between agents less often than the uniform one, if it is meant to", () => {
     const agents = [0, 0, 1, 2, 3];
     const switches = (name: StrategyName): number =>
       walks(name, mixed)
@@ -79,7 +79,7 @@ describe("a strategy", () => {
     expect(switches("priorities")).toBeLessThan(switches("uniform") / 4);
   });
 
-  test("has its faults early, or late", () => {
+  test("can place the faults early or late in a run", () => {
     const times = (name: StrategyName): number[] =>
       walks(name, mixed).flatMap((chosen) => chosen.flatMap((step, turn) => (step === 4 ? [turn] : [])));
     expect(Math.max(...times("faults-early"))).toBeLessThanOrEqual(TURNS / 8);
@@ -87,7 +87,7 @@ describe("a strategy", () => {
     expect(late.reduce((sum, turn) => sum + turn, 0) / late.length).toBeGreaterThan(TURNS / 8);
   });
 
-  test("takes a fault where nothing else is on offer", () => {
+  test("takes a fault where no other step is enabled", () => {
     const only = offer([{ agent: 0, action: FAULT }]);
     for (const name of STRATEGIES) expect(new Set(walks(name, only).flat())).toEqual(new Set([0]));
   });

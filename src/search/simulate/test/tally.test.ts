@@ -9,7 +9,7 @@ import { type RunRangeReport, reportOf, Tally } from "../tally.ts";
 
 const RUNS = 60;
 
-test("stretches come to what one simulation does, in whatever order and however often they are done", async () => {
+test("ranges of runs add up to one simulation, in any order and however often they repeat", async () => {
   const sometimes = { failed: 0, passed: 0 };
   const lengths = fc.array(fc.integer({ min: 1, max: 20 }), { minLength: RUNS, maxLength: RUNS });
   const property = fc.asyncProperty(
@@ -51,7 +51,7 @@ test("stretches come to what one simulation does, in whatever order and however 
   expect(Math.min(sometimes.failed, sometimes.passed)).toBeGreaterThan(0);
 });
 
-test("what was done before its turn counts in the end, up to the first run that failed", () => {
+test("the tally counts ranges of runs that finish early, up to the first run that failed", () => {
   const report = (from: number, failing: number | null): RunRangeReport => ({
     from,
     to: from + 10,

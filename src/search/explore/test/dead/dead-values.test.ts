@@ -76,7 +76,7 @@ const reduced = (instance: Instance, sample?: number): Run =>
   runOf(instance, explore(instance, { dead: findDeadValues(instance, undefined, [], sample), auditWork: 0 }));
 const full = (instance: Instance): Run => runOf(instance, explore(instance, { auditWork: 0 }));
 
-describe("without a declaration, the reduction", () => {
+describe("without a declaration, the reduction by dead values", () => {
   test.each([
     { model: multiPaxos, dead: "sent.promise", states: 2437 },
     { model: paxos, dead: "sent.promise", states: 1240 },
@@ -148,7 +148,7 @@ describe("without a declaration, the reduction", () => {
   });
 });
 
-describe("a declaration", () => {
+describe("a declaration of dead values", () => {
   const dead = { "nodes[*].votes": (s: Election, at: number) => s.nodes[at]!.role === "leader" };
 
   test("is used where no sample would show the rule", () => {
@@ -197,7 +197,7 @@ describe("a declaration", () => {
   });
 });
 
-test("the test of a query is tried on dead messages only if its source shows that it changes nothing", () => {
+test("a query's predicate is tried on dead messages only if its source shows that it is pure", () => {
   let sum = 0;
   const some = [1];
   type Message = { readonly to: number };

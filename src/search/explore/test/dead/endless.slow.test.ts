@@ -84,7 +84,7 @@ async function expectToHoldInHand(isEarly: boolean): Promise<void> {
   expect(await checkInHand(subject, { reduce: "dead" })).toMatchObject({ verdict: "holds", failure: null });
 }
 
-describe("a loop that is endless on a reset value", () => {
+describe("a loop that never ends once a dead value is reset", () => {
   test("refutes the rule as soon as a large field is read", () => expectRestart("large.ts"));
 
   // Each of these spends some seconds in the loop.

@@ -58,7 +58,7 @@ const doing =
 const shows = (test: (s: S) => boolean | number): More =>
   doing((s) => Object.assign(s, { out: Math.min(9, Number(test(s))) }));
 
-describe("the proof refutes a rule if a step", () => {
+describe("the proof of dead values refutes a rule", () => {
   test.each<[string, string, More]>([
     ["small", "depends on the value", shows((s) => s.small === 3)],
     ["small", "is enabled for some value only", doing((s) => s.small === 2)],
@@ -127,12 +127,12 @@ describe("the proof refutes a rule if a step", () => {
       "revives a set of which it has written one element",
       doing((s) => Object.assign(s, { isOver: !s.ids.add(1) })),
     ],
-  ])("of %s: %s", (path, _, more) => {
+  ])("for the field %s if a step %s", (path, _, more) => {
     expect(refutation(path, more)).toMatch(/so it is not dead here/);
   });
 });
 
-describe("the proof accepts a rule if a step", () => {
+describe("the proof of dead values accepts a rule", () => {
   test.each<[string, string, More]>([
     ["small", "does the same for each value", shows((s) => s.small < 4)],
     ["large", "reads what it has just written", shows((s) => Object.assign(s, { large: 5 }).large)],
@@ -148,7 +148,7 @@ describe("the proof accepts a rule if a step", () => {
       "has a test that no dead message passes",
       shows((s) => s.sent.few.some(({ to }) => to === 1)),
     ],
-  ])("of %s: %s", (path, _, more) => {
+  ])("for the field %s if a step %s", (path, _, more) => {
     expect(refutation(path, more)).toBeUndefined();
   });
 });
@@ -172,7 +172,7 @@ describe("a message that is only taken off the network", () => {
     ["another fault", "crash", 0],
     ["another fault", "crash", 1],
     ["its own", "lose", 0],
-  ])("is live if the fault that takes it sets the count of %s, %s, to %i", (_, name, count) => {
+  ])("is live if the fault that takes it sets the count of %s (%s) to %i", (_, name, count) => {
     const losing: More = ({ fault }) => {
       const lose = fault({ mail: received(state.post, "mail") }, (s, { mail }) => {
         s.post.mail.take(mail);

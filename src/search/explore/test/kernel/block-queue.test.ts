@@ -18,7 +18,7 @@ function levelOf(origins: readonly number[]): Memory {
 }
 
 describe("the blocks of a level", () => {
-  test("are taken once each, whoever asks when", () => {
+  test("are taken once each, in whatever order the workers ask", () => {
     const origins = fc.array(fc.nat(WORKERS - 1), { maxLength: 30 });
     const turns = fc.infiniteStream(fc.nat(WORKERS - 1));
     fc.assert(
@@ -33,7 +33,7 @@ describe("the blocks of a level", () => {
     );
   });
 
-  test("go to the worker that came to them, and then to others from the end", () => {
+  test("go first to the worker that found them, and then to other workers from the end", () => {
     const memory = levelOf([0, 1, 0, 2, 1]);
     const queue = new BlockQueue(memory, 0);
     const taken = Array.from({ length: 6 }, () => queue.take() - EARLIER);

@@ -25,8 +25,8 @@ const alike = fc.integer({ min: 1, max: 70 }).chain((words) => {
   });
 });
 
-describe("folding", () => {
-  test("gives equal numbers to equal states alone, and the states come back", () => {
+describe("folding states into numbers", () => {
+  test("gives equal numbers only to equal states, and can be undone", () => {
     const property = fc.property(alike, (states) => {
       const tuples = reserveFolding(states[0]!.length, 2 ** 16);
       const folded = states.map((state) => fold(tuples, state, never)!);

@@ -77,8 +77,8 @@ const tags = fc
     return [...clustered, ...scattered].map((tag) => tag | 1);
   });
 
-describe("growing the table", () => {
-  test.each([1, 3])("loses no entry, wherever their tags cluster, of %i workers", (workers) => {
+describe("growing the table of visited states", () => {
+  test.each([1, 3])("loses no entry, wherever the tags cluster, with %i workers", (workers) => {
     const property = fc.property(tags, (all) => {
       const memory = reserve({ words: 1, isTiny: true }, 3 * MEBIBYTE * workers, workers);
       const tags = all.slice(0, 2 ** memory.control[Control.tableBits]! * 0.7);
@@ -121,7 +121,7 @@ describe("growing the table", () => {
     expect(control[Control.tableBits]! * workers).toBeGreaterThan(16);
   });
 
-  test("says so where tags cluster so much that an entry could be lost", () => {
+  test("reports if tags cluster so much that an entry could be lost", () => {
     const memory = reserve({ words: 1, isTiny: true }, 3 * MEBIBYTE, 1);
     for (let i = 0; i < 5000; i++) insert(memory, 0x4000_0001 + 2 * i, i + 1);
     expect(() => grow(memory)).toThrow("too many states have similar tags");
@@ -154,7 +154,7 @@ describe("reserving memory", () => {
     expect(bytesUsed(memory) - before).toBe(10 * (64 * 2 * 4 + 8));
   });
 
-  test("of more than 4 GiB reaches another thread whole", () => {
+  test("gives another thread all of a reservation of more than 4 GiB", () => {
     const memory = reserve({ words: 1, isTiny: true }, 6 * 1024 * MEBIBYTE, 1);
     expect(memory.table.byteLength).toBeGreaterThan(2 ** 32);
     const { table, arena } = attach(structuredClone(buffersOf(memory)));

@@ -13,7 +13,7 @@ const counters = model({
     system({ n: array(node(3), range(0, 9)) }, ({ action }) => ({ actions: { rest: action({}, () => {}) } })),
 });
 
-test("both states of a step get the same renaming", () => {
+test("symmetry applies the same renaming to both states of a step", () => {
   const instance = instantiate(counters);
   const packed = (n: number[]): Int32Array => {
     const words = new Int32Array(instance.words);

@@ -14,8 +14,8 @@ function ask(plan: Parameters<typeof holds>[0], guards: readonly GuardPlan[], st
   return first < 0 ? guards.length : first;
 }
 
-describe("a kept answer", () => {
-  test("about a state is the one that asking again would give", () => {
+describe("a memoized answer of a property", () => {
+  test("is what asking about the state again would give", () => {
     const property = fc.property(modelPlans, fc.nat(), (plan, from) => {
       const instance = instantiate(planned(plan));
       let asked = 0;
@@ -37,7 +37,7 @@ describe("a kept answer", () => {
     fc.assert(property, { numRuns: scaled(10) });
   });
 
-  test("about a pair of states is the one that asking again would give", () => {
+  test("is what asking about the pair of states again would give", () => {
     const property = fc.property(modelPlans, (plan) => {
       const instance = instantiate(planned(plan));
       const both = (before: unknown, after: unknown): number => {

@@ -167,7 +167,7 @@ describe("a reduced search", () => {
     expect(() => findSymmetry(instantiate(words))).toThrow("finish treats them differently");
   });
 
-  test("is repeated without symmetry if its trace is no run of the model", async () => {
+  test("is repeated without symmetry if its trace is no execution of the model", async () => {
     // This action hides its asymmetry from the tests, which run it muted.
     const hiding = counters(({ action, always }) => ({
       actions: {

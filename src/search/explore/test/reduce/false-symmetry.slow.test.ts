@@ -94,14 +94,14 @@ describe("a tie that is broken by id", () => {
 });
 
 test.each(sampleOf(["action", "property"], 1))(
-  "a rare branch of some %s is tested where it runs",
+  "symmetry is tested in a rare branch of some %s when that branch runs",
   async (place) => {
     const { stdout } = await run(`check ${place}.ts --reduce symmetry --max-states 200000`);
     expect(stdout).toContain("searched again without symmetry");
   },
 );
 
-test("a symmetry that passes is an assumption, in the text, the JSON and the certificate", async () => {
+test("a symmetry that passes its tests is listed as assumed in the text, JSON and certificate", async () => {
   const assumption = /n1, n2, n3 are interchangeable: no action or property .* breaks a tie by their order/;
   const certified = JSON.parse((await run("ci --certify --json")).stdout);
   expect(JSON.stringify(certified)).toMatch(assumption);

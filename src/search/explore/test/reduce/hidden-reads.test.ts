@@ -46,19 +46,22 @@ test("partial order with symmetry knows that a loop which stops early depends on
   expect(explore(instance, { groups, order, auditWork: 0 }).ending).toBe("violation");
 });
 
-test.each([0, 1, 2])("a late asymmetry in part %i of a property does not hold under symmetry", (odd) => {
-  const id = node(3);
-  const instance = instanceOf(
-    system({ counts: array(id, range(0, 9)) }, ({ action, alwaysEach }) => ({
-      actions: { count: action({ at: id }, (s, { at }) => s.counts[at]! < 9 && void s.counts[at]!++) },
-      properties: {
-        apart: alwaysEach(3, (s, at) => at !== odd || s.counts[at]! - s.counts[(at + 1) % 3]! !== 8),
-      },
-    })),
-  );
-  expect(explore(instance, { auditWork: 0 }).ending).toBe("violation");
-  expect(explore(instance, { groups: allGroups(instance), auditWork: 0 }).ending).not.toBe("complete");
-});
+test.each([0, 1, 2])(
+  "a property whose part %i is asymmetric only in late states does not hold under symmetry",
+  (odd) => {
+    const id = node(3);
+    const instance = instanceOf(
+      system({ counts: array(id, range(0, 9)) }, ({ action, alwaysEach }) => ({
+        actions: { count: action({ at: id }, (s, { at }) => s.counts[at]! < 9 && void s.counts[at]!++) },
+        properties: {
+          apart: alwaysEach(3, (s, at) => at !== odd || s.counts[at]! - s.counts[(at + 1) % 3]! !== 8),
+        },
+      })),
+    );
+    expect(explore(instance, { auditWork: 0 }).ending).toBe("violation");
+    expect(explore(instance, { groups: allGroups(instance), auditWork: 0 }).ending).not.toBe("complete");
+  },
+);
 
 test.each([true, false])(
   "a message that can be lost is dead unless a step counts the losses: %s",
@@ -112,7 +115,7 @@ test("a reduction assumes that the order of interned elements does not matter", 
   expect(assumptions).toEqual([expect.stringMatching(/interned values in seen$/)]);
 });
 
-test("so it does for a subset of interned values", () => {
+test("a reduction assumes that the order of interned values in a subset does not matter", () => {
   const instance = instanceOf(
     system({ seen: subset(interned<string>("none", { capacity: 2 })) }, ({ action, always }) => ({
       actions: {

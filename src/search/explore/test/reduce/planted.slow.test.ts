@@ -42,7 +42,7 @@ function passes(instance: Instance, groups: readonly IdGroup[], { resetsDead }: 
   return explore(instance, { groups, dead, auditWork: 0, maxBytes: 2 ** 28 }).ending === "complete";
 }
 
-test("of 50 rare asymmetries that are planted in the bundled models, none passes", () => {
+test("symmetry accepts none of 50 rare asymmetries that are planted in the bundled models", () => {
   const planters = new Map<Setting, { readonly groups: readonly IdGroup[]; readonly planter: Planter }>();
   const seeds = Array.from({ length: 50 }, (_, seed) => seed);
   // Each setting takes seconds to prepare, so only the long tier has more than one.

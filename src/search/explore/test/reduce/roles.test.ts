@@ -38,7 +38,7 @@ function poll(isPartial: boolean) {
 }
 
 describe("the symmetry of one role", () => {
-  test("is that of the acceptors in Multi-Paxos, and keeps one state of each orbit", () => {
+  test("is found for the acceptors in Multi-Paxos, and keeps one state of each orbit", () => {
     const instance = instantiate(multiPaxos);
     const groups = findRoles(instance);
     const sites = ["nodes[*].promised", "nodes[*].accepted", "sent.promise.from", "sent.accepted.from"];

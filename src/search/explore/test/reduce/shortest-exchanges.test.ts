@@ -20,8 +20,8 @@ function orderAfter(all: readonly number[]): string {
   return things.join("");
 }
 
-describe("exchanges of neighbours", () => {
-  testForAll([exchanges])("are shortened to a few that do the same", (all) => {
+describe("swaps of neighbouring ids", () => {
+  testForAll([exchanges])("are shortened to a few swaps that give the same order", (all) => {
     const few = shortestExchanges(all, groups);
     expect(orderAfter(few)).toBe(orderAfter(all));
     expect(few.length).toBeLessThanOrEqual(Math.min(all.length, 6 + 3));

@@ -13,7 +13,7 @@ import { compare, compareOnRandomModels } from "../fixtures/symmetry.ts";
 const maxStates = isLong ? 200_000 : 20_000;
 
 describe("a search reduced by symmetry", () => {
-  test("decides many random models as the full one does", () => {
+  test("gives the full search's verdicts on many random models", () => {
     compareOnRandomModels(scaled(50));
   });
 
@@ -27,7 +27,7 @@ describe("a search reduced by symmetry", () => {
     expect(explore(instance, { groups })).toMatchObject({ ending: "complete", states, depth });
   });
 
-  test.runIf(isLong)("of Paxos with four ballots has 710,709 states", () => {
+  test.runIf(isLong)("visits 710,709 states of Paxos with four ballots", () => {
     const instance = instantiate(paxos, { ballots: 4 });
     expect(explore(instance, { groups: findSymmetry(instance) })).toMatchObject({
       ending: "complete",
@@ -36,7 +36,7 @@ describe("a search reduced by symmetry", () => {
     });
   });
 
-  test("decides the models and mutants of the project as the full one does, or is refused", () => {
+  test("gives the full search's verdicts on the bundled models and mutants, or is refused", () => {
     const decided: string[] = [];
     for (const { model } of sampleOfEach(catalog, ({ kind }) => kind, 3)) {
       const instance = instantiate(model, boundsWithSpareNodes(model));

@@ -20,7 +20,7 @@ import { findSymmetry } from "../../reduce/interchangeable.ts";
 import { compare, compareOnRandomModels, countOrbits } from "../fixtures/symmetry.ts";
 
 describe("a search reduced by symmetry", () => {
-  test("decides random models as the full one does, with one state for each orbit and traces as long", () => {
+  test("gives the full verdicts on random models, with one state an orbit and equally long traces", () => {
     compareOnRandomModels(2);
   });
 
@@ -33,7 +33,7 @@ describe("a search reduced by symmetry", () => {
     },
   );
 
-  test("takes nodes apart that an action treats in ways of their own", () => {
+  test("exchanges only the nodes that no action treats specially", () => {
     expect(() => findSymmetry(instantiate(singlePaxos))).toThrow(
       /n1 and n2 are not interchangeable: startElection/,
     );
@@ -42,7 +42,7 @@ describe("a search reduced by symmetry", () => {
     ]);
   });
 
-  test("is refused with what to do, whether a property or only the first state tells nodes apart", () => {
+  test("is refused with advice if a property or only the first state tells nodes apart", () => {
     const id = node(2);
     const owned = (first: number | null, property: (owner: number | null) => boolean): Model =>
       model({
@@ -142,7 +142,7 @@ describe("a search reduced by symmetry", () => {
     expect(fault!.message).toMatch(/not interchangeable: property rare tells them apart/);
   });
 
-  test("leaves it to the search to say that an action throws", () => {
+  test("leaves it to the search itself to report that an action throws", () => {
     const id = node(2);
     const rash = model({
       name: "rash",
@@ -163,7 +163,7 @@ describe("a search reduced by symmetry", () => {
     expect(explore(instance, { groups }).fault?.message).toMatch(/^play\(at: n1\) threw OutOfRange/);
   });
 
-  test("asks again about a state that was renamed", () => {
+  test("checks the properties again in a state that was renamed", () => {
     const id = node(2);
     const spoilt = model({
       name: "spoilt",
@@ -200,7 +200,7 @@ describe("a search reduced by symmetry", () => {
   test.each([
     ["an action treats the first that will do in its own way", 1],
     ["a property looks at one node only", 2],
-  ])("is given up where, deep down, %s", (_, kind) => {
+  ])("is given up if, deep in the search, %s", (_, kind) => {
     const id = node(3);
     const top = 30;
     const late = model({

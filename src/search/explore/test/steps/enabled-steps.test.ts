@@ -60,13 +60,13 @@ const counter = model({
     })),
 });
 
-test("there is room for any number of steps", () => {
+test("the list of enabled steps has room for any number of them", () => {
   const steps = new EnabledSteps(instantiate(counter));
   steps.list();
   expect(steps.count).toBe(201 + 101);
 });
 
-test("a step that is not enabled is not found, and one like it is", () => {
+test("a step that is not enabled is not found among the enabled steps, but a similar one is", () => {
   const steps = new EnabledSteps(instantiate(counter));
   steps.list();
   const odd = { action: 0, choice: { to: 3, by: 2 } };

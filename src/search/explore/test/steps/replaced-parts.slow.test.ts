@@ -266,7 +266,7 @@ test.each([
   [0, 0],
   [199, 1],
   [200, 0],
-])("a model in hand that assigns a row at the count %i has %i warnings", async (first, count) => {
+])("a model object that first assigns a row at the count %i gets %i warnings", async (first, count) => {
   const build = () =>
     system({ counts: array(2, range(0, 199)), rows: array(1, point) }, ({ action }) => ({
       actions: {
