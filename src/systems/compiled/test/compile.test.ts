@@ -14,14 +14,14 @@ function digestOf({ text = "", header = "int a;", ...others }): string {
   return codeDigest({ files: [join(folder, "a.c")], ...others });
 }
 
-test("the digest of code is of all that is compiled, and not of its folder", () => {
+test("the digest of code covers all that is compiled, and not its folder", () => {
   expect(digestOf({})).toBe(digestOf({}));
   const sources = [{}, { text: "int b;" }, { header: "" }, { defines: { N: 1 } }, { options: ["-std=c99"] }];
   const digests = [...sources.map(digestOf), ...[0, 1].map((byte) => codeDigest(Uint8Array.of(byte)))];
   expect(new Set(digests).size).toBe(digests.length);
 });
 
-test("the digest of code is the same in a checkout on Windows, where the releases had another", () => {
+test("the digest of code is the same in a Windows checkout, and recalls the released one", () => {
   const digest = digestOf({ text: "int b;\r\n", header: "int a;\r\n" });
   expect(formerDigestsOf(digest)).toEqual([
     "36b407346099a1ff3d830cf0403b4a7628eb3fe577199fe7433ea258ca4e6487",
@@ -46,29 +46,32 @@ test.each([
   ["#if __has_include(CONFIG)", (folder: string) => ["-DCONFIG=<b.h>", `-I${folder}`]],
   ["", (folder: string) => ["-include", join(folder, "b.h")]],
   ["", (folder: string) => ["-include", "b.h", `-I${folder}`]],
-])("headers that options lead to count, and their folder does not (%#)", (text, optionsFor) => {
-  const digests = [0, 1].map(() => {
-    const folder = mkdtempSync(join(tmpdir(), "muchado-"));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    const headers = join(folder, "include");
-    mkdirSync(headers);
-    writeFileSync(join(folder, "a.c"), text);
-    writeFileSync(join(headers, "b.h"), '#include "c.h"');
-    return ["int one;", "int two;"].map((header) => {
-      writeFileSync(join(headers, "c.h"), header);
-      return codeDigest({ files: [join(folder, "a.c")], options: optionsFor(headers) });
+])(
+  "the digest of code covers headers that options lead to, but not their folder (%#)",
+  (text, optionsFor) => {
+    const digests = [0, 1].map(() => {
+      const folder = mkdtempSync(join(tmpdir(), "muchado-"));
+      onTestFinished(() => rmSync(folder, { recursive: true }));
+      const headers = join(folder, "include");
+      mkdirSync(headers);
+      writeFileSync(join(folder, "a.c"), text);
+      writeFileSync(join(headers, "b.h"), '#include "c.h"');
+      return ["int one;", "int two;"].map((header) => {
+        writeFileSync(join(headers, "c.h"), header);
+        return codeDigest({ files: [join(folder, "a.c")], options: optionsFor(headers) });
+      });
     });
-  });
-  expect(new Set(digests[0]).size).toBe(2);
-  expect(digests[1]).toEqual(digests[0]);
-});
+    expect(new Set(digests[0]).size).toBe(2);
+    expect(digests[1]).toEqual(digests[0]);
+  },
+);
 
-test("bytes that are no UTF-8 are refused, except in comments", () => {
+test("source bytes that are not UTF-8 are refused, except in comments", () => {
   expect(() => digestOf({ text: 'char *a = "//é";' })).toThrow(/no UTF-8.*char \*a/);
   expect(() => digestOf({ text: '/* "é" */ // é' })).not.toThrow();
 });
 
-test("no option or macro is dropped", () => {
+test("a macro without a value and an unknown option of the code are refused, not dropped", () => {
   expect(digestOf({ defines: { FAST: true } })).toBe(digestOf({ defines: { FAST: 1 } }));
   expect(() => digestOf({ defines: { FAST: undefined } })).toThrow("the macro FAST is undefined");
   expect(() => digestOf({ flags: ["-DFAST"] })).toThrow("flags is no option of code");

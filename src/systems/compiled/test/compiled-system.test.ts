@@ -56,7 +56,7 @@ describe("a system whose nodes run compiled code", () => {
   });
 });
 
-describe("what code must not do is a violation with its function and line:", () => {
+describe("forbidden behaviour of compiled code is a violation that names the function and line:", () => {
   test.each([
     ["on_division", "in on_division, test-code.c:74"],
     ["on_index", "in on_index, test-code.c:75"],
@@ -71,7 +71,7 @@ describe("what code must not do is a violation with its function and line:", () 
   });
 });
 
-describe("code that is no function of its state and input is at fault, and why is said:", () => {
+describe("compiled code that is no function of its state and input is an error with a reason:", () => {
   test.each([
     ["on_variable", "on_variable changes the variable calls, which is not in the state of a node"],
     ["on_heap", "on_heap changes"],
@@ -83,7 +83,7 @@ describe("code that is no function of its state and input is at fault, and why i
   });
 });
 
-test("a function that the code does not export is named, with those that it has", () => {
+test("the error for a function that the code does not export lists those that it does", () => {
   expect(() => instantiate(registerModel({ on_reed: "anything" }))).toThrow(
     "the code exports no function on_reed; it exports on_begin, on_write,",
   );
@@ -121,7 +121,7 @@ const begun = model({
   },
 });
 
-test("what nodes are given at first, they have stored", () => {
+test("the initial values of a node's stored fields are on its disk too", () => {
   const [first] = initialStates(instantiate(begun));
   expect(first).toMatchObject({
     nodes: [{ stored: 0 }, { stored: 1 }],
@@ -129,7 +129,7 @@ test("what nodes are given at first, they have stored", () => {
   });
 });
 
-test("a message that the code sends to one node, and the model to all, is at fault", () => {
+test("a message that the code sends to one node, and the model to all, is an error", () => {
   const instance = instantiate(begun);
   const [first] = initialStates(instance);
   expect(() => [...steps(instance, first!)]).toThrow(

@@ -61,7 +61,7 @@ test("a message that a node addresses to itself arrives", () => {
   expect(outcomeOf(parts)).toContain("bad after on_ping");
 });
 
-test("a buffer of negative length is out of its range", () => {
+test("a buffer of negative length is reported as out of range", () => {
   const queue = { struct: "queue", state: { log: sequence(range(0, 1), 2), bad: flag() } };
   expect(outcomeOf(({ called }) => ({ actions: { pop: called() } }), queue)).toContain(
     "pop leaves log_length: -1 is not in 0..2",
@@ -76,7 +76,7 @@ test("a field of which only a part is volatile is refused", () => {
     );
 });
 
-test("what init writes to the disk stays, also where it is the first value", () => {
+test("what init writes to the disk stays there, even if it is the field's default value", () => {
   const pair = { struct: "pair", state: { a: flag(), cells: array(2, flag()), bad: flag() } };
   const parts: PartsOf = ({ action, called, crash }) => ({
     init: action({}, (s) => {
@@ -102,7 +102,7 @@ test("a node whose fields are all volatile runs and crashes without a disk", () 
   expect(explore(instanceOf(parts, forgetful))).toMatchObject({ ending: "complete", fault: undefined });
 });
 
-test("a message is gone from a bag when a node crashes in the call for it", () => {
+test("a message is gone from a bag when a node crashes while handling it", () => {
   const parts: PartsOf = ({ called, crash, receives }) => ({
     actions: { ping_once: called(), count_ping: receives("ping") },
     faults: { crash: crash("rest") },
@@ -113,12 +113,12 @@ test("a message is gone from a bag when a node crashes in the call for it", () =
 test.each([
   ["late_unset", "reads a local variable that was never set"],
   ["late_flip", "changes the variable flipped"],
-])("%s is found out after thousands of calls", (name, message) => {
+])("%s is still detected after thousands of calls", (name, message) => {
   const counter = { struct: "counter", state: { count: range(0, 2100), bad: flag() } };
   expect(outcomeOf(({ called }) => ({ actions: { [name]: called() } }), counter)).toContain(message);
 });
 
-test("names and sets are given to a function as they stand in fields, and other types are refused", () => {
+test("a function gets names and sets encoded as in fields, and other types are refused", () => {
   const [method, mask] = [oneOf("PUT", "GET"), subset(node(2))];
   expect(outcomeOf(({ called }) => ({ actions: { request: called({ method, mask }) } }))).toMatch(
     /^bad after request.*PUT.*n1, n2/,
@@ -133,7 +133,7 @@ test("names and sets are given to a function as they stand in fields, and other 
   ).toContain("the code takes a number");
 });
 
-test("a node can crash in its restart, each time at the cost of a crash", () => {
+test("a node can crash during its restart, and each such crash counts against the budget", () => {
   const counter = { struct: "counter", state: { count: range(0, 9), bad: flag() } };
   const outcomeAt = (budget: number) =>
     outcomeOf(
@@ -150,7 +150,7 @@ test("a node can crash in its restart, each time at the cost of a crash", () => 
   expect(outcomeAt(6)).toContain("give power a budget of 5 at most");
 });
 
-test("a state tells which code changes it, also as part of a larger one", () => {
+test("a state's type lists the compiled code that changes it, also within a larger state", () => {
   const { root } = instanceOf(({ called }) => ({ actions: { rest: called() } }));
   expect(foreignCodeIn(record({ part: root }))).toEqual([codeDigest(code)]);
 });
@@ -159,6 +159,6 @@ test("an access through a null pointer within the C library traps", () => {
   expect(outcomeOf(({ called }) => ({ actions: { parse: called() } }))).toContain("through a null pointer");
 });
 
-test("such an access is blamed on its own function", () => {
+test("an access through a null pointer outside the C library is blamed on its own function", () => {
   expect(outcomeOf(({ called }) => ({ actions: { peek: called() } }))).toContain("stack, in peek,");
 });

@@ -40,7 +40,7 @@ test("the mask of a stored field covers its padding", () => {
   expect([...new Marshal().mask(stored, struct({ lost: number(1), entry }))]).toEqual([0, 0xff, 0xff]);
 });
 
-test("what is written is read again", () => {
+test("a value that is written to a struct is read back unchanged", () => {
   const phase: CType = {
     kind: "enum",
     size: 4,
@@ -81,7 +81,7 @@ test("what is written is read again", () => {
   expect(memory.getUint8(3 + 9 + 3)).toBe(0xa5);
 });
 
-describe("where the model and the code disagree, the field is named:", () => {
+describe("where the model and the code disagree about a struct, the error names the field:", () => {
   test.each<[string, Fields, { readonly [name: string]: CType }]>([
     ["struct node has no field seen; it has count", { seen: flag() }, { count: number(1) }],
     ["struct node has a field count that the model does not have", {}, { count: number(1) }],

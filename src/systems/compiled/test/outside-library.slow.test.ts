@@ -22,7 +22,7 @@ export default model({
 });`;
 
 test.skipIf(process.platform === "win32")(
-  "no certificate or checkpoint outlasts a library that clang links",
+  "no certificate or checkpoint stays valid after a change to a library that clang links",
   async () => {
     const cwd = folder({
       "node.c": SOURCE,

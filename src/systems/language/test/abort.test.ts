@@ -52,7 +52,7 @@ describe("a call whose push has failed", () => {
 });
 
 describe("a call that aborts", () => {
-  test("is right if it has invoked nothing", () => {
+  test("is correct if it has invoked nothing", () => {
     const set = "proc set() { if (c.pull() == FAIL) { abort; } c.set(); if (c.push() == FAIL) { return; } }";
     expect(run(program(set))).toMatchObject({ verdict: "holds", vacuous: [] });
   });
@@ -90,7 +90,7 @@ describe("a call that aborts", () => {
   });
 });
 
-describe("the statement", () => {
+describe("the statement abort", () => {
   test("needs no result, and does not make an inner call answer FAIL", () => {
     const inner = "proc inner() { if (c.get()!! == 1) { abort; } return 2; }";
     expect(errorsOf(program(`${inner} proc set() { x := inner() + 1; }`))).toEqual([]);

@@ -30,19 +30,19 @@ describe("the application", () => {
     }
   });
 
-  it.each(files)("%s is printed and read again as itself", (name) => {
+  it.each(files)("%s is the same program after it is printed and parsed again", (name) => {
     const { program } = parseProgram(sourceOf(name), name);
     const again = parseProgram(printProgram(program), name);
     expect(again.errors).toEqual([]);
     expect(sameTree(again.program.declarations, program.declarations)).toBe(true);
   });
 
-  it.each(files)("%s begins by saying what it shows", (name) => {
+  it.each(files)("%s begins with a comment that says what it shows", (name) => {
     expect(sourceOf(name)).toMatch(name.startsWith("mutants/") ? /^\/\/ Mutant: / : /^\/\/ /);
   });
 });
 
-describe("every mutant", () => {
+describe("the mutant", () => {
   it.each(files.filter((name) => name.startsWith("mutants/")))("%s claims that it is caught", (name) => {
     const checked = readProgram(sourceOf(name), name);
     if (!("typed" in checked)) throw new Error(checked.errors.map(formatError).join("\n"));
@@ -51,7 +51,7 @@ describe("every mutant", () => {
   });
 });
 
-it("the program that opens the reference is free of errors", () => {
+it("the first program of the language reference is free of errors", () => {
   const page = readFileSync(new URL("../../../../../docs/reference/language.md", import.meta.url), "utf8");
   const program = /```\n([\s\S]*?)```/.exec(page)![1]!;
   const { errors } = readProgram(program, "language.md");

@@ -17,7 +17,7 @@ it("A division by zero also ends the run of a program over a protocol", () => {
 });
 
 describe("a mistake of the program", () => {
-  it("in a constant is an error with its place", () => {
+  it("is an error with its place if it is in a constant", () => {
     const source =
       "const K = 1 / 0;\nADO C { shared n : int := K; method get() { return n; } }\ntheorem t: always C n == 0 given clients = 1, each get(), times = 1;";
     expect(theoremsOf("wrong.ado", source)).toMatchObject({
@@ -41,7 +41,7 @@ describe("a mistake of the program", () => {
     expect(found.fault?.message).toContain(message);
   });
 
-  it("that no client makes leaves the run as it is", () => {
+  it("does not affect the run if no client reaches it", () => {
     const instance = instanceOf(`${loop} return c.add(x)!;`, "L implements C", onAdo.replace("| add(1)", ""));
     const properties = instance.defaultProperties;
     const told = { target: "t", workers: 1, seconds: 0, repeat: "", properties };

@@ -28,7 +28,7 @@ function outcomeOf(source: string) {
 const neverOne = (body: string, given = ALONE): string =>
   `DApp A(r: R) { ${body} } theorem t: never A r.v == 1 given ${given};`;
 
-describe("a part that is used as another type than a later call gives it", () => {
+describe("a part of a value that is used with another type than a later call gives it", () => {
   const records = "record Put { id : int; m : [int]; } record Get { id : int; m : [string]; }";
   /** The body is line 3. */
   const looking = (body: string, whole: string, given = ALONE): string =>
@@ -75,12 +75,12 @@ describe("a part that is used as another type than a later call gives it", () =>
     expect(outcomeOf(looking(body, whole)).ending).toBe("violation");
   });
 
-  test("is refused where a tuple would pass for a pulled state", () => {
+  test("is refused where a tuple would be taken for a pulled state", () => {
     const source = looking(`s := r.pull(); s := x[0]; ${setIf("s.v == 1")}`, "[(1, 2)]");
     expect(() => modelsOf(source)).toThrow("a.ado:3:21: this entry is int * int, not the state of R");
   });
 
-  test("is warned of over a protocol too", () => {
+  test("gets a warning over a protocol too", () => {
     const source = looking(setIf('x[0] == "1"'), "[1]", "clients = 1, each p()");
     const [model] = modelsOf(source.replace(" given ", " over multi-paxos given "));
     expect(instantiate(model!).warnings).toEqual([expect.stringContaining("a.ado:3:5: ")]);
@@ -123,7 +123,7 @@ describe("a constant with the name of a bound", () => {
     expect(outcomeOf(giving("2, K = times", "K")).ending).toBe("violation");
   });
 
-  test("is warned of only in the theorem that sets the bound", () => {
+  test("gets a warning only in the theorem that sets the bound", () => {
     const models = modelsOf(`${giving("2")} theorem u: never A r.v == 2 given ${ALONE};`);
     expect(models.map((model) => instantiate(model).warnings)).toEqual([[warning], []]);
   });
@@ -150,7 +150,7 @@ describe("a type with the name of a built-in one", () => {
   test.each([
     ["record N { a : int; }", "var k : N := 0; proc p() { x := N { a: 1 }; r.set(x.a + k)!; }", "2:8: `N`"],
     ["enum bool { NO, YES }", "proc p() { x := YES; if (x != NO) { r.set(1)!; } }", "2:6: `bool`"],
-  ])("has values, and annotations mean the built-in one: %s", (type, body, place) => {
+  ])("has its own values, while annotations mean the built-in type: %s", (type, body, place) => {
     expect(outcomeOf(type + neverOne(body))).toEqual({
       ending: "violation",
       warnings: [expect.stringContaining(`a.ado:${place} is built in`)],
@@ -160,7 +160,7 @@ describe("a type with the name of a built-in one", () => {
   test.each([
     "var m : string := NO; proc p() { }",
     "var m : [string] := []; proc look(x) { if (x[0] == NO) { r.set(1)!; } } proc p() { look(m); }",
-  ])("is refused where an annotation means it: %s", (body) => {
+  ])("is refused where an annotation is meant to name it: %s", (body) => {
     expect(() => modelsOf(`enum string { NO, YES } ${neverOne(body)}`)).toThrow("`string` is built in");
   });
 });

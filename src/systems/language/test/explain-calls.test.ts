@@ -26,7 +26,7 @@ const explanationOf = (model: Model) => documentsOf(model).get("linearizable")?.
 
 describe("calls of a program that are not linearizable", () => {
   test.for(["", "over multi-paxos(nodes = 2, ballots = 2, entries = 2)"])(
-    "are told with their order %s",
+    "are explained with their order %s",
     (over) => {
       expect(explanationOf(register("return r.set(0)!;", over))![0]).toBe(
         "c1's get returned 0; expected 2. It began after c1's set(2) had returned.",
@@ -34,7 +34,7 @@ describe("calls of a program that are not linearizable", () => {
     },
   );
 
-  test("are told if one aborts after its effect", () => {
+  test("are explained if one of them aborts after its effect", () => {
     expect(explanationOf(register("r.set(x)!; abort;"))![0]).toMatch(/^c1's get returned 2; expected 0\. /);
   });
 

@@ -46,12 +46,12 @@ describe("a procedure inside an expression", () => {
   });
 });
 
-describe("an unwritten entry reads as the default of the type that the caller gives", () => {
-  test("to a method", () => {
+describe("an unwritten entry of a map reads as the default of the type that the caller gives", () => {
+  test("when the map is passed to a method", () => {
     expect(endingOf(neverOne("proc p() { r.match([5], 0)!; }"))).toBe("violation");
   });
 
-  test("to a procedure", () => {
+  test("when the map is passed to a procedure", () => {
     const body = "proc p(xs, x) { if (xs[3] == x) { r.set(1)!; } }";
     expect(endingOf(neverOne(body, "clients = 1, each p([5], 0), times = 1"))).toBe("violation");
   });
@@ -84,12 +84,12 @@ describe("a constant", () => {
     "HALF = HALF - N, N = 1",
     "HALF = N - 3, N = HALF",
     "N = TWICE, HALF = N - 7",
-  ])("is 1 given %s", (given) => {
+  ])("is computed as 1 if the theorem gives %s", (given) => {
     const source = `const N = 4; const TWICE = 2 * N; const HALF = 2; ${using(`, ${given}`)}`;
     expect(endingOf(source)).toBe("violation");
   });
 
-  test("follows one that is given as None", () => {
+  test("follows another constant that the theorem gives as None", () => {
     const claim = neverOne(
       "proc p() { if (OPEN) { r.set(1)!; } }",
       "clients = 1, each p(), times = 1, LIMIT = None",
@@ -140,9 +140,12 @@ test("the map in a record may have other keys in each object", () => {
   expect(modelOf(source).asymmetry).toBeUndefined();
 });
 
-test.each(["-9007199254740991 % 3 == 2", "9007199254740991 % -3 == -2", "-6 % 3 == 0"])("%s", (fact) => {
-  expect(endingOf(neverOne(`proc p() { if (${fact}) { r.set(1)!; } }`))).toBe("violation");
-});
+test.each(["-9007199254740991 % 3 == 2", "9007199254740991 % -3 == -2", "-6 % 3 == 0"])(
+  "the remainder has the sign of the divisor: %s",
+  (fact) => {
+    expect(endingOf(neverOne(`proc p() { if (${fact}) { r.set(1)!; } }`))).toBe("violation");
+  },
+);
 
 test("taking the value of None is an error, even as a statement", () => {
   expect(endingOf(neverOne("proc p() { the(None); r.set(2)!; }"))).toBe("fault");
@@ -178,7 +181,7 @@ describe("the answer of a push has the type of what was invoked", () => {
     expect(endingOf(pushing(invoked, condition))).toBe("violation");
   });
 
-  test("and no default where the invoked methods disagree", () => {
+  test("but has no default where the invoked methods disagree", () => {
     expect(endingOf(pushing("m.numbers(); m.words()", "x[3] == x[0]"))).toBe("fault");
   });
 });
@@ -189,7 +192,7 @@ test.each(["idle", "crashed"])("a variable called %s hides the built-in one", (n
   expect(endingOf(source)).toBe("violation");
 });
 
-test("a constant may have the name of a bound if it has its value", () => {
+test("a constant may have the name of a bound if it also has the bound's value", () => {
   expect(endingOf(`const clients = 1; ${neverOne("proc p() { r.set(clients)!; }")}`)).toBe("violation");
 });
 

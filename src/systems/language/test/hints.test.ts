@@ -48,7 +48,7 @@ const OLD = `
   }
   theorem t: always App box.invariant >= 0 given clients = 1, each invariant(1);`;
 
-describe("the words for proofs", () => {
+describe("the keywords for proofs", () => {
   test("are printed and formatted as they are read", () => {
     const printed = printProgram(typedProgram(HINTED).program);
     for (const part of [
@@ -93,12 +93,12 @@ describe("the words for proofs", () => {
   });
 });
 
-describe("the invariants under a workload", () => {
-  test("are true in all states", () => {
+describe("the invariants of a proof, checked under a workload", () => {
+  test("true invariants hold in all states", () => {
     expect(exploreInvariants(compiled(HINTED))).toMatchObject({ isComplete: true });
   });
 
-  test("are broken by a shortest run", () => {
+  test("a false invariant is violated by a shortest run", () => {
     const { broken } = exploreInvariants(
       compiled(programWith({ body: "invariant low: counter.count < 1; return counter.add(n)!;" })),
     )!;
@@ -106,7 +106,7 @@ describe("the invariants under a workload", () => {
     expect(broken!.steps).toHaveLength(3);
   });
 
-  test("are also tested after a late request, if the theorem has such requests", () => {
+  test("invariants are also tested after a late request, if the theorem has such requests", () => {
     const theorem = compiled(
       programWith({
         invariant: "invariant nothing_left: forall p in pending: false;",

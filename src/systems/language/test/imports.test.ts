@@ -40,7 +40,7 @@ theorem t: ${claim} given clients = 1, each ${call}, times = 1;`;
   return found.entries[0]!;
 }
 
-describe("a program that imports", () => {
+describe("a program that imports files", () => {
   test("has the declarations of other files, each once, but not their theorems, in every thread", async () => {
     const { model, reference } = counting("never Counting c.count == 2");
     const again = await loadTheorem(structuredClone(reference.argument) as TheoremSource);
@@ -48,7 +48,7 @@ describe("a program that imports", () => {
     expect(explore(instantiate(counting("never Counting c.count == 3").model)).ending).toBe("complete");
   });
 
-  test("is told in which file a step went wrong", () => {
+  test("names the file in which a step went wrong", () => {
     const { fault } = explore(instantiate(counting("always Counting c.count < 9", "add(0)").model));
     expect(fault!.message).toContain("lib/counter.ado:4:46: this is divided by 0");
     expect(fault!.message).toContain("4 |   method add(n) { this.count := this.count + STEP / n;");
@@ -83,13 +83,13 @@ describe("a program that imports", () => {
       "main.ado:1:8: an import names a file in .ado by its path from the folder of this one",
     ],
     ["is named by no string", "import step;", "main.ado:1:1: expected `ADO`"],
-  ])("has one error, where it belongs, if a file %s", (_, source, message) => {
+  ])("gets one error, in the right file, if a file %s", (_, source, message) => {
     const { errors } = readProgram(source, "main.ado", read);
     expect(errors).toHaveLength(1);
     expect(formatError(errors[0]!)).toContain(message);
   });
 
-  test("may call other things `import`", () => {
+  test("may still use `import` as an ordinary name", () => {
     const source =
       "ADO import { shared import : int := 0; method m(import) { import := 1; this.import := import; } }";
     expect(readProgram(source, "x.ado").errors).toEqual([]);

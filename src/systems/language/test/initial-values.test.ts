@@ -22,7 +22,7 @@ function endingOf(objects: string, claim: string, more = "given clients = 1, eac
   return explore(instantiate(read.entries[0]!.model)).ending;
 }
 
-describe("an object that an application names", () => {
+describe("an object whose initial values an application gives", () => {
   test.each([
     ["a: Account(balance := 5), b: Account", "a.balance != 5 || b.balance != 1", "complete"],
     ["a: Account(balance := FIVE + 1)", "a.balance != FIVE + 1", "complete"],
@@ -43,11 +43,11 @@ describe("an object that an application names", () => {
       "b.held[1].side != RIGHT",
       "violation",
     ],
-  ])("begins as that says: %s, never %s", (objects, claim, ending) => {
+  ])("starts with those values, given %s and the claim never %s", (objects, claim, ending) => {
     expect(endingOf(objects, claim)).toBe(ending);
   });
 
-  test("begins so over a protocol, too", () => {
+  test("starts with those values over a protocol too", () => {
     const over = "over multi-paxos(nodes = 2, ballots = 1, entries = 1) given clients = 1, each p()";
     expect(endingOf("a: Account(balance := 5, open := true)", "a.balance != 5", over)).toBe("complete");
   });
@@ -67,7 +67,7 @@ describe("an object that an application names", () => {
     ["a: Account()", "7:19: expected a name but found `)`"],
     ["a: Box[Side](held := [1])", "7:29: the first value is"],
     ["a_1: Account(balance := 1), ..., a_2: Account", "7:36: `...` stands between"],
-  ])("is wrong: %s", (objects, message) => {
+  ])("is refused if they are wrong: %s", (objects, message) => {
     const { errors } = readProgram(`${source}DApp A(${objects}) {}`, "a.ado");
     expect(errors.map(formatError).join("\n")).toContain(`a.ado:${message}`);
     expect(errors).toHaveLength(1);

@@ -46,13 +46,13 @@ describe("a procedure that takes objects", () => {
       "proc put(x : Box[Side]) { x.put(RIGHT)?; } proc p() { put(box); }",
       "proc p() { box.put(RIGHT)?; }",
     ],
-  ])("does %s what is written out", (_, procedures, writtenOut) => {
+  ])("behaves, %s, like the same code written out", (_, procedures, writtenOut) => {
     const found = searched(procedures);
     expect(found).toEqual(searched(writtenOut));
     expect(found.states).toBeGreaterThan(20);
   });
 
-  test("is handed them by a loop, and may go through others itself", () => {
+  test("can get them from a loop, and may loop over other objects itself", () => {
     const one = "proc one(x : R) { x.add(1)?; }";
     const { ending } = searched(`${one} proc p() { for x in [a, b] { one(x); } }`);
     expect(ending).toBe("complete");
@@ -72,7 +72,7 @@ describe("a procedure that takes objects", () => {
       "proc q(x : R) { x.add(1)!; } } theorem t: always A a.v < 9 given clients = 1, each q(1), times = 1, n = 1; const C = 1; DApp B() {",
       "`q` takes an object, which only procedures have",
     ],
-  ])("is told what is wrong with %s", (procedures, message) => {
+  ])("gets an error that says what is wrong with %s", (procedures, message) => {
     const { errors } = readProgram(appWith(procedures), "a.ado");
     expect(errors.map(formatError).join("\n")).toContain(message);
     expect(errors).toHaveLength(1);

@@ -64,7 +64,7 @@ describe("an ADO as a specification of recorded histories", () => {
     expect(() => begun(two, { a: "x" })).toThrow('a cannot be "x"; write a whole number');
   });
 
-  test("takes a result that the log never says for null, if it may be that", () => {
+  test("takes a result that the log never records for null, if the method may return null", () => {
     const mutex = `ADO Mutex {
       shared held : bool := false;
       method acquire() { if (this.held) { return Some("held"); } this.held := true; return None; }
@@ -80,7 +80,7 @@ describe("an ADO as a specification of recorded histories", () => {
     expect(() => read("isHeld", "")).toThrow("isHeld returned without a value");
   });
 
-  test("remembers requests, of which each call is one", () => {
+  test("remembers requests, and takes each call for one request", () => {
     const once = `ADO Once {
       shared served : [bool] := [];
       shared count : int := 0;
@@ -139,19 +139,19 @@ describe("an ADO as a specification of recorded histories", () => {
       "Coin",
       /^any\.ado:2:23: .*`up` of Coin may begin as anything/,
     ],
-  ])("is not had from %s", (file, source, name, message) => {
+  ])("cannot be loaded from %s, and the error says why", (file, source, name, message) => {
     expect(() => specificationIn(file, source, name)).toThrow(NoSpecification);
     expect(() => specificationIn(file, source, name)).toThrow(message);
   });
 
-  test("tells a method's own mistake with its place", () => {
+  test("reports a method's own mistake with its place", () => {
     const source =
       "ADO Box {\n  shared held : option int := None;\n  method get() { return the(this.held); }\n}";
     expect(() => judged(source, [[0, "get", [], 1]])).toThrow(/^object\.ado:3:25: /);
   });
 });
 
-describe("a value in a history", () => {
+describe("a value in a recorded history", () => {
   const typed = typedProgram(`
     enum Colour { RED, GREEN }
     record Car { colour : Colour; doors : int; }
@@ -185,14 +185,14 @@ describe("a value in a history", () => {
       [{ colour: "GREEN" }, { colour: 1, doors: 3 }, []],
       '{"colour": "RED" or "GREEN", "doors": a whole number}',
     ],
-  ])("of field %s has a form", (field, right, wrong, words) => {
+  ])("is read and written in the form that the type of field %s asks for", (field, right, wrong, words) => {
     const form = formOf(field);
     for (const recorded of right) expect(form.write(form.read(recorded)!)).toEqual(recorded);
     for (const recorded of wrong) expect(form.read(recorded)).toBeUndefined();
     expect(form.words).toBe(words);
   });
 
-  test("that is a map from 0, 1, … is a list, and others have their keys as names", () => {
+  test("is a list if it is a map from 0, 1, …, and other maps have their keys as names", () => {
     const { read, write } = formOf("a", "List");
     expect(write(read({ 0: "a", 1: "b" })!)).toEqual(["a", "b"]);
     expect(write(read({ 5: "a" })!)).toEqual({ 5: "a" });

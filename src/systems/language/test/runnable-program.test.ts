@@ -43,7 +43,7 @@ describe("a program that runs", () => {
   /** Logs whose operations succeed. */
   const shared = () => new SharedLog(() => 0.99);
 
-  test("says what its theorem has it do", () => {
+  test("lists the objects, specification and workloads of its theorem", () => {
     expect(program.objects).toEqual(["c"]);
     expect(program.specification).toEqual({ name: "Counter", methods: ["add", "share"] });
     expect(programIn(source, "bare").specification).toBeUndefined();
@@ -88,7 +88,7 @@ describe("a program that runs", () => {
     await expect(preempted("bare")).rejects.toThrow("it pushes for ever");
   });
 
-  test("says what is wrong with a call, and with itself", async () => {
+  test("explains a wrong call, and a mistake in the program itself", async () => {
     const client = program.client(1, () => shared().of(1));
     const call = (procedure: string, ...given: number[]) => client.call({ procedure, arguments: given });
     await expect(call("subtract", 1)).rejects.toThrow("Counting has no procedure subtract to call");
@@ -98,7 +98,7 @@ describe("a program that runs", () => {
   });
 });
 
-describe("clients whose operations fail, and take effect all the same", () => {
+describe("clients whose operations fail but take effect all the same", () => {
   const folder = new URL("../../../../../models/applications/", import.meta.url);
 
   /** The seed of the first run whose history the specification does not explain. */
@@ -142,7 +142,7 @@ describe("clients whose operations fail, and take effect all the same", () => {
     ["kv-lock-abort.ado", "KV_abort"],
     ["kv-lock-free.ado", "KV_free_correct"],
     ["kv-lock-retry.ado", "KV_retry"],
-  ] as const)("make sense of %s as %s claims", async ([file, name]) => {
+  ] as const)("find no wrong answer in %s, as its theorem %s claims", async ([file, name]) => {
     expect(await firstWrong(file, name, 30)).toBeUndefined();
   });
 
@@ -152,7 +152,7 @@ describe("clients whose operations fail, and take effect all the same", () => {
     ["kv-lock-retry-goes-on.ado", "KV_retry"],
     ["kv-remembers-client.ado", "KV_remembering"],
     ["kv-two-steps.ado", "KV_direct"],
-  ] as const)("show what is wrong with %s", async ([file, name]) => {
+  ] as const)("find a wrong answer in the mutant %s", async ([file, name]) => {
     expect(await firstWrong(`mutants/${file}`, name, 200)).toBeDefined();
   });
 });

@@ -13,17 +13,17 @@ const errorsOf = (source: string) =>
     hint,
   ]);
 
-describe("a declaration whose word is misspelt", () => {
+describe("a declaration whose keyword is misspelt", () => {
   it.each([
     ["in small letters", `${ado}${dapp.replace("DApp", "dapp")}${theorem}`, "2:1", "dapp", "DApp"],
     ["in other letters", `${ado}${ado.replace("ADO C", "Ado X")}${dapp}${theorem}`, "2:1", "Ado", "ADO"],
     ["at the end of the file", `${ado}${dapp}${theorem.replace("t", "T")}`, "3:1", "Theorem", "theorem"],
     ["at the beginning of the file", `recrod R { n : int; }\n${ado}`, "1:1", "recrod", "record"],
-  ])("is told by that word: %s", (_, source, at, found, meant) => {
+  ])("gets an error at that keyword: %s", (_, source, at, found, meant) => {
     expect(errorsOf(source)).toEqual([[at, `found \`${found}\``, `did you mean \`${meant}\`?`]]);
   });
 
-  it("is read all the same, with every other one of the file", () => {
+  it("is still parsed, like the other declarations of the file", () => {
     const source = `${ado.replace("ADO", "ado")}${dapp.replace("DApp", "Dapp").replace("!;", "!")}${theorem.replace("theorem", "theorm")}`;
     expect(errorsOf(source).map(([at, , hint]) => [at, hint])).toEqual([
       ["1:1", "did you mean `ADO`?"],
@@ -33,7 +33,7 @@ describe("a declaration whose word is misspelt", () => {
     ]);
   });
 
-  it("does not drag what follows along, where nobody knows what it is", () => {
+  it("causes no errors in what follows, even if the keyword cannot be guessed", () => {
     const source = `${ado}${dapp.replace("DApp", "class")}${theorem.replace("C given", "C, given")}`;
     expect(errorsOf(source).map(([at, found]) => [at, found])).toEqual([
       ["2:1", "found `class`"],
@@ -42,23 +42,23 @@ describe("a declaration whose word is misspelt", () => {
   });
 });
 
-it("A map that is written with its keys is told how to get them", () => {
+it("A map that is written with its keys gets a hint on how to give them", () => {
   const hint = "a list has the keys 0, 1, …; a method writes entries with others: `this.xs[key] := value;`";
   expect(errorsOf('ADO X {\n  shared left : [int] := ["tea": 1];\n}\n')).toEqual([
     ["2:32", "found `:`", hint],
   ]);
 });
 
-describe("a brace", () => {
+describe("unbalanced braces", () => {
   const tooMany = (at: string) => [[at, "there is one `}` too many", "take it out, or open what it closes"]];
 
-  it("that is one too many is told where it stands", () => {
+  it("an extra closing brace is reported where it stands", () => {
     expect(errorsOf(`${ado}}\n${dapp}${theorem}`)).toEqual(tooMany("2:1"));
     expect(errorsOf(`${ado}${dapp}${theorem}}`)).toEqual(tooMany("4:1"));
     expect(errorsOf(`${ado.replace("method", "} method")}${dapp}${theorem}`)).toEqual(tooMany("1:30"));
   });
 
-  it("that is missing is missed before what follows", () => {
+  it("a missing closing brace is reported before the next declaration", () => {
     const missing = "a `}` is missing before it";
     expect(errorsOf(`${ado}${dapp.replace("} }", "}")}${theorem}`)).toEqual([
       ["3:1", "found `theorem`", missing],
@@ -68,14 +68,14 @@ describe("a brace", () => {
     ]);
   });
 
-  it("that was never opened is not one too many", () => {
+  it("a missing opening brace is not also reported as an extra closing one", () => {
     expect(errorsOf(`${ado}${dapp.replace(") {", ")")}${theorem}`).map(([at]) => at)).toEqual(["2:14"]);
     expect(errorsOf(`${ado.replace("(x) {", "(x)")}${dapp}${theorem}`).map(([at]) => at)).toEqual(["1:44"]);
   });
 });
 
-describe("a semicolon that is missing", () => {
-  it("is missed before the next declaration, not at the end of the file", () => {
+describe("a missing semicolon", () => {
+  it("is reported before the next declaration, not at the end of the file", () => {
     const [first] = errorsOf(`${ado}${dapp}${theorem.replace(";", "")}${theorem.replace("t:", "u:")}`);
     expect(first!.slice(0, 2)).toEqual(["3:68", "found `theorem`"]);
     expect(errorsOf(`const N = 2\n${ado}`)[0]!.slice(0, 2)).toEqual(["1:12", "found `ADO`"]);
@@ -83,7 +83,7 @@ describe("a semicolon that is missing", () => {
 });
 
 describe("a member of the wrong kind", () => {
-  it("is one error, at its word", () => {
+  it("is one error, at its keyword", () => {
     expect(errorsOf(`${ado}${dapp.replace("proc", "method")}`)).toEqual([
       ["2:16", "`method` belongs into an ADO", "write `proc` instead"],
     ]);
@@ -92,7 +92,7 @@ describe("a member of the wrong kind", () => {
     ]);
   });
 
-  it("behind the end of its declaration is told with the brace", () => {
+  it("is reported together with the brace if it stands after the end of its declaration", () => {
     const source = `${ado}${dapp}method q() {}\n${theorem}`;
     expect(errorsOf(source).map(([at]) => at)).toEqual(["2:50", "3:1"]);
   });

@@ -362,7 +362,7 @@ describe("an error is printed", () => {
     ]);
   });
 
-  it("under tabs and behind a carriage return as well", () => {
+  it("correctly in a line with tabs or a carriage return", () => {
     const { errors } = readProgram("ADO X {\r\n\tshared a : in := 0;\r\n}\r\n", "x.ado");
     expect(formatError(errors[0]!).split("\n").slice(1, 3)).toEqual([
       "2 |  shared a : in := 0;",
@@ -372,7 +372,7 @@ describe("an error is printed", () => {
 });
 
 describe("errors are all reported at once", () => {
-  it("of the text, in several declarations and members", () => {
+  it("for the syntax of several declarations and members", () => {
     const source = [
       "ADO X {",
       "  shared a : int = 0;",
@@ -385,7 +385,7 @@ describe("errors are all reported at once", () => {
     expect(readProgram(source, "x.ado").errors.map((error) => error.line)).toEqual([2, 3, 3, 4, 6, 7]);
   });
 
-  it("of names and types, in the order of the text", () => {
+  it("for names and types, in the order of the text", () => {
     const source = inProcedure("kv.set(1)!;\n    x := unknown;\n    y := 1 + true;\n    break;");
     expect(readProgram(source, "x.ado").errors.map((error) => error.line)).toEqual([13, 14, 15, 16]);
   });

@@ -40,7 +40,7 @@ describe("a primary that always sends its first command", () => {
     return check(modelOf(host, { request: 2, ...options }));
   }
 
-  test("is found if its entries show their commands as values", async () => {
+  test("is caught if its entries show their commands as values", async () => {
     expect((await backup((value) => ({ value }))).verdict).toBe("violated");
   });
 
@@ -49,17 +49,20 @@ describe("a primary that always sends its first command", () => {
     ["as JSON", (command) => ({ data: JSON.stringify({ command }) }), /has data and no value/],
     ["encoded", (command) => ({ data: btoa(String(command)) }), /r1 and r2 differ in data and not in value/],
     ["beside a value", (key) => ({ key, value: "put" }), /differ in key and not in value/],
-  ])("is refused if they show them %s", async ([, show, message]) => {
+  ])("is refused if its entries show their commands %s", async ([, show, message]) => {
     expect((await backup(show)).failure?.message).toMatch(message);
   });
 
-  test.for<object>([{}, { value: {} }, { value: "entry" }])("is vacuous if they show %j", async (shown) => {
-    const { holds, vacuous } = await backup(() => shown);
-    expect([holds, vacuous]).toEqual([
-      false,
-      [expect.stringMatching(/^no request's value is ever observed/)],
-    ]);
-  });
+  test.for<object>([{}, { value: {} }, { value: "entry" }])(
+    "gives a vacuous check if its entries show %j",
+    async (shown) => {
+      const { holds, vacuous } = await backup(() => shown);
+      expect([holds, vacuous]).toEqual([
+        false,
+        [expect.stringMatching(/^no request's value is ever observed/)],
+      ]);
+    },
+  );
 
   test("holds once it is mended, and names the further fields of its entries", async () => {
     const { holds, remarks } = await backup((value) => ({ value, size: 1 }), {}, true);
@@ -251,7 +254,7 @@ describe("`symmetric: true`", () => {
     );
   });
 
-  test("is said to be false, also if all holds without it", async () => {
+  test("is reported as false even if all properties hold without it", async () => {
     const { holds, remarks } = await check(
       modelOf(plainHost(ballots), { ...SYMMETRIC, timers: { tick: 1 } }),
     );
@@ -295,7 +298,7 @@ describe("a liveness property, with a host that needs every history to begin wit
   });
 });
 
-describe("nodes that only count their ticks", () => {
+describe("a check of nodes that only count their ticks", () => {
   const checkWith = (options: Partial<NodeOptions>) => {
     const host = plainHost({
       start: () => ({ ticks: 0 }),
@@ -311,11 +314,11 @@ describe("nodes that only count their ticks", () => {
       "repeats every message for ever",
       { network: "messages", properties: ({ atEnd }) => ({ end: atEnd(() => true) }) },
     ],
-  ])("get the remark %s", async ([text, options]) => {
+  ])("gets the remark %s", async ([text, options]) => {
     expect((await checkWith(options)).remarks).toContainEqual(expect.stringContaining(text));
   });
 
-  test("need a quorum that is a number", async () => {
+  test("refuses a quorum that is not a number", async () => {
     await expect(checkWith({ quorum: () => true as never })).rejects.toThrow("quorum(2) is true");
   });
 });

@@ -21,7 +21,7 @@ test.for<[string, Observation, Observation]>([
   ["applied", { applied: 1 }, { applied: 0 }],
   ["applied", { applied: ["x"] }, { applied: [] }],
   ["applied", { committed: 0, applied: 1 }, { committed: 0, applied: 0 }],
-])("a node whose count of %s entries falls is found: %o", async ([count, more, less]) => {
+])("a node whose count of %s entries falls is caught: %o", async ([count, more, less]) => {
   expect(String(await checkShowing([less, more, less]))).toContain(
     `n1 takes back a commit: its count of ${count} entries falls from 1 to 0`,
   );

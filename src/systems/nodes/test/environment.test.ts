@@ -47,7 +47,7 @@ test("an answer to a request that nobody has made is a failure of the node", asy
     );
 });
 
-test.for([0, 2])("so is an answer of node %i at its first start", async (early) => {
+test.for([0, 2])("node %i fails if it answers a request while it first starts", async (early) => {
   const start: PlainNode<object>["start"] = ({ node }, effects) => {
     if (node === early) effects.push({ kind: "answer", id: 1, result: 0 });
     return {};
@@ -57,7 +57,7 @@ test.for([0, 2])("so is an answer of node %i at its first start", async (early) 
 });
 
 test.for([0, 1])(
-  "such an answer hides neither the request nor the other answers: %i deviations",
+  "an answer to an unknown request hides no real request or answer: %i deviations",
   async (deviations) => {
     const answers = [9, 1].map((id): Effect => ({ kind: "answer", id, result: 0 }));
     const model = single(
@@ -138,12 +138,12 @@ describe("a node that needs a send to fail", () => {
     );
   const hasRetried = (s: NodeState): boolean => s.nodes.get(0).term === 1;
 
-  test("is not owed that failure", async () => {
+  test("cannot rely on that failure for liveness", async () => {
     const model = retrying(({ eventually }) => ({ retries: eventually(hasRetried) }));
     expect((await check(model, { bounds: { sendFailed: 2 } })).verdict).not.toBe("holds");
   });
 
-  test("cannot have a property of the end", () => {
+  test("cannot have an `atEnd` property", () => {
     const model = retrying(({ atEnd }) => ({ retries: atEnd(hasRetried) }));
     expect(() => instantiate(model)).toThrow("atEnd would miss the runs");
     expect(() => instantiate(model, { sendFailed: 0 })).not.toThrow();
@@ -164,7 +164,7 @@ describe("a message that is ignored until another has come", () => {
     expect((await check(model, { maxDepth: 3 })).verdict).toBe("violated");
   });
 
-  test("is gone if it comes too early, for properties of progress", async () => {
+  test("is lost if it comes too early, for liveness properties", async () => {
     const atEnd = await check(relay(inOrder, { properties: ({ atEnd }) => ({ both: atEnd(hasBoth) }) }));
     expect(atEnd.counterexample?.trace?.steps.map(({ label }) => label).slice(1)).toEqual([
       "receive(message: n1→n2 second)",
@@ -215,7 +215,7 @@ test("settings that change their argument lower no bound", async () => {
   );
 });
 
-describe("a verdict tells of the runs that are left out for", () => {
+describe("a verdict mentions the runs that are left out because of", () => {
   const base = relay(() => true);
 
   test("a wrapper that does not pass the budgets on", async () => {
@@ -231,7 +231,7 @@ describe("a verdict tells of the runs that are left out for", () => {
     expect(String(await check(base))).not.toContain("wrapper-runs");
   });
 
-  test("a client without a choice", async () => {
+  test("a client that has no request to choose from", async () => {
     const model = single({}, { request: 3, requests: (id) => (id === 2 ? [] : [id]) });
     expect((await check(model)).remarks!.join()).toContain("without the requests from 2 on");
   });
@@ -250,6 +250,6 @@ test.for([
   },
 );
 
-test("timers cannot be a function", () => {
+test("the option `timers` cannot be a function", () => {
   expect(() => single({}, { timers: (() => ({ tick: 1 })) as never })).toThrow("timers is a function");
 });

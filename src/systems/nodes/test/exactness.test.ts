@@ -24,7 +24,7 @@ const run = (host: Host, options: Partial<NodeOptions> = {}) =>
     nodeModel({ name: "t", about: "", host, nodes: 1, request: 1, without: ["refines-ado"], ...options }),
   );
 
-test("integers of 64 bits keep their digits, and all else is read as usual", () => {
+test("reading JSON keeps the digits of 64-bit integers, and reads all else as usual", () => {
   const text = '[1152921504606846977,{"a":-9007199254740993},"\\" 9007199254740993",0.12345678901234568]';
   expect(printExactly(parseExactly(text))).toBe(text);
   expect(parseExactly("[9007199254740992]")).toEqual([2 ** 53]);
@@ -41,7 +41,7 @@ test.for<[string, string[]]>([
   ["[-0]", ["the sign of zero"]],
   [String(Buffer.from('["\xffkey"]', "latin1")), ["bytes that are not UTF-8, which all become U+FFFD"]],
   ['{"1": "1.0", "2": 1.05, "\\u00e9": 1e+300}', []],
-])("what the reading of %s changes is named", ([text, lost]) => {
+])("whatever parsing the JSON %s loses is named", ([text, lost]) => {
   expect(lostInParsing(text)).toEqual(lost);
 });
 
@@ -49,7 +49,7 @@ test("dumps that differ in a lone surrogate have different digests", () => {
   expect(sha256Of("\udcff")).not.toBe(sha256Of("\udcfe"));
 });
 
-test("long texts are shown where they differ", () => {
+test("two long texts are shown at the place where they differ", () => {
   const start = "x".repeat(200);
   expect(contrast("id", `${start}1`, `${start}2`)).toMatch(/^id is …x{20}1 one time and …x{20}2 the other$/);
 });
@@ -67,13 +67,13 @@ test("the verdict names a field that a property has misspelt", async () => {
   ]);
 });
 
-test("a text of C keeps bytes that are no UTF-8", () => {
+test("a string from C keeps bytes that are not UTF-8", () => {
   const values = new Values();
   for (const bytes of [Buffer.of(97, 200), Buffer.of(201), Buffer.from("é💀")])
     expect(values.bytes(values.add(textValue(bytes)))).toEqual(bytes);
 });
 
-test("the wire names what it leaves out", () => {
+test("the encoding of messages names what it leaves out", () => {
   class Status {
     get applied(): number {
       return 1;
@@ -91,7 +91,7 @@ test("the wire names what it leaves out", () => {
   ]);
 });
 
-test("the wire names the private fields of a class without inserted code", () => {
+test("the encoding of messages names the private fields of a class without inserted code", () => {
   class Put {
     readonly #amount = 1;
     add(other: number): number {
@@ -103,7 +103,7 @@ test("the wire names the private fields of a class without inserted code", () =>
   expect([...wire.lost]).toEqual(["Put.(private fields)"]);
 });
 
-test("the wire names a real error that arrives as a listed class of that name", () => {
+test("the encoding of messages names a real error that arrives as a listed class of that name", () => {
   const wire = new Wire([{ name: "Error", prototype: {} }]);
   wire.encode(new Error("no"), "it");
   expect([...wire.lost]).toEqual(["the class Error"]);
@@ -148,7 +148,7 @@ test.for<[Partial<NodeOptions>, RegExp]>([
   [{ queues: ["disk"] }, /one queue finish in the order/],
   [{ properties: ({ always }) => ({ own: always((s) => !s.nodes.get(0).leads) }) }, /only term and value/],
   [{ properties: ({ always }) => ({ own: always((s) => s.requests.length < 2) }) }, /twice is listed once/],
-])("the verdict says what the world of %j never does", async ([options, assumption]) => {
+])("the verdict says what never happens with the options %j", async ([options, assumption]) => {
   expect((await run(hostOf({}), options)).remarks?.join("\n")).toMatch(assumption);
 });
 
@@ -167,7 +167,7 @@ test.for([
   { shown: "leads", order: "answer store", network: "bags", isNamed: true },
   { shown: "leads", order: "send store", network: "bags", isNamed: false },
 ] as const)(
-  "the verdict says whether a node tells too early: %j",
+  "the verdict says whether a node reveals something before it stores it: %j",
   async ({ shown, order, network, isNamed }) => {
     const host = hostOf({
       step(self, { kind }, effects) {
@@ -299,7 +299,7 @@ test("the verdict says that no send fails, unless a bound tells how many do", as
   expect((await run(host, { sendFailed: 0 })).remarks?.join()).not.toContain("no send or call");
 });
 
-test("the verdict names the log of a leader that takes requests and shows none", async () => {
+test("the verdict says that observations lack a log if a leader takes requests and shows none", async () => {
   const { remarks } = await run(hostOf({ observe: () => ({ term: 1, leads: true }) }));
   expect(remarks?.at(-1)).toMatch(/observations lack.*: log$/);
 });

@@ -101,12 +101,12 @@ describe("a crash", () => {
       [write(1), write(0), write(1), write(1)],
       [1, 0],
     ],
-  ])("after %j leaves one of the counts %j", ([effects, counts]) => {
+  ])("leaves, after %j, one of the counts %j", ([effects, counts]) => {
     expect(remainsOf(diskAfter({ stored: { count: 0 } }, effects)).map(({ count }) => count)).toEqual(counts);
   });
 });
 
-describe("the fault fail", () => {
+describe("the fault `fail`", () => {
   const storing = (heedsErrors: boolean, options: Partial<NodeOptions> = {}): Model =>
     counter(
       {
@@ -121,31 +121,31 @@ describe("the fault fail", () => {
       { faults: { crash: 1, fail: 1 }, ...options },
     );
 
-  test("finds a node that ignores the error of a write", async () => {
+  test("catches a node that ignores the error of a write", async () => {
     expect(linesOf(await check(storing(false)))[0]).toBe(
       "next() from c1: gets an error from count; answers 1 to c1",
     );
     expect(await violationInRandomRuns(storing(false))).toBeDefined();
   });
 
-  test("spares one that heeds it, and is needed to find the other", async () => {
+  test("passes a node that handles the error, and a careless one only if no write fails", async () => {
     expect((await check(storing(true))).verdict).toBe("holds");
     expect((await check(storing(false), { faults: { fail: 0 } })).verdict).toBe("holds");
   });
 
-  test("leaves its name to a harness that does not use it", async () => {
+  test("leaves its name free for a timer in a harness that does not use the fault", async () => {
     const model = storing(true, { timers: { fail: 1 }, faults: {} });
     expect((await check(model)).properties.filter(({ verdict }) => verdict === "violated")).toEqual([]);
     await expect(check(model, { faults: { fail: 1 } })).rejects.toThrow("the fault fail has an action fail");
   });
 
-  test("makes a check vacuous if the harness has no point", async () => {
+  test("makes a check vacuous if the harness has no point that can fail", async () => {
     const run = await check(counter({ step: () => {} }, { faults: { fail: 1 } }));
     expect(run.vacuous?.join()).toContain("no call has a point for the fault fail");
   });
 });
 
-describe("the fault pause", () => {
+describe("the fault `pause`", () => {
   const racing = (readsAgain: boolean): Model =>
     counter(
       {
@@ -171,11 +171,11 @@ describe("the fault pause", () => {
     },
   );
 
-  test("finds it in random runs", async () => {
+  test("finds a lost update in random runs", async () => {
     expect(await violationInRandomRuns(racing(false))).toBeDefined();
   });
 
-  test("spares a node that reads again, and is needed to find the other", async () => {
+  test("passes a node that reads again; one that does not passes only if nothing pauses", async () => {
     expect((await check(racing(true))).verdict).toBe("holds");
     expect((await check(racing(false), { faults: { pause: 0 } })).verdict).toBe("holds");
   });

@@ -16,7 +16,7 @@ test.each([
   ["always((s) => Boolean({ nodes: s }))", "*"],
   ["step((was, now) => was.nodes === now.requests)", "nodes requests"],
   ["leadsTo((s) => s.requests.length > 0, (s) => s.nodes.length > 0)", "nodes requests"],
-])("%s reads %s", (code, names) => {
+])("the property %s reads the fields %s", (code, names) => {
   const own = new Function(...Object.keys(vocabulary), `return ${code};`)(...Object.values(vocabulary));
   expect(fieldsReadBy({ own })).toEqual(new Set(names.split(" ")));
 });

@@ -87,13 +87,13 @@ function checkJoint(leaver: string, leavesJoint: Recovery["leavesJoint"]) {
 }
 
 describe("a joint configuration", () => {
-  test("violates recovers if a leader should leave it by itself, and does not", async () => {
+  test("violates `recovers` if a leader should leave it by itself, and does not", async () => {
     expect(String(await checkJoint("leave", true))).toContain(
       "the change of members does not end: n1 stays in {n1} joint with {n1}",
     );
   });
 
-  test("violates it if the operator's timer does not end it", async () => {
+  test("violates `recovers` if the operator's timer does not end it", async () => {
     expect((await checkJoint("none", "leave")).counterexample?.name).toBe("recovers");
   });
 

@@ -140,7 +140,7 @@ require("node:readline").createInterface(process.stdin).on("line", (line) =>
 ];
 
 test.for(CASES.map((one) => [one.about, one] as const))(
-  "the verdict on %s follows that library",
+  "the verdict on %s follows changes to that local library",
   async ([, one], { skip }) => {
     skip(one.isSkipped ?? false);
     const [path, text] = one.library;

@@ -52,15 +52,18 @@ describe("a small Raft as a black box", () => {
     ["stale-answer", "linearizable", /c1 \[swap, 1\] = 0; c2 \[swap, 2\] = 0/, 7],
     ["term-falls", "term-grows", /falls from 2 to 1/, 4],
     ["throws", "no-trap", /failed: a candidate got entries/, 6],
-  ])("with the mistake %s violates %s, in a trace that replays", async ([mistake, property, why, steps]) => {
-    const model = smallRaft(mistake, { symmetric: true, request: mistake === "stale-answer" ? 2 : 1 });
-    const result = await check(model, { properties: [property] });
-    expect(whyOf(result, property)).toMatch(why);
-    const replayed = replay(instantiate(model), documentOf(model, result));
-    expect(replayed).toMatchObject({ outcome: "fails", step: steps, difference: null });
-  });
+  ])(
+    "has, with the mistake %s, a violation of %s in a trace that replays",
+    async ([mistake, property, why, steps]) => {
+      const model = smallRaft(mistake, { symmetric: true, request: mistake === "stale-answer" ? 2 : 1 });
+      const result = await check(model, { properties: [property] });
+      expect(whyOf(result, property)).toMatch(why);
+      const replayed = replay(instantiate(model), documentOf(model, result));
+      expect(replayed).toMatchObject({ outcome: "fails", step: steps, difference: null });
+    },
+  );
 
-  test("says that a node fails, even if that is not checked", async () => {
+  test("reports that a node fails, even if that property is not checked", async () => {
     const { remarks } = await check(smallRaft("throws", { faults: {} }), { properties: ["one-leader"] });
     expect(remarks?.[0]).toMatch(/it fails .*: a candidate got entries$/);
   });
@@ -105,9 +108,12 @@ describe("the network", () => {
     ["channels", {}, "second", "holds"],
     ["channels", { lose: 1 }, "second", "violated"],
     ["channels", { duplicate: 1 }, "first,second,first", "holds"],
-  ])("%s with the faults %j: never receiving %s %s", async ([network, faults, got, verdict]) => {
-    expect((await check(relay(upToThree, { network, faults, ...never(got) }))).verdict).toBe(verdict);
-  });
+  ])(
+    'of kind %s with the faults %j gives "never receives %s" the verdict %s',
+    async ([network, faults, got, verdict]) => {
+      expect((await check(relay(upToThree, { network, faults, ...never(got) }))).verdict).toBe(verdict);
+    },
+  );
 
   test("keeps a message that is ignored at first and matters later", async () => {
     const inOrder = (got: string[], message: string): boolean => message === ["first", "second"][got.length];
@@ -181,7 +187,7 @@ describe("a wrong harness ends the run with a failure", () => {
     ]);
   });
 
-  test("if a message has an id from a counter of all nodes, which it names", async () => {
+  test("if a message has an id from a counter that all nodes share, and the id is named", async () => {
     let id = 0;
     const step = (_: string[], input: Input, effects: Effect[]): void => {
       if (input.kind === "timer") effects.push({ kind: "send", to: 1, message: { id: id++ } });
@@ -191,7 +197,7 @@ describe("a wrong harness ends the run with a failure", () => {
     );
   });
 
-  test("if a node does not do the same twice", async () => {
+  test("if a node behaves differently on the same inputs", async () => {
     let calls = 0;
     expect(await failureOf(relay(() => true, { node: { dump: () => String(calls++) } }))).toMatch(
       /does not do the same twice as it starts: only its dump differs, so have the harness log/,
@@ -207,7 +213,7 @@ describe("a wrong harness ends the run with a failure", () => {
     [{ effects: [{ kind: "store", values: 3 }] }, /stores 3/],
     [{ observed: { term: -1 } }, /observed term is -1/],
     [{ dump: 7 }, /dump is 7/],
-  ])("if it answers %j", async ([outcome, message]) => {
+  ])("if the harness answers %j", async ([outcome, message]) => {
     await expect(check(relay(() => true, { host: { run: () => outcome } as Host }))).rejects.toThrow(message);
   });
 });
@@ -236,7 +242,7 @@ test("the system reports a build that has failed, and does not repeat it", () =>
   expect(() => model.system({ nodes: 3 })).toThrow("build 2 has failed");
 });
 
-test("a node without a dump is known by its inputs", async () => {
+test("a node without a dump is identified by its inputs", async () => {
   const [byDump, byInputs] = await Promise.all(
     [{}, { dump: () => undefined }].map((node) => check(relay(() => false, { node }))),
   );
@@ -255,7 +261,7 @@ test.for<[object, RegExp]>([
   [{ requests: () => [1] }, /no client makes a request/],
   [{ network: "tcp" }, /network is "tcp"/],
   [{ without: ["refines"] }, /refines is not a field of the built-in properties/],
-])("the options %j are refused", ([options, message]) => {
+])("nodeModel refuses the options %j", ([options, message]) => {
   expect(() => relay(() => true, options)).toThrow(message);
 });
 

@@ -38,7 +38,7 @@ test("a novelty search goes on from few states, and fewer still are landmarks", 
   expect(steps.filter(({ isLandmark }) => isLandmark).length).toBeLessThan(expanded / 3);
 });
 
-test("it gets past a prepared start, and goes by the number of inputs", () => {
+test("a novelty search gets past a prepared start, and proceeds by the number of inputs", () => {
   const instance = instantiate(smallRaft(), { prepared: 1 }, { crash: 0 });
   const counts = [...novelStepsOf(instance)!].map(({ after }) => {
     const { used } = plainOf(instance, after) as { used: { election: number; request: number } };
@@ -48,6 +48,6 @@ test("it gets past a prepared start, and goes by the number of inputs", () => {
   expect(counts.at(-1)).toBe(3);
 });
 
-test("there is none with deviations", () => {
+test("there is no novelty search for an instance with deviations", () => {
   expect(novelStepsOf(instantiate(smallRaft(), { deviations: 1 }))).toBeUndefined();
 });

@@ -89,7 +89,7 @@ test("a node that stores all it has holds, although no crash changes it", async 
 });
 
 test.for([1, 2])(
-  "the change of a leader with 2 entries may be named, if a later one has committed %i",
+  "a deposed leader's change of members is named only if 2 entries are committed (here %i)",
   async (count) => {
     const host = plainHost({
       start: ({ node }) => ({
@@ -190,7 +190,7 @@ test("a stand-in within an answer is named if there is an object", async () => {
   expect(remarks!.join()).toContain("do not work: $Set in results");
 });
 
-test("a leader is named that answers in a new term before it stores it", async () => {
+test("the verdict remarks on a leader that answers in a new term before it stores the term", async () => {
   const host = plainHost({
     start: ({ node }) => ({ term: 1, leads: node === 0 }),
     step(self, { kind }, effects) {
@@ -204,7 +204,7 @@ test("a leader is named that answers in a new term before it stores it", async (
   expect(remarks!.join()).toContain("where a node commits or takes the lead");
 });
 
-test("a leader is named that changes its members and its term as it steps down", async () => {
+test("the verdict remarks on a leader that changes its members and its term as it steps down", async () => {
   const host = plainHost({
     start: ({ node }) => ({ term: 1, leads: node === 0, committed: 0, members: { voters: [0] } }),
     step(self) {
@@ -215,13 +215,13 @@ test("a leader is named that changes its members and its term as it steps down",
   expect((await check(modelOf(host))).remarks!.join()).toContain("starts or deposes it");
 });
 
-test("a failure whose text has a time violates no-trap", async () => {
+test("a failure whose text contains the current time violates no-trap", async () => {
   const host = failingHost();
   const { counterexample } = await check(modelOf({ ...host, isDeterministic: false }));
   expect(counterexample?.name).toBe("no-trap");
 });
 
-test("a quorum is named that is no majority of the observed voters", async () => {
+test("the verdict remarks on a quorum that is no majority of the observed voters", async () => {
   const host = plainHost({
     start: () => ({}),
     step: () => {},
@@ -231,7 +231,7 @@ test("a quorum is named that is no majority of the observed voters", async () =>
   expect(remarks).toContain("assumed: it is enough that 1 of 2 nodes hold a committed entry");
 });
 
-test("faults cannot be a function", () => {
+test("the option `faults` cannot be a function", () => {
   const host = plainHost({ start: () => ({}), step: () => {}, observe: () => ({}) });
   expect(() => modelOf(host, { faults: (() => ({ crash: 1 })) as never })).toThrow(
     "faults must be an object",
@@ -252,7 +252,7 @@ test.for([
   );
 });
 
-test("a node that applies values and shows no commits is told so", async () => {
+test("a node that applies values and shows no commits is asked to observe `committed`", async () => {
   const observe = () => ({ log: [{ term: 1, value: "v" }], applied: ["v"] });
   const result = await check(modelOf(plainHost({ start: () => ({}), step: () => {}, observe })));
   expect(String(result)).toContain("observe `committed` too");

@@ -37,7 +37,7 @@ test("a leader may commit an old entry that all nodes hold", async () => {
   expect((await follow(scriptOf([1, 2]))).holds).toBe(true);
 });
 
-test("a majority is not enough for that", async () => {
+test("a leader may not commit an old entry that only a majority holds", async () => {
   const { properties } = await follow(scriptOf([2]));
   expect(properties.find(({ name }) => name === "refines-ado")?.why).toMatch(
     /PushPre: later owner of round 2/,

@@ -68,7 +68,7 @@ describe.each(["sequence", "slots"] as const)("Paxos with %s", (kind) => {
     ],
     ["decides-alone", "committed-on-quorum", /\[r1\] is committed, but it is held only by n\d$/],
     ["drops-buffer-into-log", "log-match", /holds .*r1.* as accepted in term/],
-  ] as const)("with the defect %s violates %s", async ([defect, property, why]) => {
+  ] as const)("has, with the defect %s, a violation of %s", async ([defect, property, why]) => {
     const { properties } = await checked(defect, [property]);
     expect(properties.find(({ name }) => name === property)?.why).toMatch(why);
   });
@@ -103,7 +103,7 @@ test("a separate proposer is seen though a crash interrupts it and its acceptor 
   expect((await check(model, { properties: ["log-match"] })).verdict).toBe("holds");
 });
 
-test("a property that reads the report, and not what is derived from it, is named", async () => {
+test("a property that reads a field of the Paxos report is told the derived field's name", async () => {
   const model = nodeModel({
     name: "paxos",
     about: "",
@@ -139,7 +139,7 @@ describe("a proposal that is buffered, and appended under the next ballot", () =
     expect((await checked((log, buffer) => [...log, ...buffer])).holds).toBe(true);
   });
 
-  test("is one if the buffer replaces the log", async () => {
+  test("is a violation if the buffer replaces the log", async () => {
     const { properties } = await checked((_, buffer) => buffer);
     expect(properties.find(({ name }) => name === "refines-ado")?.why).toMatch(
       "n1 leads term 3 with the log [], but it lacks the entry x at index 1, which is committed",

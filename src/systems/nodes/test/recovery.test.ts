@@ -97,7 +97,7 @@ test("a leader that has lost a member does not recover while its followers still
   expect((await withPeers([1])).counterexample?.name).toBe("recovers");
 });
 
-test("of two leaders, each beats first once", async () => {
+test("recovery tries each of two leaders as the first to send a heartbeat", async () => {
   const result = await counting(
     (id) => ({ id, term: id + 1, leads: id < 2, committed: 0, peers: peersOf(id) }),
     (self, sender) => {
@@ -117,7 +117,7 @@ test("what JSON loses is named although only the recovery sends it", async () =>
   expect(remarks).toContainEqual(expect.stringMatching(/JSON leaves out.*: Beat.hint$/));
 });
 
-test("one that waits for a lost message for good does not, and the reason says what it keeps doing", async () => {
+test("a primary that waits for ever for a lost message does not recover, and is told why", async () => {
   const result = await check(primary(false));
   expect(result.verdict).toBe("violated");
   expect(JSON.stringify(result)).toContain("no new request is committed");
@@ -152,12 +152,12 @@ async function checkSingle(node: Pick<PlainNode<Single>, "step" | "dump">): Prom
   return JSON.stringify(await check(model));
 }
 
-test("entries that a leader appends on its own do not pass for the request", async () => {
+test("recovery does not take entries that a leader appends on its own for the request", async () => {
   const result = await checkSingle({ step: (s, { kind }) => kind === "timer" && s.log.push("lease") });
   expect(result).toContain("no new request is committed");
 });
 
-test("a counter that the dump leaves out is blamed, and not the node", async () => {
+test("recovery blames a counter that the dump leaves out, and not the node", async () => {
   const step: PlainNode<Single>["step"] = (s, { kind }) => {
     if (kind === "timer") s.ticks++;
     if (kind === "request" && s.ticks > 50) s.log.push("write");
@@ -166,20 +166,20 @@ test("a counter that the dump leaves out is blamed, and not the node", async () 
   expect(await checkSingle({ step, dump: ({ log }) => log.join() })).toContain("the dump leaves out state");
 });
 
-test("a cycle ends the test, and the report says that it goes on for ever", async () => {
+test("a cycle of states ends the test of recovery, and the report says that it never ends", async () => {
   const step: PlainNode<Single>["step"] = (s, { kind }) => {
     if (kind === "timer") s.ticks = (s.ticks + 1) % 5;
   };
   expect(await checkSingle({ step })).toContain("back to exactly this state, so it never ends");
 });
 
-test("a count that grows in the dump is no cycle", async () => {
+test("recovery does not take a count that grows in the dump for a cycle", async () => {
   const result = await checkSingle({ step: (s, { kind }) => kind === "timer" && s.ticks++ });
   expect(result).toContain("after 20 rounds");
   expect(result).not.toContain("never ends");
 });
 
-test("a hidden count is blamed although it matters only now and then", async () => {
+test("recovery blames a count that the dump hides, although it matters only now and then", async () => {
   const step: PlainNode<Single>["step"] = (s, { kind }, effects) => {
     if (kind === "timer" && ++s.ticks === 25) effects.push({ kind: "send", to: 0, message: "retry" });
   };
@@ -207,7 +207,7 @@ test.for([
   expect(steps).toBeLessThan(2_000_000);
 });
 
-test("a value that was applied before a snapshot does not pass for the request", async () => {
+test("recovery does not take a value that was applied before a snapshot for the request", async () => {
   const host = plainHost<Single>({
     start: () => ({ ticks: 0, log: [] }),
     step: (s, input) => input.kind === "request" && s.log.push(String(input.request)),
@@ -225,7 +225,7 @@ test("a value that was applied before a snapshot does not pass for the request",
   expect((await check(model, { properties: ["recovers"] })).verdict).toBe("violated");
 });
 
-test("an entry does not pass for committed if no node shows a count", async () => {
+test("recovery does not take an entry for committed if no node shows a count", async () => {
   const host = plainHost<string[]>({
     start: () => [],
     step: (log, input) => input.kind === "request" && log.push(String(input.request)),
@@ -236,7 +236,7 @@ test("an entry does not pass for committed if no node shows a count", async () =
   expect(result.failure?.message).toMatch(/cannot tell whether a request is committed: observe `committed`/);
 });
 
-describe("with a leader that answers and forwards each request, recovers", () => {
+describe("with a leader that answers and forwards each request, the property `recovers`", () => {
   const logOf = (length: number, value: string) => Array.from({ length }, () => ({ term: 1, value }));
 
   test.for<[string, string, (count: number, leads: boolean) => Observation]>([
@@ -254,7 +254,7 @@ describe("with a leader that answers and forwards each request, recovers", () =>
       "the follower commits another value",
       (committed, leads) => ({ committed, log: logOf(committed, leads ? "a" : "b") }),
     ],
-  ])("says %s if %s", async ([verdict, , show]) => {
+  ])("has the verdict %s if %s", async ([verdict, , show]) => {
     const host = plainHost({
       start: ({ node }) => ({ leads: node === 0, count: 0 }),
       step(s, input, effects) {
@@ -293,7 +293,7 @@ test("a node that ignores its leader times out, and takes over", async () => {
   expect((await check(model, { properties: ["recovers"] })).verdict).toBe("holds");
 });
 
-test("the latest voters decide which nodes may be down", () => {
+test("the latest voters decide which nodes may be down during recovery", () => {
   const knowing = (entries: number, voters: number[]) => ({
     log: Array.from({ length: entries }, () => ({ term: 1 })),
     committed: entries,

@@ -39,7 +39,7 @@ test("each restriction reaches only what a weaker one reaches, on random nodes",
   expect(fewer).toBeGreaterThan(0);
 });
 
-test("a total of inputs leaves just the states with no more of them, on random nodes", () => {
+test("a bound on inputs leaves exactly the states with at most that many, on random nodes", () => {
   let fewer = 0;
   const budgets = { tick: 2, request: 1 };
   const law = fc.property(randomNodes, fc.integer({ min: 1, max: 2 }), (model, inputs) => {
@@ -83,9 +83,12 @@ test.for([
   ["bac", 1, "violated"],
   ["abc", 1, "holds"],
   ["abc", 2, "violated"],
-] as const)("the order %s with %i deviations: the model %s", async ([order, deviations, verdict]) => {
-  expect((await check(letters(order), { bounds: { deviations } })).verdict).toBe(verdict);
-});
+] as const)(
+  "never receiving the order %s, with %i deviations, gets the verdict %s",
+  async ([order, deviations, verdict]) => {
+    expect((await check(letters(order), { bounds: { deviations } })).verdict).toBe(verdict);
+  },
+);
 
 test.for(["bags", "messages"] as const)("equal messages arrive in their order in %s", async (network) => {
   const model = letters("ababab", { network }, "ababab");
@@ -137,7 +140,7 @@ test("a crash before the job that ends a call is no deviation", async () => {
   expect((await check(model, { bounds: { deviations: 1 } })).verdict).toBe("violated");
 });
 
-test("the verdict says which runs it is about", async () => {
+test("the verdict of a restricted search says which runs it covers", async () => {
   const { remarks } = await check(letters(""), {
     bounds: { deviations: 1, inputs: 2, prepared: 1 },
     properties: ["no-trap"],
@@ -187,7 +190,7 @@ test("a defect that needs a crash is found with two deviations", async () => {
   expect(result.counterexample?.name).toBe("one-leader");
 });
 
-test("what does not fit is refused", () => {
+test("a restriction that does not fit the model's properties or script is refused", () => {
   const waiting = letters("", { properties: ({ eventually }) => ({ ends: eventually(() => true) }) });
   expect(() => instantiate(waiting, { deviations: 1 })).toThrow("properties of progress");
   expect(() => instantiate(waiting, { prepared: 1 })).toThrow("properties of progress");
@@ -198,7 +201,7 @@ test("what does not fit is refused", () => {
   expect(() => letters("", { script: [["sent", 0]] })).toThrow("script must list timers");
 });
 
-test("a harness keeps a bound of its own with such a name", () => {
+test("a harness keeps a bound of its own that has the name of a restriction", () => {
   const bounds = { prepared: { default: 2, min: 0, max: 5, about: "its own" } };
   const seen: number[] = [];
   const settings = (at: { readonly [name: string]: number }) => ({ count: seen.push(...Object.values(at)) });

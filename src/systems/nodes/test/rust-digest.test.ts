@@ -53,6 +53,6 @@ test.each([
   ["kit/src/lib.rs", true],
   ["src/main.rs~", true],
   ["src/bin/tool.rs", true],
-])("whether the digest stays after a change of %s: %s", (name, isSame) => {
+])("whether the digest of a Rust harness stays the same after a change of %s: %s", (name, isSame) => {
   expect(digestOn("unix", { [name]: "// More.\n" }) === digestOn("unix")).toBe(isSame);
 });

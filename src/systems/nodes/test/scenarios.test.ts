@@ -46,19 +46,19 @@ test("scenarios take every fault", async () => {
   expect(instance.transitions.filter((_, i) => fired[i] === 0).map(({ name }) => name)).toEqual(["restart"]);
 });
 
-test("they find a defect among five nodes, and a run does not depend on those before it", async () => {
+test("scenarios find a defect among five nodes, and a run does not depend on those before it", async () => {
   const model = smallRaft("any-log", { nodes: 5, timers: { election: 5 }, request: 5 });
   const { violation } = await scenariosOf(model, 0, 100);
   const again = await scenariosOf(model, violation!.run, violation!.run + 1);
   expect(again.violation).toEqual(violation);
 });
 
-test("they find that a candidate among five nodes counts a repeated vote", async () => {
+test("scenarios find that a candidate among five nodes counts a repeated vote", async () => {
   const options = { nodes: 5, timers: { election: 4 }, faults: { duplicate: 4 } };
   expect((await scenariosOf(smallRaft("counts-twice", options), 0, 2000)).violation).toBeDefined();
 });
 
-test("a run that violates an invariant at its end does so too if all its states are asked", async () => {
+test("a scenario that violates an invariant at its end also does if all its states are checked", async () => {
   const model = smallRaft(undefined, {
     properties: ({ always }) => ({ leaderless: always((s) => !s.nodes.values().some(({ leads }) => leads)) }),
   });
@@ -71,7 +71,7 @@ test("a run that violates an invariant at its end does so too if all its states 
   expect(late.actions.slice(0, early.actions.length)).toEqual(early.actions);
 });
 
-test("they are the default, unless runs are restricted or a property is about their end", () => {
+test("scenarios are the default, unless runs are restricted or a property is about their end", () => {
   const ending = smallRaft(undefined, { properties: ({ atEnd }) => ({ ends: atEnd(() => true) }) });
   const instances = [
     instantiate(smallRaft()),

@@ -27,7 +27,7 @@ test("random runs of black-box nodes take every kind of step, and find the witne
   expect(witnesses.map(({ property }) => property)).toEqual(["answered"]);
 });
 
-test("they find a crash within a call, shrink the run, and repeat it by its number", async () => {
+test("random runs find a crash within a call, shrink the run, and repeat it by its number", async () => {
   const { violation } = await simulated("sends-first", 500);
   expect(violation!.actions).toContain("crash");
   expect(violation!.actions.length).toBeLessThan(violation!.stepsBefore);
@@ -39,7 +39,7 @@ test("they find a crash within a call, shrink the run, and repeat it by its numb
   );
 });
 
-test("another instance can follow a run that ends in a failure whose text has a time", async () => {
+test("another instance can replay a run that ends in a failure whose text contains the time", async () => {
   const host = failingHost();
   const failing = nodeModel({ name: "failing", about: "", host, nodes: 2, timers: { tick: 1 } });
   const options = { properties: ["no-trap"], strategy: "mixed", steps: 5, seed: 1, from: 0, to: 1 } as const;

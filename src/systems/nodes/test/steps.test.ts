@@ -27,15 +27,15 @@ testForAll([randomNodes, fc.nat(1), fc.nat(1)], { numRuns: scaled(10) })(
 );
 
 testForAll([randomNodes, fc.nat(1), fc.nat(1), fc.integer({ min: 1, max: 2 })], { numRuns: scaled(17) })(
-  "so are their steps with deviations",
+  "the packed steps of random nodes with deviations are those of their actions",
   expectSameSteps,
 );
 
-test("so are those of a Raft that commits on a minority", () => {
+test("the packed steps of a Raft that commits on a minority are those of its actions", () => {
   expectSameSteps(smallRaft("sends-first", { symmetric: true, timers: { election: 1 } }));
 });
 
-test("dropping loses nothing but messages, on random nodes", () => {
+test("dropping ignored messages loses nothing but those messages, on random nodes", () => {
   const seen = { fewer: 0, repeated: 0 };
   const law = fc.property(randomNodes, (model) => {
     const [one, other] = [instantiate(model), instantiate(model)];

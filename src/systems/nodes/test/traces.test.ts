@@ -34,7 +34,7 @@ const shown = (document: TraceDocument, width?: number, isVerbose = false): stri
 
 const WITHOUT_CRASHES = { symmetric: true, faults: {} };
 
-test("a crash tells which writes it loses, and what is stored", async () => {
+test("the trace of a crash tells which writes it loses, and what is stored", async () => {
   const { trace } = await violationOf(smallRaft("sends-first", { symmetric: true }), "committed-on-quorum");
   expect(trace.steps[0]!.notes).toEqual(["written: term = 1; log = []; vote = 0"]);
   expect(trace.steps.find(({ action }) => action === "crash")!.notes).toEqual([
@@ -43,7 +43,7 @@ test("a crash tells which writes it loses, and what is stored", async () => {
   ]);
 });
 
-test("a run without crashes tells no writes, and a message is printed where it is sent and where it is received", async () => {
+test("a trace without crashes shows no writes, and shows a message at its sending and receipt", async () => {
   const document = await violationOf(smallRaft("commits-alone", WITHOUT_CRASHES), "committed-on-quorum");
   expect(document.trace.steps.flatMap(({ notes = [] }) => notes)).toEqual([]);
   expect(shown(document, undefined, true).match(/→n1 vote/g)).toHaveLength(2);
@@ -85,7 +85,7 @@ test("what the nodes do after the state that does not recover is printed after t
   repeat:`);
 });
 
-test("a step is one line, with the node, its input and the effect", async () => {
+test("a step of a trace is one line, with the node, its input and the effect", async () => {
   const document = await violationOf(smallRaft("commits-alone", WITHOUT_CRASHES), "committed-on-quorum");
   expect(shown(document).split("\n").slice(3, -3)).toEqual([
     "  1  n1  election timer    term 1; sends ask",

@@ -44,13 +44,13 @@ describe("a counter that the dump leaves out is found", () => {
     expect(failure?.message).toMatch(/leaves out state/);
   });
 
-  test("if it counts the rounds of a circle", async () => {
+  test("if it counts the rounds of a cycle", async () => {
     const tick = (self: Counter) => (self.shown = ++self.count === 8 ? 2 : self.count % 2);
     expect(await failureOf(tick, 8)).toMatch(/leaves out state/);
   });
 });
 
-describe("a host that leaves room for chance", () => {
+describe("a host that may be nondeterministic", () => {
   function sometimes(period: number) {
     let calls = 0;
     const { run } = plainHost({
@@ -70,7 +70,7 @@ describe("a host that leaves room for chance", () => {
     );
   });
 
-  test("has that assumed if none does", async () => {
+  test("is assumed to be deterministic if no run differs", async () => {
     expect((await sometimes(Infinity)).remarks?.[0]).toMatch(/^assumed: a node does the same/);
   });
 });

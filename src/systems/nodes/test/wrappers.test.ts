@@ -27,23 +27,23 @@ const wrapped = (base: Model): Model => ({
   },
 });
 
-test("a wrapper keeps the assumptions of its nodes", async () => {
+test("a model that wraps a node model keeps the assumptions of its nodes", async () => {
   const [own, outer] = [await check(counting()), await check(wrapped(counting()))];
   expect(outer.assumptions).toEqual(
     expect.arrayContaining([expect.stringContaining("a wrapper"), ...own.assumptions!]),
   );
 });
 
-test("a wrapper keeps the test of dumps", async () => {
+test("a model that wraps a node model keeps the test of dumps", async () => {
   const { failure } = await check(wrapped(counting({ dump: ({ ticks }) => String(ticks > 0) })));
   expect(failure?.message).toContain("the dump leaves out state");
 });
 
-test("a wrapper allows no reduction that its nodes refuse", async () => {
+test("a model that wraps a node model allows no reduction that its nodes refuse", async () => {
   await expect(check(wrapped(counting()), { reduce: "order" })).rejects.toThrow("black-box");
 });
 
-test("a wrapper may not change a step in place", async () => {
+test("a model that wraps a node model may not change a step in place", async () => {
   const base = counting();
   const system: Model["system"] = (bounds, budgets) => {
     const made = base.system(bounds, budgets);

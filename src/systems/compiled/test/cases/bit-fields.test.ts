@@ -74,7 +74,7 @@ test("a crash keeps the stored bits of a byte, and loses its volatile ones", () 
   });
 });
 
-test("unset bits beside a bit field are no fault", () => {
+test("unset bits beside a bit field are no error", () => {
   expect(outcomeOf(mixed())).toBe("holds");
 });
 
@@ -82,7 +82,7 @@ test("a fixed bit field must not change", () => {
   expect(outcomeOf(mixed({ handler: "renumber" }))).toContain("renumber changes id, which is `fixed`");
 });
 
-test("a value that a bit field has no room for is refused", () => {
+test("a value that does not fit into its bit field is refused", () => {
   expect(outcomeOf(mixed({ stored: range(0, 8) }))).toContain("the code has room for 0..7");
   expect(outcomeOf(mixed({ firstId: 3, handler: "restart" }))).toContain(
     "struct mixed.id is a bit field of width 2, which has no room for 4",

@@ -19,8 +19,8 @@ const state = {
 const modelOf = (actions: Actions, nodes: Nodes = {}) =>
   counter({ code, state, host: { send_note() {} }, ...nodes }, actions);
 
-describe("fields", () => {
-  test("those of a base struct are part of the state", () => {
+describe("the fields of a compiled struct", () => {
+  test("the fields of a base struct are part of the state", () => {
     expect(outcomeOf(modelOf(calls("tick")))).toBe("x is 3");
     const { x: _, ...own } = state;
     expect(outcomeOf(modelOf(calls("tick"), { state: own }))).toMatch(/has a field x that the model/);
@@ -56,7 +56,7 @@ test("a function that should store, and that the code defines itself, gets a war
   ]);
 });
 
-describe("a crash after the last store", () => {
+describe("crash points at the ends of a call", () => {
   type Words = Parameters<Actions>[0];
   type Draft = { readonly nodes: readonly { x: number }[]; readonly network: { note: { size: number } } };
   const note = { from: range(0, 7) };
@@ -79,12 +79,12 @@ describe("a crash after the last store", () => {
   const stepsOf = async (...given: Parameters<typeof deciding>): Promise<string> =>
     JSON.stringify((await check(deciding(...given))).counterexample?.trace?.steps);
 
-  test("is tried for a property of the end", async () => {
+  test("a crash after the last store is tried for an `atEnd` property", async () => {
     const steps = await stepsOf(messages({ note }), ({ atEnd }) => ({ told: atEnd((s) => xOf(s) === 2) }));
     expect(steps).toContain("in decide() once it persists");
   });
 
-  test("and one before the first effect loses the message of a bag", async () => {
+  test("a crash before the first effect loses the message that was taken from a bag", async () => {
     const steps = await stepsOf(bags({ note }, 2), ({ step, atEnd }) => ({
       ends: atEnd(() => true),
       kept: step((was, now) => {
@@ -96,7 +96,7 @@ describe("a crash after the last store", () => {
     expect(steps).toContain("before it sends or persists");
   });
 
-  test("is otherwise among the assumptions, with what else the verdict rests on", async () => {
+  test("a crash after the last store that is not tried is listed among the assumptions", async () => {
     const safe = deciding(messages({ note }), ({ always }) => ({ small: always((s) => xOf(s) < 3) }));
     const { verdict, assumptions, warnings } = await check(safe, { properties: ["small"] });
     expect(verdict).toBe("holds");

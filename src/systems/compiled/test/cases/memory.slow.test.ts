@@ -11,7 +11,7 @@ import { sectionsOf } from "../../wasm/wasm-sections.ts";
 import { type Actions, built, calls, counter, election, sources } from "../fixtures/cases/cases.ts";
 import { outcomeOf } from "../fixtures/cases/outcome.ts";
 
-describe("C that allocates", () => {
+describe("C code that allocates memory", () => {
   const outcome = (actions: Actions): string =>
     outcomeOf(counter({ code: sources("heap"), network: messages({ note: { x: range(0, 5) } }) }, actions));
 
@@ -30,7 +30,7 @@ describe("C that allocates", () => {
     ["roll", "roll changes "],
     ["grow", "grow grows the memory (`memory.grow`), which outlives the call"],
     ["hoard", "asks for more than 256 MiB in one call"],
-  ])("is at fault in %s", (handler, message) => {
+  ])("is reported for the mistake in its function %s", (handler, message) => {
     expect(outcome(calls(handler))).toContain(message);
   });
 });
@@ -63,22 +63,22 @@ function testRust(build: () => Uint8Array, hasHeap: boolean): void {
   });
   const calling = (...names: string[]) => election("election", calls(...names), () => module);
 
-  test("has the states of the same election in C, and no warning", async () => {
+  test("the election in Rust has the states of the same election in C, and no warning", async () => {
     const result = await check(calling());
     expect(result).toMatchObject({ verdict: "violated", states: 284 });
     expect(result.warnings).toBeUndefined();
   });
 
-  test("must not keep a static variable", () => {
+  test("Rust code must not keep a static variable", () => {
     expect(outcomeOf(calling("count"))).toContain("count changes the variable CALLS");
   });
 
-  test("violates no-trap with a panic", () => {
+  test("a panic in Rust code violates no-trap", () => {
     expect(outcomeOf(calling("fail"))).toMatch(/^a panic in fail, test-election\.rs:\d+/);
   });
 
   if (!hasHeap) return;
-  test("must not have a heap that outlives the call", () => {
+  test("Rust code must not have a heap that outlives the call", () => {
     expect(outcomeOf(calling("remember"))).toContain("remember changes the variable SEEN");
     expect(outcomeOf(calling("leak"))).toContain("leak leaves memory allocated");
   });
@@ -106,7 +106,7 @@ function withoutNames(name: string): Uint8Array {
   return module;
 }
 
-test("the stack is found without the names of a module, and the allocator is not", () => {
+test("in a module without names, the stack is found but the allocator is not", () => {
   const outcome = (name: string): string => outcomeOf(election(name, calls(), () => withoutNames(name)));
   expect(outcome("election")).toBe("the property does not hold");
   expect(outcome("election-heap")).toContain("do not strip the names of its functions");

@@ -39,7 +39,7 @@ describe.each([
     expect(outcomeOf(modelOf(notes, { network }))).toBe("x is 3");
   });
 
-  test("the parameters are those of the exported function, not of a static one", () => {
+  test("a function's parameters are those of the exported one, not of a static namesake", () => {
     expect(outcomeOf(modelOf(({ called }) => ({ set: called({ size: oneOf("SMALL", "LARGE") }) })))).toBe(
       "x is 3",
     );

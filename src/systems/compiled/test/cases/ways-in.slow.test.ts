@@ -33,16 +33,16 @@ describe.each([
     result: { verdict: "violated", states: 284 },
     text: /^violated.* 284 states/,
   },
-])("$name has its result", ({ name, result, text }) => {
-  test("as a model in hand", async () => {
+])("the case $name gives its expected result", ({ name, result, text }) => {
+  test("when it is checked as a model object", async () => {
     expect(await check(cases[name])).toMatchObject(result);
   });
 
-  test("as a URL", async () => {
+  test("when it is checked by its URL", async () => {
     expect(await check(new URL(`#${name}`, file), { workers: 1 })).toMatchObject(result);
   });
 
-  test("by the command", () => {
+  test("when it is checked from the command line", () => {
     expect(printed.find((run) => new RegExp(`cases\\.js:${name}\\b`).test(run))).toMatch(text);
   });
 });

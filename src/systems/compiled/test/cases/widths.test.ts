@@ -16,17 +16,20 @@ const marked = (mark: string): string[] => lines.filter((line) => line.endsWith(
 const found = (findings: readonly WidthFinding[], kind: WidthFinding["kind"]): string[] =>
   findings.flatMap((one) => (one.kind === kind ? lines[Number(one.place.split(":")[1]) - 1]! : [])).sort();
 
-test.each(["width", "sign"] as const)("just the lines that depend on a %s are found", (kind) => {
-  expect(found(compile(sources("widths")).findings.forSmallInputs, kind)).toEqual(marked(kind));
-});
+test.each(["width", "sign"] as const)(
+  "exactly the lines of C that depend on a %s of a type are found",
+  (kind) => {
+    expect(found(compile(sources("widths")).findings.forSmallInputs, kind)).toEqual(marked(kind));
+  },
+);
 
-test("more can overflow where the model has large numbers", () => {
+test("more lines of C are said to overflow if the model has large numbers", () => {
   const { findings } = compile(sources("widths"));
   expect(found(findings.forAnyInputs, "width")).toEqual(expect.arrayContaining(marked("with large inputs")));
   expect(sourceWarnings(findings, 2 ** 20)).not.toEqual(sourceWarnings(findings, 3));
 });
 
-test("a warning survives in a larger system, once", () => {
+test("a warning about compiled code appears once when the code is part of a larger system", () => {
   const { root, warnings } = instantiate(long);
   const whole = model({
     name: "whole",

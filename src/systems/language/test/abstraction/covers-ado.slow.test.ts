@@ -125,7 +125,7 @@ const call = (form: string, value: number): string => `a := log.add(${value})${f
 const [PULL, PUSH] = ["if (log.pull() == FAIL) { note(-1); }", "a := log.push(); note(a);"];
 
 test.for(sampleOf(product([FORMS, FORMS, FORMS]), 9))(
-  "atomic calls cover %s and then %s, beside %s",
+  "the machine of atomic calls covers %s and then %s, beside %s",
   ([one, next, other]) => {
     expect(
       isCovered(theoremOf(call(one!, 1) + call(next!, 2), call(other!, 3), timesFor(one! + next + other))),
@@ -141,7 +141,7 @@ const BARE = [
 ];
 
 test.for(sampleOf(product([BARE, [`${PULL} log.add(3); ${PUSH}`, `${PULL} ${PUSH}`, call("!!", 3)]]), 5))(
-  "pending invocations cover %s, beside %s",
+  "the machine of pending invocations covers %s, beside %s",
   ([first, second]) => {
     expect(isCovered(theoremOf(first!, second!, timesFor(first! + second)))).toBe(true);
   },
@@ -153,7 +153,7 @@ test.for([
   ["retry", call("+", 1), call("!", 3)],
   ["withdraw", call("?", 1) + call("?", 2), ""],
   ["commit", BARE[0]!, ""],
-])("without the step %s, the machine would miss runs of %s", ([kind, first, second]) => {
+])("without the step %s, the abstract machine would miss runs of %s", ([kind, first, second]) => {
   expect(isCovered(theoremOf(first!, second!, 2), { isTaken: (step) => step.kind !== kind })).toBe(false);
 });
 
@@ -184,7 +184,7 @@ describe("with late requests", () => {
   });
 
   test.for(product([REQUESTS, [OWN, BARE_CALL]]))(
-    "a machine that has none would miss runs of %s and then %s",
+    "a machine without late requests would miss runs of %s and then %s",
     ([request, next]) => {
       const theorem = theoremOf(request! + next, "", 2, "late = 1");
       expect(isCovered(theorem, { hasLateRequests: false })).toBe(false);

@@ -9,7 +9,7 @@ import {
 } from "../../../../specifications/ado/test/fixtures/plain-operations.ts";
 import { drawObject } from "../../theorem/draw-object.ts";
 
-test("an object is drawn with its owner, what is committed, and what stands on that", () => {
+test("the drawing of an object shows its owner, its committed methods and the caches on them", () => {
   const lines = (object: Parameters<typeof drawObject>[2]): string[] =>
     objectLines(drawObject("counter", ["count"], object));
   const first = initialCondensed([0], 4);

@@ -15,7 +15,7 @@ function codeOf(body: string, ado = object, constants: ReadonlyMap<string, Value
 }
 
 describe("a call form is compiled to", () => {
-  it("one operation where the call stands as it is", () => {
+  it("one operation for a call without a suffix", () => {
     expect(codeOf("ok := x.m(b); if (x.push() == FAIL) { return; } return ok;")).toEqual([
       "0: #m := invoke 0.m(b) live b",
       "1: ok := #m",
@@ -62,7 +62,7 @@ describe("a call form is compiled to", () => {
     ]);
   });
 
-  it("the same loop with a fresh request each time for `+`, numbered only when the pull succeeded", () => {
+  it("the loop of `!!` with a fresh request each time for `+`, numbered after a successful pull", () => {
     expect(codeOf("x.m(b)+;", remembering)).toEqual([
       "0: #m := pull 0 live b",
       "1: unless (#m != FAIL) goto 5",
@@ -75,8 +75,8 @@ describe("a call form is compiled to", () => {
   });
 });
 
-describe("a statement is compiled so that", () => {
-  it("an operation right of `&&` is done only if the left holds", () => {
+describe("compiling statements", () => {
+  it("an operation right of `&&` is done only if the left side is true", () => {
     expect(codeOf("if (b && x.push() != FAIL) { return 1; } return 2;").slice(0, 4)).toEqual([
       "0: #value := b",
       "1: unless #value goto 4",
@@ -100,7 +100,7 @@ describe("a statement is compiled so that", () => {
     ]);
   });
 
-  it("does not ask where a loop has ended whether it has", () => {
+  it("the code does not test a loop's condition again where the loop is known to have ended", () => {
     const loop = (end: string) =>
       `for i in 0..2 { v := x.push(); if (v != FAIL) { break; } ${end} } if (i == 2) { return; } return v;`;
     expect(codeOf(loop("")).slice(0, 3)).toEqual([
@@ -112,13 +112,13 @@ describe("a statement is compiled so that", () => {
     expect([counted[1], counted[9]]).toEqual(["1: unless (i < 2) goto 9", "9: unless (i == 2) goto 11"]);
   });
 
-  it("`continue` goes on with the next number", () => {
+  it("`continue` in a `for` loop goes on with the next number", () => {
     const code = codeOf("for i in 0..2 { if (x.pull() == FAIL) { continue; } x.m(b); }");
     expect(code[4]).toBe("4: goto 6");
     expect(code[6]).toBe("6: i := (i + 1)");
   });
 
-  it("a variable handed to a procedure is the procedure's own, and its `return;` answers FAIL", () => {
+  it("a procedure gets its own copy of a variable, and its `return;` answers FAIL", () => {
     expect(codeOf("flip(b); if (quit() == FAIL) { return b; }")).toEqual([
       "0: b := !b",
       "1: last := b",
@@ -140,17 +140,17 @@ describe("a statement is compiled so that", () => {
   });
 });
 
-describe("a family", () => {
+describe("a family of objects", () => {
   const source = `${object}DApp A(x_1: X, ..., x_n: X, y: X) {
     proc p() { for x in [this.x_1, ..., this.x_n] { while (x.pull() == FAIL) {} } y.pull(); x_2.pull(); } }`;
 
-  it("has as many objects as its constant says, before what stands behind it", () => {
+  it("has as many objects as its constant says, placed before the objects declared after it", () => {
     const { objects } = compileProcedures(typedProgram(source), "A", new Map([["n", 3]]));
     expect(objects.map((one) => one.name)).toEqual(["x_1", "x_2", "x_3", "y"]);
     expect(objects[0]!.type).toBe(objects[2]!.type);
   });
 
-  it("is gone through by number", () => {
+  it("can be looped over by number", () => {
     const { procedures } = compileProcedures(typedProgram(source), "A", new Map([["n", 3]]));
     expect(printCode(procedures.get("p")!)).toEqual([
       "0: #position := 0",
@@ -167,7 +167,7 @@ describe("a family", () => {
     ]);
   });
 
-  it("needs its constant", () => {
+  it("needs a value for the constant that gives its size", () => {
     expect(() => compileProcedures(typedProgram(source), "A")).toThrow("the constant n has no value");
   });
 });

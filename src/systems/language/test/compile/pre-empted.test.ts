@@ -28,7 +28,7 @@ describe("a client cannot tell that it was pre-empted", () => {
   });
 });
 
-describe("a client can tell", () => {
+describe("a client can tell that it was pre-empted", () => {
   it.each([
     ["by what it read", "s := x.pull(); if (s == FAIL) { return; } return s.v;", { invocations: true }],
     ["by what it counts", "if (x.pull() != FAIL) { this.n := 1; }", { invocations: true }],

@@ -73,7 +73,7 @@ describe("a method", () => {
     expect(answer("size")).toBe("0");
   });
 
-  it("answers a request that it has served before as it did then", () => {
+  it("gives a repeated request the answer that it gave the first time", () => {
     const first = call("once", [], empty, [1, 1]);
     if (first.kind !== "done") throw new Error(first.message);
     const second = call("once", [], [...first.state], [2, 1]);
@@ -89,11 +89,11 @@ describe("a method", () => {
     expect(answer("last", [9])).toBe("2");
   });
 
-  it("knows its caller, and rounds down", () => {
+  it("knows its caller, and rounds a division down", () => {
     expect(answer("mine")).toBe("(1, -4, 1)");
   });
 
-  it("reckons with numbers that each have a value of their own, and with those that can be written", () => {
+  it("computes with safe integers only, and refuses larger results and literals", () => {
     const most = Number.MAX_SAFE_INTEGER;
     expect(answer("twice", [(most - 1) / 2])).toBe(`${most - 1}`);
     expect(answer("twice", [(most + 1) / 2])).toBe("this number is too large");
@@ -119,14 +119,14 @@ describe("a method", () => {
   });
 });
 
-describe("a client", () => {
+describe("a client that runs a procedure", () => {
   const code = (name: string) => application.procedures.get(name)!;
   const waiting = (rest: Rest) => {
     if (rest.kind !== "waiting") throw new Error(`the client ${rest.kind}`);
     return rest;
   };
 
-  it("rests before each operation and goes on with its answer", () => {
+  it("pauses before each operation and goes on with its answer", () => {
     const asked: (Request | { kind: "fault" })[] = [];
     let rest = beginCall(code("p"), variables, ["a"], { me: 2 });
     for (const given of [null, [], 3]) {
@@ -137,13 +137,13 @@ describe("a client", () => {
     expect(rest).toEqual({ kind: "returned", value: 3, owned: [5, 0] });
   });
 
-  it("forgets what it does not need any more", () => {
+  it("forgets the variables that it does not need any more", () => {
     const rest = waiting(beginCall(code("p"), variables, ["a"], {}));
     const locals = rest.frame.slice(variables.length);
     expect(locals).toEqual(locals.map(() => ({ kind: "unset" })));
   });
 
-  it("cannot reckon with FAIL", () => {
+  it("cannot compute with FAIL", () => {
     const rest = waiting(beginCall(code("q"), variables, [], {}));
     expect(resume(code("q"), rest, fail, {})).toMatchObject({
       kind: "fault",
@@ -171,7 +171,7 @@ const { value } = fc.letrec<{ value: Value }>((tie) => ({
   ),
 }));
 
-describe("values", () => {
+describe("the values of a program", () => {
   it("are the same exactly if their JSON is", () => {
     fc.assert(
       fc.property(value, value, (a, b) => {
@@ -192,7 +192,7 @@ describe("values", () => {
     );
   });
 
-  it("in a map do not depend on the order of writing", () => {
+  it("are equal maps whatever the order in which their entries were written", () => {
     fc.assert(
       fc.property(fc.uniqueArray(value, { comparator: sameValue, maxLength: 4 }), (keys) => {
         const write = (order: readonly Value[]) =>

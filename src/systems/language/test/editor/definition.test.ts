@@ -51,7 +51,7 @@ test.each([
   ["client 1 vote", 12],
   ["forall c: c", 15],
   ["clients", undefined],
-])("%s is declared in line %s", (before, line) => {
+])("the editor finds the declaration of %s in line %s", (before, line) => {
   expect(lineOf(before)).toBe(line);
 });
 
@@ -64,7 +64,7 @@ test.each([
   ["shared put", "put : int"],
   ["seen := box", "box: Box[Vote]"],
   ["Box[Vote", "enum Vote { YES, NO }"],
-])("%s is told as %s", (before, told) => {
+])("hovering over %s shows %s", (before, told) => {
   expect(hoverAt(read(source), endOf(before))).toBe(told);
 });
 
@@ -75,19 +75,19 @@ test.each([
   ["box.pull();", " if (p.", ["left", "held"]],
   ["box.pull();", " x := seen.", ["held"]],
   ["box.held != NO", " && tally.", ["put"]],
-])("behind %s,%s is completed by %s", (before, typed, members) => {
+])("after %s, the editor completes the text%s with %s", (before, typed, members) => {
   const text = source.replace(before, before + typed);
   expect(completionsAt(text, endOf(before) + 1 + typed.length, read)).toEqual(members);
 });
 
-test("words and names complete a program that is not whole yet", () => {
+test("the editor offers keywords and names in a program that is not complete yet", () => {
   const text = "ADO Counter { shared count : int := 0; met";
   expect(completionsAt(text, text.length, read)).toEqual(
     expect.arrayContaining(["method", "count", "Counter", "given"]),
   );
 });
 
-test("comments, types, calls and the words of theorems have their colours", () => {
+test("the editor colours comments, types, calls and the keywords of theorems", () => {
   const text = "/* a\n b */ ADO A { method m(each) {} } // c\ntheorem t: never A";
   expect(
     coloursOf(text).map(

@@ -8,7 +8,7 @@ function errorsOf(body: string) {
   return readProgram(source, "x.ado").errors.map(({ column, message, hint }) => [column, message, hint]);
 }
 
-describe("what other languages write is told, once and by what is written here", () => {
+describe("the syntax of other languages gets one error that says what to write instead", () => {
   it.each([
     ["if (a == 1 and a == 2) {}", 14, "`and` is no operator", "write `&&`"],
     ["if (a == 1 or a == 2) {}", 14, "`or` is no operator", "write `||`"],
@@ -91,7 +91,7 @@ describe("what other languages write is told, once and by what is written here",
     expect(errorsOf(body)).toEqual([[column, message, hint]]);
   });
 
-  it("but not where it means something here", () => {
+  it("but not for words that are valid names here", () => {
     expect(errorsOf("and := 1; or := and; not := - -or; return not;")).toEqual([]);
   });
 });

@@ -20,8 +20,8 @@ ${programs[0]}`);
 const tokensOf = (source: string): string[] => tokenize(source, () => {}).tokens.map(({ text }) => text);
 const commentsOf = (source: string): string[] => source.match(/\/\/.*|\/\*[\s\S]*?\*\//g) ?? [];
 
-describe("the layout of a program", () => {
-  test("follows its braces, and keeps comments and what lines up", () => {
+describe("the formatter", () => {
+  test("indents by braces, and keeps comments and aligned columns", () => {
     const text = `
 
 // A counter.
@@ -56,12 +56,12 @@ theorem t: always C count<3
 `);
   });
 
-  test("is that of all programs here", () => {
+  test("leaves all bundled programs as they are", () => {
     expect(programs.length).toBeGreaterThan(10);
     for (const program of programs) expect(formatProgram(program)).toBe(program);
   });
 
-  test("is not made where characters mean nothing", () => {
+  test("gives no result for a text with unknown characters", () => {
     expect(formatProgram("ADO C { § }")).toBeUndefined();
   });
 
@@ -79,7 +79,7 @@ theorem t: always C count<3
   testForAll([fc.constantFrom(...programs), fc.array(gap, { minLength: 1, maxLength: 50 })], {
     numRuns: scaled(15),
   })(
-    "keeps all tokens and comments of a program, however it was laid out, and stays as it is",
+    "keeps all tokens and comments of a program in any layout, and a second pass changes nothing",
     (program, gaps) => {
       const scattered = tokensOf(program).reduce(
         (text, token, i) => text + token + gaps[i % gaps.length],

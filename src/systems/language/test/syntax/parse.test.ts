@@ -51,7 +51,7 @@ theorem end_to_end: KVLock implements KV over multi-paxos(nodes = 3, ballots = 2
 `;
 
 describe("a program is accepted", () => {
-  it("as the talk prints it", () => {
+  it("as it is printed in the talk", () => {
     expect(readProgram(talk, "talk.ado").errors.map(formatError)).toEqual([]);
   });
 
@@ -82,7 +82,7 @@ theorem t: always A ${some(128)} given clients = 1, each p(), times = 1;`;
     expect(readProgram(source, "x.ado").errors.map(formatError)).toEqual([]);
   });
 
-  it("with a plus behind a call as its form, unless an operand follows", () => {
+  it("with a plus after a call as the call's form, unless an operand follows", () => {
     const { program } = parseProgram(
       "DApp A(x: X) { proc p() { a := x.m()+; b := x.m() + 1; c := x.m() + [1]; } }",
       "x.ado",
@@ -132,7 +132,7 @@ describe("the parser survives", () => {
     );
   });
 
-  it("a right program with a piece cut out", () => {
+  it("a correct program with a piece cut out", () => {
     fc.assert(
       fc.property(fc.nat(talk.length), fc.nat(40), (start, length) => {
         const source = talk.slice(0, start) + talk.slice(start + length);
@@ -144,7 +144,7 @@ describe("the parser survives", () => {
     );
   });
 
-  it("brackets, signs and operators without end", () => {
+  it("very long runs of brackets, signs and operators", () => {
     for (const piece of ["(", "[", "{", "!", "- ", "x + ", "x.", "x[", "forall c: ", "if (x) {", "option "]) {
       const source = `ADO X { method m() { x := ${piece.repeat(5_000)}`;
       expect(parseProgram(source, "x.ado").errors.length).toBeGreaterThan(0);
@@ -152,17 +152,17 @@ describe("the parser survives", () => {
   });
 });
 
-describe("a program has limits, each with its place", () => {
+describe("the limits of a program's size", () => {
   const told = (source: string) =>
     readProgram(source, "x.ado").errors.map(({ line, column, message }) => [line, column, message]);
 
-  it("of its length", () => {
+  it("a program that is too long is refused with the place", () => {
     expect(told(`const A = ${"1 + ".repeat(1_250_000)}1;`)).toEqual([
       [1, 1, "this program has 5,000,012 characters, more than 1,000,000"],
     ]);
   });
 
-  it("of how deep it is", () => {
+  it("a program that is nested too deeply is refused with the place", () => {
     const tooMany = "more than 100 brackets are open here";
     expect(told(`const A =\n ${"(".repeat(101)}1${")".repeat(101)};`)).toEqual([[2, 102, tooMany]]);
     const sums = Array.from({ length: 90 }).reduce<string>((inner) => `(${inner}${" + 1".repeat(199)})`, "1");
@@ -175,7 +175,7 @@ describe("a program has limits, each with its place", () => {
     ]);
   });
 
-  it("of what its procedures grow to", () => {
+  it("a program whose procedures expand too much is refused with the place", () => {
     const calling = (calls: string, count: number) =>
       Array.from({ length: count }, (_, i) => `proc p${i + 1}() { ${calls.replaceAll("$", String(i))} }`);
     const source = (procedures: string[]) =>
@@ -188,7 +188,7 @@ describe("a program has limits, each with its place", () => {
     ]);
   });
 
-  it("far beyond what people write: one of 460,000 characters is read in one go", () => {
+  it("a program of 460,000 characters is within the limits", () => {
     const method = "  method m$(x) { this.a := this.a + x; if (x == 1) { return 0; } return this.a; }\n";
     const methods = Array.from({ length: 5_500 }, (_, i) => method.replace("$", String(i))).join("");
     const source = `ADO X {\n  shared a : int := 0;\n${methods}}`;

@@ -19,7 +19,7 @@ function run(source: string) {
 const counter = "ADO C { shared n : int := 0; method inc() { this.n := this.n + 1; return this.n; } }";
 
 describe("a theorem is vacuous", () => {
-  it("where all invocations fail, for want of a pull", () => {
+  it("if all invocations fail because nobody pulls", () => {
     const app = `${counter} DApp D(o: C) { var n : int := 0; proc go() { this.n := o.inc(); } }`;
     const claim = (body: string) => `theorem t: ${body} given clients = 1, each go(), times = 1;`;
     expect(run(`${app} ${claim("never D o.n == 1")}`).vacuous).toEqual([
@@ -40,7 +40,7 @@ describe("a theorem is vacuous", () => {
   });
 });
 
-it("A call that gives up after its work explains nothing: the theorem is vacuous, though each call may have happened", () => {
+it("A theorem is vacuous if its calls give up after their work, though each may have happened", () => {
   const cell = "ADO Cell { shared n : int := 0; method set() { this.n := 1; } }";
   const app = `${cell} DApp D(o: Cell) { proc set() { o.set()!; return; } }`;
   const { vacuous } = run(`${app} theorem t: D implements Cell given clients = 1, each set(), times = 1;`);
@@ -48,7 +48,7 @@ it("A call that gives up after its work explains nothing: the theorem is vacuous
 });
 
 describe("a theorem that holds says", () => {
-  it("which methods answer a value only at times", () => {
+  it("which methods return a value only sometimes", () => {
     const lock = (no: string) => `ADO Lock {
       shared isHeld : bool := false;
       method take() { if (this.isHeld) { ${no} } this.isHeld := true; return true; }
@@ -60,7 +60,7 @@ describe("a theorem that holds says", () => {
     expect(run(`${lock("return false;")} ${theorem}`).remarks).toHaveLength(1);
   });
 
-  it("what its claim reads and no step changes", () => {
+  it("which fields its claim reads although no step changes them", () => {
     const of = (body: string, claim: string) =>
       run(`${counter} DApp D(o_1: C, ..., o_n: C) { var seen : int := 0; var isIn : bool := false; proc go() { ${body} } }
         theorem t: ${claim} given clients = 2, each go(), times = 2, n = 2;`).unchanged;

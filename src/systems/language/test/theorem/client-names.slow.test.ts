@@ -11,12 +11,12 @@ import {
   testAcceptedPrograms,
 } from "../fixtures/client-symmetry.ts";
 
-test("many random programs are decided as in a full search, with one state for each orbit", () => {
+test("with symmetric clients, many random programs get the full verdict and one state an orbit", () => {
   compareOnRandomPrograms(scaled(25));
 });
 
 test.runIf(isLong)(
-  "so are the applications and their mutants, as far as their clients are interchangeable",
+  "with symmetric clients, the applications and their mutants get a full search's verdicts",
   () => {
     const decided: string[] = [];
     for (const { model } of applications(overOf)) {

@@ -8,7 +8,7 @@ import { compareClients, compareOnRandomPrograms, theoremIn } from "../fixtures/
 const models = new Map(applications(() => undefined).map(({ model }) => [model.name, model]));
 
 describe("clients that run the same code are interchangeable", () => {
-  test("in random programs, decided as in a full search, with one state for each orbit", () => {
+  test("in random programs, which get the full search's verdict with one state for each orbit", () => {
     compareOnRandomPrograms(2, { maxStates: 1_000 });
   });
 
@@ -21,7 +21,7 @@ describe("clients that run the same code are interchangeable", () => {
     if (states !== undefined) expect(less.states).toBe(states);
   });
 
-  test("and told apart by what objects and the specification say of them, whatever they are called", () => {
+  test("and a renaming keeps what objects and the specification record about each client", () => {
     const instance = instantiate(models.get("KV_correct_for_three")!);
     explore(instance, { maxStates: 6000 });
     let told = 0;
@@ -70,7 +70,7 @@ describe("clients that run the same code are interchangeable", () => {
     expect(findSymmetry(instantiate(theoremIn(program({ method: keys }))))).toHaveLength(1);
   });
 
-  test("up to as many as all orders can be tried of", () => {
+  test("in groups of up to six, for which all orders can be tried", () => {
     const many = program({ given: "clients = 8, each p()" });
     expect(findSymmetry(instantiate(theoremIn(many)))).toEqual([{ sort: "c1..c8", first: 0, size: 6 }]);
   });
@@ -168,7 +168,7 @@ describe("a quantifier whose body goes wrong for some clients", () => {
     },
   );
 
-  test("goes wrong if no other client decides it", () => {
+  test("is an error if no other client decides its value", () => {
     expect(explore(instanceOf("always A forall c: the(c.v) == 1")).ending).toBe("fault");
   });
 });

@@ -25,7 +25,7 @@ function compile(theorem: string) {
   return compileTheorem(typed, [...typed.names.theorems.values()][0]!);
 }
 
-describe("what is given", () => {
+describe("the `given` clause of a theorem", () => {
   it("becomes bounds, constants and a workload for each client", () => {
     const { bounds, workloads, application } = compile(
       "theorem t: A returns given clients = 3, times = 2, N = 1, n = 2, lost = 1, LIMIT = 5, " +
@@ -60,8 +60,8 @@ describe("what is given", () => {
   });
 });
 
-describe("an object", () => {
-  it("begins in every combination of what is `any`", () => {
+describe("the object of a theorem", () => {
+  it("starts in every combination of the fields that are `any`", () => {
     const { application } = compile(
       "theorem t: A returns given clients = 1, times = 1, N = 1, n = 1, each take();",
     );
@@ -77,7 +77,7 @@ describe("an object", () => {
     ]);
   });
 
-  it("alone is an application that calls each method at most once", () => {
+  it("becomes an application that calls each method at most once, if it stands alone", () => {
     const { application, workloads } = compile(
       "theorem t: never Lock owner == Some(2) given clients = 1, times = 1, each take() | give(1);",
     );
@@ -89,7 +89,7 @@ describe("an object", () => {
   });
 });
 
-describe("a predicate", () => {
+describe("the predicate of a theorem", () => {
   const given = "given clients = 2, times = 1, N = 1, n = 2, each take();";
   const yes: Value = { kind: "member", name: "YES" };
   const lock = (owner: Value): Value[] => [owner, yes, true];
@@ -110,7 +110,7 @@ describe("a predicate", () => {
     expect(holds(predicate, [null, null, null], [false, false])).toBe(true);
   });
 
-  it("ranges over several at once, over numbers, and over the members of a family", () => {
+  it("ranges over several clients at once, over numbers, and over the members of a family", () => {
     const one: Value = { kind: "some", value: 1 };
     expect(holds("exists c, d: c != d && c.inside && d.inside", [null, null, null], [true, true])).toBe(true);
     expect(holds("exists c, d: c != d && c.inside && d.inside", [null, null, null], [true, false])).toBe(
@@ -121,7 +121,7 @@ describe("a predicate", () => {
     expect(holds("forall i in 0..n: x_2.owner == Some(i)", [null, null, one], [])).toBe(false);
   });
 
-  it("says where it goes wrong", () => {
+  it("names the place of an error in its evaluation", () => {
     expect(holds("the(lk.owner) == 1", [null, null, null], [])).toMatchObject({ kind: "fault" });
   });
 });

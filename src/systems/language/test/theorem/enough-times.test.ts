@@ -50,14 +50,14 @@ const TWO = "always App true given clients = 2, each p()";
 const BARRIER = "proc p() { counter.add()!; while (counter.get()! < 2) {} }";
 const LOCKED = "proc p() { if (!lock.take()+) { return; } cell.write(cell.read()+ + 1)+; lock.free()!; }";
 
-describe("a theorem without times", () => {
+describe("a theorem without a bound on times", () => {
   test.each([
     ["calls that are made once", "proc p() { counter.add()!; counter.add()?; }"],
     ["retries of writes", "proc p() { cell.write(me)+; }"],
     ["a value that is read and raised", "proc p() { cell.write(cell.read()+ + 1)+; }"],
     ["requests that are remembered", "proc p() { cell.once()!!; }"],
     ["a lock that is waited for", "proc p() { while (!lock.take()+) {} lock.free()+; }"],
-  ])("covers any number for %s", (_, procedures) => {
+  ])("holds for any number of times with %s", (_, procedures) => {
     const run = runOf(instanceOf(procedures, `${TWO}, lost = 1`));
     expect(run).toMatchObject({ verdict: "holds", unbounded: ["times"], vacuous: [] });
     expect([run.bounds.times, run.usedUp, run.warnings]).toEqual([undefined, undefined, undefined]);
@@ -105,13 +105,13 @@ describe("a theorem without times", () => {
       "App returns given clients = 2, each p()",
       3,
     ],
-  ])("takes enough for %s", (_, procedures, theorem, times) => {
+  ])("chooses enough times for %s", (_, procedures, theorem, times) => {
     const run = runOf(instanceOf(procedures, theorem));
     expect(run).toMatchObject({ verdict: "holds", bounds: { times }, vacuous: [] });
     expect([run.unbounded, run.warnings]).toEqual([undefined, undefined]);
   });
 
-  test("chooses again for other bounds and faults", () => {
+  test("chooses its times again for other bounds and faults", () => {
     const timesAt = (bounds: Assignments, faults: Assignments) =>
       instanceOf("proc p() { cell.write(me)+; }", TWO, bounds, faults).bounds.times;
     expect([
@@ -129,7 +129,7 @@ describe("a theorem without times", () => {
   });
 });
 
-describe("a warning", () => {
+describe("a warning about too few times", () => {
   const warningsOf = (...given: Parameters<typeof instanceOf>) => runOf(instanceOf(...given)).warnings;
 
   test("says how many calls succeed within the stated times", () => {
@@ -152,7 +152,7 @@ describe("a warning", () => {
     expect(warningsOf(BARRIER, `${TWO}, times = 4`)).toBeUndefined();
   });
 
-  test("asks for the time that a claim `returns` needs to spare", () => {
+  test("asks for the spare time that a claim `returns` needs", () => {
     const warnings = (times: number) =>
       warningsOf("proc p() { cell.write(1)+; }", `App returns given clients = 1, each p(), times = ${times}`);
     expect([warnings(1), warnings(2)]).toEqual([[expect.stringContaining("is not judged")], undefined]);
@@ -195,7 +195,7 @@ describe("a warning", () => {
   });
 });
 
-describe("a run changes the numbers of a theorem", () => {
+describe("overriding the numbers of a theorem", () => {
   const procedures = "proc p() { for i in 0..TRIES { counter.add()?; } }";
   const stated = "always App counter.n <= 2 given clients = 1, each p(), TRIES = 2, times = 4";
   const figures = ({ verdict, states, transitions }: ReturnType<typeof runOf>) => [
@@ -210,13 +210,13 @@ describe("a run changes the numbers of a theorem", () => {
     [{ TRIES: 3 }, {}, stated.replace("TRIES = 2", "TRIES = 3")],
     [{ methods: 1 }, {}, `${stated}, methods = 1`],
     [{}, { fails: 1 }, `${stated}, fails = 1`],
-  ])("with %o and %o as if they were written there", (bounds, faults, written) => {
+  ])("the bounds %o and faults %o act as if they were written in the theorem", (bounds, faults, written) => {
     const changed = instanceOf(procedures, stated, bounds, faults);
     expect(changed).toMatchObject({ bounds, budgets: faults });
     expect(figures(runOf(changed))).toEqual(figures(runOf(instanceOf(procedures, written))));
   });
 
-  test("and its report states the changed theorem", () => {
+  test("the report states the changed theorem", () => {
     expect(runOf(instanceOf(procedures, stated, { TRIES: 1 })).theorem).toMatch(/TRIES = 1$/);
   });
 
@@ -225,7 +225,7 @@ describe("a run changes the numbers of a theorem", () => {
     [{ clients: 0 }, "`clients` must be a number of at least 1"],
     [{ calls: 2 }, "calls=2 changes nothing"],
     [{ client: 2 }, 't has no bound "client"; its bounds: clients, calls, times, methods, TRIES'],
-  ])("but refuses %o", (bounds, message) => {
+  ])("the override %o is refused", (bounds, message) => {
     expect(() => instanceOf(procedures, stated.replace("each", "client 1"), bounds)).toThrow(message);
   });
 });

@@ -7,7 +7,7 @@ import { withLateRequest } from "../fixtures/programs.ts";
 import { compareAnswers } from "../fixtures/times-that-matter.ts";
 import { compareWithWrittenNetwork } from "../fixtures/written-network.ts";
 
-test("a late request reaches what a network reaches that is written out as an object and a client", () => {
+test("a late request reaches the same as a network that is written out as an object and a client", () => {
   expect(compareWithWrittenNetwork(scaled(30))).toBeGreaterThan(scaled(3));
 });
 
@@ -19,7 +19,7 @@ test("with a late request, a search without times reaches exactly what one with 
   expect(compareWithManyTimes(scaled(20), withLateRequest)).toBeGreaterThan(scaled(2));
 });
 
-test("with a late request, a search without what no client can tell answers as one of everything", () => {
+test("with a late request, dropping the times that no client can observe keeps the result", () => {
   expect(Math.min(...Object.values(compareAnswers(scaled(25), withLateRequest)))).toBeGreaterThan(0);
 });
 

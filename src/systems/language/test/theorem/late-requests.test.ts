@@ -26,7 +26,7 @@ const overwriting = (form: string, given = "", over = ""): string => `
   theorem t: always Writer forall c: c.isDone ==> x.v == 2 ${over} given clients = 1, each write()${given};`;
 
 describe("a late request", () => {
-  test.each(["?", "+", "!!"])("of a call with %s overwrites a later write", (form) => {
+  test.each(["?", "+", "!!"])("can overwrite a later write if its call has the form %s", (form) => {
     expect(run(overwriting(form, ", lost = 1")).verdict).toBe("holds");
     expect(run(overwriting(form, ", late = 1")).verdict).toBe("violated");
     expect(run(overwriting(form), { late: 1 }).verdict).toBe("violated");
@@ -105,8 +105,8 @@ describe("a late request", () => {
   });
 });
 
-describe("a theorem that does not name late", () => {
-  test("has no budget for it, and offers it only if the program sends requests", () => {
+describe("a theorem that does not mention late requests", () => {
+  test("has no budget for them, and offers the fault only if the program sends requests", () => {
     expect(run(overwriting("?"))).toMatchObject({ otherFaults: ["late"] });
     expect(run(overwriting("?")).faults).toEqual({ crash: 0, lost: 0 });
     expect(run(overwriting("!")).otherFaults).toBeUndefined();
@@ -118,7 +118,7 @@ describe("a theorem that does not name late", () => {
   });
 });
 
-test("`given late` goes on setting a constant of that name", () => {
+test("`given late` still sets a program's own constant of that name", () => {
   const source = `const late = 0; ${overwriting("?", ", late = 2").replace("x.set(2)", "x.set(late)")}`;
   expect(run(source)).toMatchObject({ verdict: "holds", otherFaults: ["late"] });
   expect(run(source, { late: 1 }).verdict).toBe("violated");

@@ -33,7 +33,7 @@ describe("a pull", () => {
   const claims = (given: string) =>
     `theorem t: A implements Fence given client 1 claim() then commit(), ${given};`;
 
-  it("may skip a time, at which another one then succeeds without taking anything from its owner", () => {
+  it("may skip a time, at which another pull then succeeds without pre-empting the owner", () => {
     const two = "clients = 2, client 2 claim()";
     expect(isTrue(`${fence(0)} ${claims(`${two}, times = 4`)}`)).toBe(false);
     expect(isTrue(`${fence(1)} ${claims(`${two}, times = 4`)}`)).toBe(true);
@@ -47,7 +47,7 @@ describe("a pull", () => {
     expect(isTrue(`${fence(1)} ${claims(`${three}, times = 3, fails = 0`)}`)).toBe(true);
   });
 
-  it("that fails may spend the latest time, which the next one wins and can push at", () => {
+  it("may fail and use up the latest time, which the next pull wins and can push at", () => {
     const app = `${register}DApp A(o: R) { var r : int := 0; proc go() {
       a := o.pull(); if (a != FAIL) { return; }
       b := o.pull(); if (b == FAIL) { return; }
@@ -58,7 +58,7 @@ describe("a pull", () => {
     expect(isTrue(`${app} theorem t: never A exists c: c.r == 1 ${given} = 0;`)).toBe(true);
   });
 
-  it("that comes late leaves its client the owner, if that is who owns the latest time", () => {
+  it("leaves its client the owner if it comes late and that client owns the latest time", () => {
     const app = `${register}DApp A(o: R) { var r : int := 0; proc go() {
       a := o.pull(); if (a != FAIL) { return; }
       b := o.pull(); if (b == FAIL) { return; }
@@ -79,17 +79,17 @@ describe("a call can return", () => {
   const theorem = (given: string) =>
     `${app} theorem t: A returns given clients = 1, each insist(), times = 2, ${given};`;
 
-  it("by a failure, whether failures are counted or not", () => {
+  it("through a failure, whether failures are counted or not", () => {
     expect(isTrue(theorem("lost = 0"))).toBe(true);
     expect(isTrue(theorem("fails = 1"))).toBe(true);
     expect(isTrue(theorem("fails = 0"))).toBe(false);
   });
 
-  it("by an answer that is lost", () => {
+  it("through a lost answer", () => {
     expect(isTrue(theorem("fails = 0, lost = 1"))).toBe(true);
   });
 
-  it("by as many failures as the run has, whatever the theorem gives", () => {
+  it("through as many failures as the run allows, whatever the theorem gives", () => {
     expect(isTrue(theorem("fails = 0"), { fails: 1 })).toBe(true);
   });
 });

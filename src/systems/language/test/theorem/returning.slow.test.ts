@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { stuck } from "../fixtures/returning.ts";
 
-it("a call that tries again and again is said to lack times where it can go on for ever without coming back to where it was", () => {
+it("a call that retries for ever without repeating a state is said to lack times", () => {
   const counter = "ADO C { shared n : int := 0; method add() { this.n := this.n + 1; return this.n; } }";
   const app = "DApp D(o: C) { proc go() { while (o.add()? != 0) { } } }";
   const given = "clients = 1, each go(), times = 2, fails = 0";
@@ -10,7 +10,7 @@ it("a call that tries again and again is said to lack times where it can go on f
   );
 });
 
-it("so is one that fills a map for ever", () => {
+it("a call that fills a map for ever is said to lack times", () => {
   const log = "ADO L { shared seen : [bool] := []; method note() { seen[request] := true; return false; } }";
   const app = "DApp D(o: L) { proc go() { while (!o.note()!!) { } } }";
   const given = "clients = 1, each go(), times = 2, fails = 0";
@@ -20,7 +20,7 @@ it("so is one that fills a map for ever", () => {
 it.each([
   [0, null],
   [1, "c2's go can never return from here"],
-])("with %i crashes, a call that waits for a lock comes to: %s", (crashes, why) => {
+])("with %i crashes, a call that waits for a lock gets the result: %s", (crashes, why) => {
   const lock = `ADO L {
     shared holder : int := 0;
     method acquire() { if (this.holder == 0) { this.holder := me; } return this.holder == me; }

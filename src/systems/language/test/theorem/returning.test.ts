@@ -21,14 +21,14 @@ const locks = `
   }`;
 
 describe("a call that tries again and again", () => {
-  it("is not stuck where it only lacks times, however many others have used up", () => {
+  it("is not stuck if it only lacks times, however many times other calls have used up", () => {
     for (const times of [3, 5])
       expect(
         stuck(`${locks} theorem t: Locks returns given clients = 2, each ab(), times = ${times}, fails = 0;`),
       ).toBeNull();
   });
 
-  it("is stuck where two wait for each other", () => {
+  it("is stuck if it and another call wait for each other", () => {
     const given = "clients = 2, client 1 ab(), client 2 ba(), times = 5, fails = 0";
     expect(stuck(`${locks} theorem t: Locks returns given ${given};`)).toMatch(/can never return from here$/);
   });
@@ -42,7 +42,7 @@ describe("a call that tries again and again", () => {
     expect(stuck(`${locks} ${app} theorem t: Counts returns given ${given};`)).toBeNull();
   });
 
-  it("is stuck for good where the holder has crashed, however many pulls fail", () => {
+  it("is stuck for good if the lock's holder has crashed, however many pulls fail", () => {
     const app = "DApp Spins(l: Lock) { proc go() { while (!l.acquire()!!) { } l.release()+; } }";
     const given = "clients = 2, each go(), times = 2, crashes = 1";
     expect(stuck(`${locks} ${app} theorem t: Spins returns given ${given};`)).toMatch(
@@ -50,7 +50,7 @@ describe("a call that tries again and again", () => {
     );
   });
 
-  it("is stuck where only the end of the times would bring it to an end", () => {
+  it("is stuck if it could end only by running out of times", () => {
     const app = `${locks} DApp Insists(l: Lock) { proc go() { while (l.acquire()? != FAIL) { } } }`;
     const given = "clients = 1, each go(), times = 3";
     expect(stuck(`${app} theorem t: Insists returns given ${given}, fails = 0;`)).toMatch(

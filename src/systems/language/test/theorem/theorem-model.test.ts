@@ -74,14 +74,14 @@ describe("a theorem", () => {
     expect(coverage.faults).toMatchObject({ crash: expect.any(Number), lost: expect.any(Number) });
   });
 
-  it("is not vacuous for want of a call that ends before its first operation, where there may be one", () => {
+  it("is not vacuous just because no call ends before its first operation", () => {
     const given = "clients = 1, each set(1), n = 2, times = 3, fails = 0";
     const { verdict, vacuous, coverage } = run(`theorem t: Copies implements Register given ${given};`);
     expect([verdict, vacuous]).toEqual(["holds", []]);
     expect(coverage.actions).toMatchObject({ call: 0, pull: expect.any(Number) });
   });
 
-  it("is told as it is written", () => {
+  it("is printed as it is written", () => {
     const { model } = entry(
       "theorem t: never Direct exists c:\n  c.idle && x.v == 3 given clients = 1, each get(), times = 2;",
     );
@@ -96,7 +96,7 @@ describe("a theorem", () => {
     expect(model.theorem).toBeUndefined();
   });
 
-  it("over a protocol that nothing runs over is refused, with the reason if there is one", () => {
+  it("is refused over an unsupported protocol, with the reason if there is one", () => {
     const theorem =
       "theorem t: Direct implements Register over hope(nodes = 3) given clients = 1, each get();";
     expect(() => instantiate(entry(theorem).model)).toThrow(BoundsError);
@@ -105,7 +105,7 @@ describe("a theorem", () => {
     expect(() => instantiate(model)).toThrow("t: nothing runs over hope: it comes too late");
   });
 
-  it("is part of a composed theorem if it depends on no answer but those of pushes, and says what never happens", () => {
+  it("composes if it depends only on the answers of pushes and says what never happens", () => {
     const composes = (text: string) => entry(`theorem t: ${text};`).model.composes;
     const one = "given clients = 1, each get(), times = 2";
     const two = "given clients = 2, each get(), times = 2";
@@ -131,13 +131,13 @@ describe("a theorem", () => {
     ["of two clients that count", "never A exists c, d: c.count == 1 && d.count == 2", false],
     ["of all clients at once", "never A forall c: c.count == 1", false],
     ["of what some client has done", "always A x.v == 1 ==> (exists c: c.inside)", false],
-  ])("that speaks %s is part of one if that stays true where answers come late", (_, claim, isPart) => {
+  ])("composes, when it speaks %s, only if that stays true with late answers", (_, claim, isPart) => {
     const given = "given clients = 2, each get(), times = 2";
     const { model } = entry(`theorem t: ${claim.replace(" A ", " Guarded ")} ${given};`);
     expect(model.composes).toBe(isPart ? "program" : undefined);
   });
 
-  it("of which clients are inside is part of one if they leave before they say so", () => {
+  it("composes, when it says which clients are inside, only if they leave before saying so", () => {
     const composes = (app: string) =>
       entry(
         `theorem t: never ${app} exists c, d: c != d && c.inside && d.inside given clients = 2, each get(), times = 2;`,
@@ -145,7 +145,7 @@ describe("a theorem", () => {
     expect([composes("Guarded"), composes("Late")]).toEqual(["program", undefined]);
   });
 
-  it("can be checked at other times than it gives", () => {
+  it("can be checked with another number of times than it gives", () => {
     const { model } = entry(
       "theorem t: sometimes Direct x.v == 1 given clients = 1, each set(1), times = 2;",
     );
@@ -160,8 +160,8 @@ describe("a theorem", () => {
   });
 });
 
-describe("a violation", () => {
-  it("says which answer cannot be explained, and its steps what each client sees", () => {
+describe("the violation of a theorem", () => {
+  it("names the answer that cannot be explained, and its steps show what each client sees", () => {
     const { properties } = run(
       "theorem t: Careless implements Register given clients = 1, each set(1) then get(), times = 2;",
     );
@@ -198,7 +198,7 @@ describe("the bounds of a theorem", () => {
     expect(counted(", methods = 1").properties[0]!.verdict).toBe("vacuous");
   });
 
-  it("limit the failures that need not be", () => {
+  it("limit the optional failures", () => {
     const { coverage, vacuous } = counted(", fails = 1");
     expect(coverage.faults.fails).toBeGreaterThan(0);
     expect(vacuous).toEqual([]);
@@ -218,7 +218,7 @@ describe("a client that has made all its calls", () => {
     expect(run(onNetwork, overOf).verdict).toBe("violated");
   });
 
-  it("costs no states elsewhere", () => {
+  it("adds no crash steps where no predicate can tell", () => {
     const { coverage } = run(`theorem t: never Looking exists c: c.seen && !coin.up ${given};`);
     const { crash } = coverage.faults;
     const late = run(`theorem t: never Looking exists c: c.seen && !coin.up && c.idle ${given};`);
@@ -226,14 +226,14 @@ describe("a client that has made all its calls", () => {
   });
 });
 
-describe("a program", () => {
-  it("that goes wrong ends the run with the place", () => {
+describe("a theorem's program", () => {
+  it("ends the run with the place if it goes wrong", () => {
     const { failure } = run("theorem t: Dividing returns given clients = 1, each half(), times = 2;");
     expect(failure?.message).toMatch(/test\.ado:6:\d+: .*divided by 0/);
     expect(failure?.step).toContain("c1: x.half()");
   });
 
-  it("that goes wrong in a worker thread names the file, too", async () => {
+  it("names the file if it goes wrong in a worker thread", async () => {
     const { model, reference, origin } = entry(
       "theorem t: Dividing returns given clients = 1, each half(), times = 2;",
     );

@@ -3,6 +3,6 @@
 import { expect, test } from "vitest";
 import { compareAnswers } from "../fixtures/times-that-matter.ts";
 
-test("a search without what no client can tell answers as one of everything, after as many steps", () => {
+test("dropping the times that no client can observe keeps a search's result and depth", () => {
   expect(Math.min(...Object.values(compareAnswers(6)))).toBeGreaterThan(0);
 });

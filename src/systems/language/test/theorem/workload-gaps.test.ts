@@ -16,7 +16,7 @@ function remarksOn(theorem: string): string[] {
   return workloadRemarks(compileTheorem(typed, typed.names.theorems.get("t")!));
 }
 
-test("a workload in which all procedures overlap leaves nothing out, although a part of one is never called alone", () => {
+test("a workload in which all procedures overlap gets no remark, though a part is never called alone", () => {
   expect(remarksOn("always App true given clients = 2, each add() | report()")).toEqual([]);
 });
 

@@ -11,10 +11,10 @@ function errorsOf(theorem: string) {
   return "errors" in read ? read.errors.map(({ column, message, hint }) => [column, message, hint]) : [];
 }
 
-describe("a protocol that a theorem runs over", () => {
+describe("the protocol that a theorem runs over", () => {
   const given = "given clients = 1, each get()";
 
-  it("is told at its place if there is none, with those that there are", () => {
+  it("is an error at its place if it is unknown, with a list of the known ones", () => {
     expect(errorsOf(`over multi-paxos(nodes = 2) ${given}`)).toEqual([]);
     expect(errorsOf(`over multi-pasox ${given}`)).toEqual([
       [33, "there is no protocol called `multi-pasox`", "did you mean `multi-paxos`?"],
@@ -24,7 +24,7 @@ describe("a protocol that a theorem runs over", () => {
     expect(single![1]).toMatch(/^nothing runs over single-paxos: /);
   });
 
-  it("has its own bounds, and all that are wrong are told", () => {
+  it("has its own bounds, and every wrong one is reported", () => {
     expect(errorsOf(`over multi-paxos(noeds = 3, ballots = 99, hope = 1) ${given}`)).toMatchObject([
       [45, "multi-paxos has no bound `noeds`", "did you mean `nodes`?"],
       [66, "`ballots` of multi-paxos goes from 1 to 6", undefined],

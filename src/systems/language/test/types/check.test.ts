@@ -18,13 +18,13 @@ const vector = `ADO DVec[T] { shared data : [T] := []; method insert(idx, x) { t
 `;
 
 describe("types are inferred", () => {
-  it("of parameters and answers, from fields and from each other", () => {
+  it("for parameters and answers, from fields and from each other", () => {
     const source =
       "ADO X { shared a : [string * int] := []; method m(k, v, n) { this.a[k] := (v, n); return k; } }";
     expect(signatureOf(source, "X", "m")).toBe("(_, string, int) _");
   });
 
-  it("of each use of an object by itself, keys included", () => {
+  it("for each use of an object separately, keys included", () => {
     const source = `${vector}ADO Named[T] { shared data : [T] := []; method put(k, x) { this.data[k] := x; } }
 DApp A(v: DVec[string], w: DVec[option int], u: Named[bool], s: Named[bool]) {
   proc p(a, b) { v.insert(1, a)!; w.insert(2, b)!; }
@@ -36,19 +36,19 @@ DApp A(v: DVec[string], w: DVec[option int], u: Named[bool], s: Named[bool]) {
     expect(signatureOf(source, "A", "r")).toBe("() option int");
   });
 
-  it("of records, from the name of a field", () => {
+  it("for records, from the name of a field", () => {
     const source =
       "record Tx { ts : int; ok : bool; } DApp A() { proc p(tx) { tx.ok := tx.ts == 1; return tx; } }";
     expect(signatureOf(source, "A", "p")).toBe("(Tx) Tx");
   });
 
-  it("of what only a later use tells", () => {
+  it("from a later use, if no earlier one decides them", () => {
     const source =
       "DApp A() { proc p(pair) { x := pair[1]; q(pair); return x; } proc q(pair) { pair := (1, true); } }";
     expect(signatureOf(source, "A", "p")).toBe("(int * bool) bool");
   });
 
-  it("of a push, from the methods of the object if they agree", () => {
+  it("for a push, from the methods of the object if they agree", () => {
     const one =
       "ADO X { method m() { return 1; } method n() {} } DApp A(x: X) { proc p() { return x.push(); } }";
     expect(signatureOf(one, "A", "p")).toBe("() int");
@@ -57,19 +57,19 @@ DApp A(v: DVec[string], w: DVec[option int], u: Named[bool], s: Named[bool]) {
   });
 });
 
-describe("the checker refuses", () => {
-  it("of a constant that is a record", () => {
+describe("the type checker", () => {
+  it("accepts a field of a constant that is a record", () => {
     const source = "record Tx { ts : int; } const X = Tx { ts: 1 }; DApp A() { proc p() { return X.ts; } }";
     expect(messages(source)).toEqual([]);
   });
 
-  it("a field that several records have, where nothing tells which is meant", () => {
+  it("refuses a field that several records have, where nothing tells which is meant", () => {
     const source = "record A { x : int; } record B { x : int; } DApp D() { proc p(r) { return r.x; } }";
     expect(messages(source)).toEqual(["the field `x` is one of A and B"]);
     expect(messages(source.replace("p(r)", "p(r : B)"))).toEqual([]);
   });
 
-  it("an object that is handed to a procedure", () => {
+  it("refuses an object that is passed to a procedure as a value", () => {
     const source = `${vector}DApp D(v: DVec[int]) { proc p() { q(v); } proc q(o) { o.first()!; } }`;
     expect(messages(source)).toEqual([
       "an object is not a value",
@@ -77,16 +77,16 @@ describe("the checker refuses", () => {
     ]);
   });
 
-  it("an element of the wrong type, in a use of an object", () => {
+  it("refuses an element of the wrong type in a use of an object", () => {
     const source = `${vector}DApp D(v: DVec[int]) { proc p() { v.insert(1, "one")!; } }`;
     expect(messages(source)).toEqual(["argument 2 of `insert` is string, not int"]);
   });
 });
 
-describe("what may be FAIL is known", () => {
+describe("the type checker knows", () => {
   const x = "ADO X { method m() { return 1; } }\n";
 
-  it("through locals, variables, procedures and what is handed to them", () => {
+  it("what may be FAIL, through locals, variables, procedures and their arguments", () => {
     const source = `${x}DApp D(x: X) {
       var last : int := 0;
       proc p() { a := x.push(); b := a; if (b == FAIL) { return; } last := x.m()?; return b; }
@@ -97,7 +97,7 @@ describe("what may be FAIL is known", () => {
     expect(messages(source)).toEqual([]);
   });
 
-  it("and what cannot be", () => {
+  it("what can never be FAIL, and reports a comparison with it", () => {
     const source = `${x}DApp D(x: X) {
       proc p() { a := x.m()!; if (a == FAIL) { return; } }
       proc q() { if (x.m()+ == FAIL) { r(); } if (r() == FAIL) { return; } }

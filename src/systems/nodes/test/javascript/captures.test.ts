@@ -30,6 +30,6 @@ test.for([
   ["() => () => this.x + arguments[0]", "arguments this"],
   ["(function a() { return this + a; })", ""],
   ["(class { x = this.y + a; static { this.z = b; } })", "a b"],
-])("%s captures [%s]", ([body, names]) => {
+])("the code %s captures the variables [%s]", ([body, names]) => {
   expect(captured(body!)).toBe(names);
 });

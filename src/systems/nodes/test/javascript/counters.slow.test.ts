@@ -11,7 +11,7 @@ const settingsOf = (place: string) => ({ place, list: [0] });
 describe("a counter in a node changes its dump, or leaves it without one:", () => {
   const host = hostOf({ "harness.js": harnessOf(inNode) });
 
-  test("there are at least 60 places", () => {
+  test("the fixture keeps a counter in at least 60 places", () => {
     expect(Object.keys(inNode).length).toBeGreaterThanOrEqual(60);
   });
 

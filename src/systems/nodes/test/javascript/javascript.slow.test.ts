@@ -9,7 +9,7 @@ const sum = () => javascript(new URL("./fixtures/sum.js", import.meta.url), { ca
 testHost("the JavaScript host", sum);
 testWrites(sum);
 
-describe("a harness of packages", () => {
+describe("a harness that uses packages", () => {
   const files = (version: string) => ({
     "harness.ts": `import { defineNode } from "muchado/nodes";
 import { Box } from "modern";
@@ -34,20 +34,20 @@ export const node = defineNode({
   const host = hostOf(files("1.0.0"));
   const run = (part: number, amount: number) => host.run([start(), message([part, amount])]);
 
-  test.for([0, 1])("has their hidden state in its dumps (%i)", (part) => {
+  test.for([0, 1])("has the packages' hidden state in its dumps (%i)", (part) => {
     expect(run(part, 1)).toEqual({ ...run(part, 1), dump: expect.any(String) });
     expect(run(part, 1)).not.toEqual(run(part, 2));
   });
 
-  test("fails at their lines", () => {
+  test("reports a failure at its line in the package", () => {
     expect(run(0, -1)).toEqual({ failure: "Error: negative at modern/box.js:2" });
   });
 
-  test("can import one within a call", () => {
+  test("can import a package within a call", () => {
     expect(run(2, 0)).toMatchObject({ effects: [{ message: "loaded" }] });
   });
 
-  test("has a digest that depends on their versions and not on folders", () => {
+  test("has a digest that depends on the packages' versions and not on folders", () => {
     const { digest, files: own } = host.prepare!();
     expect(own).toEqual([expect.stringMatching(/harness\.ts$/)]);
     expect(hostOf(files("1.0.0")).prepare!().digest).toBe(digest);
@@ -93,7 +93,7 @@ describe("a harness with a dump", () => {
   });
   const run = (...values: Json[]) => host.run([start(), ...values.map((value) => message(value))]);
 
-  test("has the delays of its pending timers added to it", () => {
+  test("has the delays of its pending timers added to the dump", () => {
     expect(run([10, 20])).toEqual(run([20, 10]));
     expect(run([10, 20])).not.toEqual(run([10, 30]));
   });
@@ -120,6 +120,6 @@ test.for([
     "export const node = { start: () => new Promise(() => {}), receive() {}, observe() {} };",
     /^`start` does not finish/,
   ],
-] as const)("%s is refused", ([text, problem]) => {
+] as const)("a broken JavaScript harness is refused: %s", ([text, problem]) => {
   expect(() => hostOf({ "harness.js": text }).run([start()])).toThrow(problem);
 });

@@ -72,7 +72,7 @@ describe("a node with work that finishes later", () => {
     ]);
   });
 
-  test("is told of wrong arguments", () => {
+  test("gets an error for wrong arguments", () => {
     expect(() => run(timer("swapped"))).toThrow("env.later takes the name of a queue first");
     expect(() => run(timer("list"))).toThrow("env.storeLater takes an object");
   });

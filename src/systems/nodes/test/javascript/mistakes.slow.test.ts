@@ -9,7 +9,7 @@ import { message, start } from "./fixtures/inputs.ts";
 
 const TICKS = { name: "ticks", about: "", nodes: 2, timers: { tick: 3 }, without: ["refines-ado"] } as const;
 
-describe("fields are named", () => {
+describe("the fields of a node are named to the user", () => {
   const host = hostOf({
     "harness.js": `class Detector { #missed = 0; miss() { return ++this.#missed; } }
 export const node = {
@@ -33,7 +33,7 @@ export const node = {
     );
   });
 
-  test("if they have many values", () => {
+  test("if they take many values", () => {
     const instance = instantiate(model, { tick: 6 });
     searchWhole(instance);
     expect(blackBoxOf(instance)!.variedFields()).toMatch(/most distinct values: dump.sent\[\] \(6\)\. If/);
@@ -65,7 +65,7 @@ export const node = {
   };
   const run = (files: keyof typeof hosts, deed: string) => hosts[files].run([start(), message(deed)]);
 
-  test("does not come from sorting env.peers", () => {
+  test("is not thrown when a node sorts env.peers", () => {
     expect(run("apart", "sort")).toMatchObject({ effects: [{ message: [2, 1] }] });
   });
 
@@ -73,18 +73,24 @@ export const node = {
     ["apart", "slip"],
     ["apart", "throw"],
     ["together", "slip"],
-  ] as const)("is the harness's with the library %s and the deed %s", ([files, deed]) => {
-    expect(() => run(files, deed)).toThrow(/^the harness's own code throws \w*Error: .* at harness.js:\d/);
-  });
+  ] as const)(
+    "is blamed on the harness if it and the library are %s, for the mistake `%s`",
+    ([files, deed]) => {
+      expect(() => run(files, deed)).toThrow(/^the harness's own code throws \w*Error: .* at harness.js:\d/);
+    },
+  );
 
   test.for([
     ["apart", "library"],
     ["apart", "assert"],
     ["together", "library"],
     ["together", "throw"],
-  ] as const)("is a trap with the library %s and the deed %s", ([files, deed]) => {
-    expect(run(files, deed)).toHaveProperty("failure");
-  });
+  ] as const)(
+    "is a trap of the node if harness and library are %s, for the mistake `%s`",
+    ([files, deed]) => {
+      expect(run(files, deed)).toHaveProperty("failure");
+    },
+  );
 });
 
 test("a race on awaited storage is named as an assumption, and found once the storage waits for a timer", async () => {
@@ -119,7 +125,7 @@ export const node = {
   expect((await run(4)).verdict).toBe("violated");
 });
 
-test("what env drops of its arguments is named", () => {
+test("whatever env drops from its arguments is named", () => {
   const host = hostOf({
     "harness.js": `class Vote { #term = 1; }
 export const node = {

@@ -27,7 +27,7 @@ test("a harness that replaces console.log hears what a package logs", () => {
   expect(() => host.run([start(), message("warn")])).toThrow("lost an entry");
 });
 
-test("a package that a call loads stays as it has set itself up", () => {
+test("a package that is loaded within a call keeps the state that it set up", () => {
   const host = hostOf({
     "harness.js": harnessOf("", 'next: () => require("late").next()'),
     "node_modules/late/index.js": 'module.exports = require("./counter.js"); module.exports.next();',
@@ -80,13 +80,13 @@ describe("a set-up that works once in a process is no failure of a node,", () =>
         'const shared = {}; module.exports = () => Object.defineProperty(shared, "field", { get() {} });',
     });
 
-  test("as it starts", () => {
+  test("when the set-up runs as the node starts", () => {
     expect(() => hostWith("start: setUp").run([start()])).toThrow(
       /starts one node, and fails on the next: .*Cannot redefine/,
     );
   });
 
-  test("in a later call", async () => {
+  test("when the set-up runs in a later call", async () => {
     const { failure } = await check(modelOf(hostWith("start: () => ({}), timers: { tick: setUp }"), TICKS));
     expect(failure?.message).toMatch(/does not do the same twice.*Cannot redefine.*outlives the node/);
   });
@@ -174,7 +174,7 @@ test("a node fails if it ignores the rejection of a slow import", () => {
   expect(JSON.stringify(host.run([start(), message("load")]))).toContain("no binary for this platform");
 });
 
-describe("a dump tells apart, alike in every process, two", () => {
+describe("a dump, which is alike in every process, tells apart two", () => {
   const COMMON_SYMBOLS =
     "exports.A = Symbol(); exports.B = Symbol(); exports.pick = (i) => (i ? exports.A : exports.B);";
   const BESIDE_NODE = `module.exports = [
@@ -334,7 +334,7 @@ packages: () => cached() + typeof util.parseArgs,`,
     },
   );
 
-  test("is left to an assumption in packages", () => {
+  test("is only assumed not to happen if the object is in a package", () => {
     expect(repeat("packages")).not.toThrow();
     expect(host.prepare!().assumptions).toEqual([
       expect.stringMatching(/^nodes change no module-level or global object, and keep no state where/),

@@ -18,7 +18,7 @@ test.for([
   expect(revealed.split("\n")).toHaveLength(code.split("\n").length);
 });
 
-test("a message can quote code without the insertions", () => {
+test("an error message can quote code without the inserted code", () => {
   const code = "(function (a, b) { return function () { return a + b++; }; })";
   expect(withoutInsertions(reveal({ code, mappings: "" }, "file").code)).toBe(code);
 });

@@ -20,15 +20,15 @@ test.for<unknown>([
   { $Map: [[1, 2]] },
   new Ask(),
   [new NotLeader("ask n2"), new Clock([[1, 2]]), Log.of(1, 2)],
-])("value %# survives JSON", (value) => {
+])("value %# is unchanged after it is encoded as JSON and decoded", (value) => {
   expect(wire.decode(JSON.parse(JSON.stringify(wire.encode(value, "it"))))).toStrictEqual(value);
 });
 
-test("plain data is its own JSON", () => {
+test("plain data is encoded as its ordinary JSON", () => {
   expect(wire.encode({ a: [1], b: undefined }, "it")).toStrictEqual({ a: [1] });
 });
 
-test("what is no data is refused by its path", () => {
+test("a value that is not data is refused with its path", () => {
   const loop: { next?: object } = {};
   loop.next = [loop];
   expect(() => wire.encode(loop, "it")).toThrow("it.next[0] contains itself");
@@ -45,7 +45,7 @@ test("a class is named if a message loses it, or if nothing else tells two shown
   expect([...plain.lost].slice(1)).toEqual(["the class Ask", "the class Refuse"]);
 });
 
-test("so are classes of one name, and the properties of a buffer", () => {
+test("two classes of one name, and the properties of a buffer, are named as lost", () => {
   const commandOf = (kind: string) =>
     class Command {
       kind(): string {
@@ -58,7 +58,7 @@ test("so are classes of one name, and the properties of a buffer", () => {
   expect([...plain.lost]).toEqual(["the class Command", "Buffer.term"]);
 });
 
-test("a subclass of a collection loses its own getters", () => {
+test("a subclass of a collection loses its own getters when it is encoded", () => {
   class Writes extends Map {
     get client(): number {
       return 1;
@@ -86,13 +86,13 @@ test.for([
   ["display", Object.create({ key: 1 }), "Object.key"],
   ["display", Object(1), "Number.(contents)"],
   ["display", new Set([1]).values(), expect.stringContaining("(contents)")],
-] as const)("%s names what it loses of %o", ([how, value, loss]) => {
+] as const)("the method %s names what it loses of %o", ([how, value, loss]) => {
   const wire = new Wire();
   wire[how]({ term: 1n, value }, "it");
   expect([...wire.lost]).toEqual([loss]);
 });
 
-test("a field named __proto__ stays a field", () => {
+test("a field named __proto__ stays a field when it is encoded and decoded", () => {
   const [wire, text] = [new Wire(), '{"a":1,"__proto__":{"b":2}}'];
   expect(JSON.stringify(wire.decode(wire.encode(JSON.parse(text), "it")))).toBe(text);
 });
@@ -108,7 +108,7 @@ test("a listed class may be built in, or have the name of one that is", () => {
   expect(wire.decode(wire.encode(message, "it"))).toStrictEqual(message);
 });
 
-test("a collection travels whole, whatever its iterator shows", () => {
+test("a collection is encoded whole, whatever its iterator shows", () => {
   class Live extends Map<string, number> {
     override [Symbol.iterator]() {
       return new Map().entries();

@@ -23,7 +23,7 @@ function sentOn(host: Host, ...inputs: Input[]): Json[] {
   );
 }
 
-describe("a call", () => {
+describe("a call of a JavaScript node", () => {
   test("names the fields in weak maps that its values lose", () => {
     expect(run("answerPut")).toMatchObject({ lost: ["Put.(fields in weak maps)"] });
   });
@@ -59,7 +59,7 @@ describe("a call", () => {
   });
 });
 
-describe("time", () => {
+describe("the time of a JavaScript node", () => {
   test("stands still until a timer is fired, the earliest first", () => {
     expect(sent("arm")).toEqual([]);
     expect(sent("arm", "fire")).toEqual(["interval 10"]);
@@ -106,7 +106,7 @@ describe("after a restart", () => {
     expect(timeIn(after!)).toBeGreaterThan(timeIn(before!));
   });
 
-  test("the count grows once, before any effect that depends on it, and only if the node needs it", () => {
+  test("the count of starts grows once, before any effect that depends on it, and only if needed", () => {
     const send = { kind: "send" };
     expect(host.run([restart, timer("draw")])).toMatchObject({ effects: [counted(2), send] });
     expect(run("arm")).toMatchObject({ effects: [counted(1)] });
@@ -124,7 +124,7 @@ describe("random numbers", () => {
     expect(sent("draw")).toEqual(first);
   });
 
-  test("of Math.random can be fixed", () => {
+  test("can be fixed for Math.random", () => {
     const [drawn] = sentOn(javascript(file, { random: 0.25 }), start(), timer("draw"));
     expect((drawn as Json[])[0]).toBe(0.25);
   });

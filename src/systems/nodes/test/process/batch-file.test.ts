@@ -48,13 +48,13 @@ describe("on Windows", () => {
     expect(() => lineOf("mvn", "a\nb")).toThrow(/mvn.cmd is a batch file, so its arguments cannot contain/);
   });
 
-  test.for(["make", "missing", "missing.bat"])("%s gets no shell", (program) => {
+  test.for(["make", "missing", "missing.bat"])("%s is run without a shell", (program) => {
     const call = { command: [program, "a\nb"], folder };
     expect(throughShellIfBatch(call, windows)).toBe(call);
   });
 });
 
-test("other systems have no batch files", () => {
+test("systems other than Windows do not treat batch files specially", () => {
   const call = { command: ["mvn"], folder };
   expect(throughShellIfBatch(call, { ...windows, platform: "linux" })).toBe(call);
 });

@@ -52,7 +52,7 @@ afterEach(() => void vi.unstubAllEnvs());
 
 // Each test links executables, which takes seconds.
 describe.skipIf(lacksGo)("a harness in Go", () => {
-  test("follows its library, and leaves that fit to be required", () => {
+  test("follows changes to its library, and adds no dependency to the library's module", () => {
     const root = project({
       "user/go.mod":
         "module user\ngo 1.22\nrequire example.com/vote v0.0.0\nreplace example.com/vote => ../\n",
@@ -121,14 +121,14 @@ describe.skipIf(lacksGo)("a harness in Go", () => {
     expect(hostIn(root).prepare!().assumptions.join()).toContain("the original google.golang.org/protobuf");
   });
 
-  test("that is bundled takes neither the user's workspace nor the flags", () => {
+  test("ignores the user's workspace and flags if it is bundled", () => {
     vi.stubEnv("GOWORK", join(project({ "go.work": "go 1.22\nuse .\n" }), "go.work"));
     vi.stubEnv("GOFLAGS", "-mod=vendor -modfile=other.mod");
     const packages = new GoTool(join(packageFolder, "models/libraries/etcd-raft")).packages();
     expect(packages.at(-1)!.ImportPath).toBe("etcd-raft");
   });
 
-  test.runIf(isLong)("with a folder vendor watches the originals, and refuses a stale copy", () => {
+  test.runIf(isLong)("watches the originals of a `vendor` folder, and refuses a stale copy", () => {
     const root = project();
     go(join(root, "check"), "mod", "vendor");
     const { files } = hostIn(root).prepare!();

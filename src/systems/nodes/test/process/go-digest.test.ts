@@ -57,11 +57,11 @@ test.each([
   ["main_test.go", "package main\n", true],
   ["generate.go", "//go:build ignore\n\npackage main\n", true],
   ["main.go~", "package main\n", true],
-])("whether the digest stays after a change of %s", (name, text, isSame) => {
+])("a change of %s alters the digest of a Go harness only if it affects the code", (name, text, isSame) => {
   expect(harnessOn("linux", { [name]: text }).digest === harnessOn("linux").digest).toBe(isSame);
 });
 
-test("a version that go.mod does not name counts too", () => {
+test("the digest of a Go harness covers a version that go.mod does not name", () => {
   expect(harnessOn("linux", {}, { Version: "v1.1.0" }).digest).not.toBe(harnessOn("linux").digest);
 });
 
@@ -80,14 +80,17 @@ test.each([
   expect(readFileSync(join(packageFolder, module, "go.mod"), "utf8")).toMatch(/^go 1\.\d+\.\d+$/m);
 });
 
-test.skipIf(process.platform === "win32")("a Go that asks for the toolchain go1.26 is told its name", () => {
-  const root = folder({
-    go: `#!/bin/sh
+test.skipIf(process.platform === "win32")(
+  "a Go that cannot download the toolchain go1.26 is run again with go1.26.0",
+  () => {
+    const root = folder({
+      go: `#!/bin/sh
 if [ "$GOTOOLCHAIN" = auto ]; then echo "go: download go1.26 for linux/amd64: toolchain not available" >&2; exit 1; fi
 if [ "$1" = version ]; then echo "$GOTOOLCHAIN"; exit; fi
 echo '{ "GOMOD": "go.mod", "GOWORK": "", "GOFLAGS": "", "GOCACHE": "'$PWD'" }'`,
-  });
-  chmodSync(join(root, "go"), 0o755);
-  vi.stubEnv("PATH", root + delimiter + process.env.PATH).stubEnv("GOTOOLCHAIN", "auto");
-  expect(new GoTool(root).run("version")).toBe("go1.26.0+auto\n");
-});
+    });
+    chmodSync(join(root, "go"), 0o755);
+    vi.stubEnv("PATH", root + delimiter + process.env.PATH).stubEnv("GOTOOLCHAIN", "auto");
+    expect(new GoTool(root).run("version")).toBe("go1.26.0+auto\n");
+  },
+);

@@ -42,9 +42,12 @@ test("without Go, a harness with goroutines tells where to get it", () => {
   vi.unstubAllEnvs();
 });
 
-test.for([[["-tags", "debug"]], [["-o=other"]]])("the flags %j are refused", ([flags]) => {
-  expect(() => hostWith({ flags: flags! })).toThrow(/^flags /);
-});
+test.for([[["-tags", "debug"]], [["-o=other"]]])(
+  "a harness with goroutines refuses the flags %j",
+  ([flags]) => {
+    expect(() => hostWith({ flags: flags! })).toThrow(/^flags /);
+  },
+);
 
 describe.skipIf(lacksGo)("goroutines", () => {
   test.for([
@@ -52,7 +55,7 @@ describe.skipIf(lacksGo)("goroutines", () => {
     [1, "a k l y x"],
     [2, "b k l x y"],
     [4, "a l k x y"],
-  ] as const)("take the order %i", ([order, expected]) => {
+  ] as const)("run in the order that the setting %i selects", ([order, expected]) => {
     expect(answers(startWith({ order }), trial("order")).join(" ")).toBe(expected);
   });
 
@@ -91,7 +94,7 @@ describe.skipIf(lacksGo)("goroutines", () => {
     );
   });
 
-  test("need their option", () => {
+  test("need the option `goroutines: true`", () => {
     const plain = hostWith({ goroutines: false });
     expect(() => plain.run([START, timer("election")])).toThrow(/Fire needs the option `goroutines: true`/);
   });
@@ -102,13 +105,13 @@ describe.skipIf(lacksGo)("goroutines", () => {
   });
 });
 
-describe.skipIf(lacksGo)("a timer", () => {
+describe.skipIf(lacksGo)("a timer in Go", () => {
   test.for([
     ["ticker", "ticker", "1h0m1s"],
     ["deadline", "main.deadline", "context deadline exceeded"],
     ["sleep", "nap", "awake"],
     ["delayed", "delayed", "due"],
-  ])("of %s expires when %s is fired", ([name, maker, result]) => {
+  ])("expires if it was made by %s and %s is fired", ([name, maker, result]) => {
     expect(answers(trial(name!))).toEqual([]);
     expect(answers(trial(name!), timer("two"))).toEqual([]);
     expect(answers(trial(name!), timer(maker!))).toEqual([result]);
@@ -121,7 +124,7 @@ describe.skipIf(lacksGo)("a timer", () => {
     expect(answers(trial("ticker"), timer("ticker"), timer("ticker"))).toEqual(["2h0m2s"]);
   });
 
-  test("is told by its line from another of its function", () => {
+  test("is told apart by its line from another timer of the same function", () => {
     expect(answers(trial("two"), timer("two"))).toEqual(["first", "second"]);
     expect(answers(trial("two"), timer(`two:${lineOf("second")}`))).toEqual(["second"]);
   });
@@ -137,14 +140,14 @@ describe.skipIf(lacksGo)("a timer", () => {
     expect(answers(trial("guard"), timer("guard"), timer("guard"))).toEqual(["long"]);
   });
 
-  test("of an unknown function is an error that lists those of the node", () => {
+  test("is an error if it names an unknown function, and the node's timers are listed", () => {
     expect(() => host.run([START, timer("runn")])).toThrow(
       /names no function: write "voter\.run" for the timer of main\.voter\.run:\d+/,
     );
   });
 });
 
-describe.skipIf(lacksGo)("a call", () => {
+describe.skipIf(lacksGo)("a remote call from a goroutine", () => {
   const call = trial("call");
   const replyTo = (request: Json): Input => {
     const { message } = sent({ kind: "message", from: 0, message: request });
@@ -159,7 +162,7 @@ describe.skipIf(lacksGo)("a call", () => {
     expect(answers(call, reply, reply)).toEqual([]);
   });
 
-  test("fails with all others to its peer, unless the settings rule that out", () => {
+  test("fails with all other calls to its peer, unless the settings rule that out", () => {
     expect(sent(call).canFail).toBe(true);
     expect(answers(call, call, failure())).toEqual(["the call has failed ", "the call has failed "]);
     expect(sent(startWith({ callsFail: false }), call).canFail).toBeUndefined();
@@ -177,7 +180,7 @@ describe.skipIf(lacksGo)("a call", () => {
   });
 });
 
-describe.skipIf(lacksGo)("the dump", () => {
+describe.skipIf(lacksGo)("the dump of a node with goroutines", () => {
   test("shows where goroutines wait, what they want to send, and which timers are armed", () => {
     const vote: Input = { kind: "message", from: 0, message: sent(trial("call")).message };
     expect(host.describe!([START, trial("sleep")])).toMatch(/\(waits\)\[\d\] = main\.nap trials\.go:\d+/);
@@ -228,7 +231,7 @@ describe.skipIf(lacksGo)("a library with goroutines", () => {
       [expect.stringMatching(/fires voter.run:1, which matches no timer.* main.voter.run:\d+\. Write one/)],
     ],
     ["voter.vote", [expect.stringMatching(/fires voter.vote, which matches no timer/)]],
-  ] as const)("is checked in vain unless a name such as %s matches a timer", async ([name, reasons]) => {
+  ] as const)("gives a vacuous check unless a name such as %s matches a timer", async ([name, reasons]) => {
     // The first name hides that the second does nothing.
     const run: Host["run"] = (inputs) =>
       host.run(inputs.map((input) => (input.kind === "timer" ? timer(`election ${name}`) : input)));

@@ -15,7 +15,7 @@ const [seen, unseen] = readFileSync(join(folder, "places.go"), "utf8")
   .split("// No dump sees these.")
   .map((text) => Array.from(text.matchAll(/^\t"([\w-]+)":/gm), ([, name]) => name!)) as [string[], string[]];
 
-test("a counter is hidden in more than 20 places", () => expect(seen.length).toBeGreaterThan(20));
+test("the Go fixture keeps a counter in more than 20 places", () => expect(seen.length).toBeGreaterThan(20));
 
 describe.skipIf(lacksGo)("a counter of a node in Go", () => {
   const host = goProgram({ folder });
@@ -31,12 +31,12 @@ describe.skipIf(lacksGo)("a counter of a node in Go", () => {
     return run.properties.flatMap(({ name, verdict }) => (verdict === "violated" ? name : []));
   }
 
-  test.for(seen)("is seen in the place %s", (place) => {
+  test.for(seen)("shows in the dump if it is in the place %s", (place) => {
     expect(violatedWith(place, 3)).toEqual(["one-leader"]);
     if (isLong) expect(violatedWith(place, 2)).toEqual([]);
   });
 
-  test.for(unseen)("in the place %s is named as an assumption", (place) => {
+  test.for(unseen)("is covered by an assumption if it is in the place %s", (place) => {
     expect(host.prepare!().assumptions.join()).toContain(place.replace("-", " "));
   });
 });

@@ -42,7 +42,7 @@ describe.skipIf(lacksGo)("with Go", () => {
     ["fail", "panic: broken on purpose in 0x…"],
     ["nil", "panic: runtime error: invalid memory address or nil pointer dereference"],
     ["goroutine", "the program exited with code 2: panic: in the background"],
-  ])("the failure of %s has its place", ([timer, what]) => {
+  ])("the failure of %s is reported with its place", ([timer, what]) => {
     expect(host.run(firing(timer!))).toEqual({ failure: `${what} at ${placeOf(timer!)}` });
   });
 
@@ -62,7 +62,7 @@ describe.skipIf(lacksGo)("with Go", () => {
     });
   });
 
-  test("a node may print, and words its messages", () => {
+  test("a node may print, and may give its messages a text", () => {
     expect(host.run([...firing("print"), add(2)])).toMatchObject({ effects: [{}, { text: "the sum is 2" }] });
   });
 

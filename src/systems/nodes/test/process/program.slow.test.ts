@@ -32,7 +32,7 @@ function isAlive(pid: number): boolean {
 
 const expectGone = (ids: number[]) => expect.poll(() => ids.filter(isAlive), { timeout: 20_000 }).toEqual([]);
 
-describe("a timer that fails", () => {
+describe("a program's timer that fails", () => {
   const checkIf = (condition: string) => {
     const source = `let starts = 0;
       require("node:readline").createInterface(process.stdin).on("line", (line) => {
@@ -43,17 +43,17 @@ describe("a timer that fails", () => {
     return check(modelOf(program({ command: [process.execPath, "-e", source] }), TICKS));
   };
 
-  test("in every process violates no-trap", async () => {
+  test("violates no-trap if it fails in every process", async () => {
     expect((await checkIf("true")).counterexample?.name).toBe("no-trap");
   });
 
-  test("only after the start of another node is an error of the harness", async () => {
+  test("is an error of the harness if it fails only after the start of another node", async () => {
     const { failure } = await checkIf("starts > 1");
     expect(failure?.message).toMatch(/not as the first node of a process: a name is taken/);
   });
 });
 
-describe("a program", () => {
+describe("a node's program", () => {
   const host = program({ command });
 
   test.for([
@@ -62,18 +62,18 @@ describe("a program", () => {
     ["odd-error", /gave true as "error"/],
     ["odd-loss", /"lost" that is not a list/],
     ["log", /has neither "effects" and "observed".*\n {2}\{"level":"info"\}$/],
-  ] as const)("that breaks the protocol by %s is refused, and can be called again", ([timer, message]) => {
+  ] as const)("is refused if it breaks the protocol by %s, and can be called again", ([timer, message]) => {
     expect(() => host.run(firing(timer))).toThrow(message);
     expect(host.run(firing())).toMatchObject({ observed: { term: 0 } });
   });
 
-  test("cannot have a second reply taken for that of the next call", async () => {
+  test("does not have a second reply taken for the reply to the next call", async () => {
     host.run(firing("twice"));
     await new Promise((resolve) => setTimeout(resolve, 500));
     expect(() => host.run(firing())).toThrow(/follows its reply/);
   });
 
-  test("does not have the reply to a call that was cut off taken for that of the next", () => {
+  test("does not have its reply to an aborted call taken for the reply to the next", () => {
     const script = `while read line; do term=0; case $line in *slow*) sleep 3; term=1; esac; echo '{"effects":[],"observed":{"term":'$term'}}'; done`;
     const own = program({ command: ["sh", "-c", script] });
     own.run(firing());
@@ -86,7 +86,7 @@ describe("a program", () => {
     expect(program({ command: ["sh", "-c", script] }).run(firing())).toMatchObject({ effects: [] });
   });
 
-  test("has the field of its dump named that differs between processes", async () => {
+  test("gets an error that names the field of its dump that differs between processes", async () => {
     const reply =
       "JSON.stringify({ effects: [], observed: {}, dump: JSON.stringify({ folder: process.pid }) })";
     const script = `readline.createInterface(process.stdin).on("line", () => console.log(${reply}))`;
@@ -153,13 +153,13 @@ describe("a program", () => {
     ["echo 'no module raft' >&2; exit 2", /exited with code 2\n {2}no module raft$/],
     [`read line; echo '{"effects":[],"observed":{}}'`, /after one reply, but must reply to every line/],
     ["echo waiting >&2; sleep 60", /silent for 15 s.*flush stdout\n {2}waiting$/],
-  ] as const)("that cannot start a node is no harness: %s", ([script, message]) => {
+  ] as const)("is refused as a harness if it cannot start a node: %s", ([script, message]) => {
     const error = expect.objectContaining({ name: "HostError", message: expect.stringMatching(message) });
     expect(() => program({ command: ["sh", "-c", script] }).run(firing())).toThrow(error);
   });
 });
 
-describe("a build", () => {
+describe("the build of a node's program", () => {
   const copying = (source: string) => {
     const folder = newFolder();
     writeFileSync(join(folder, "source"), source);
@@ -173,7 +173,7 @@ describe("a build", () => {
     expect(host.prepare!().digest).not.toBe(copying("b").host.prepare!().digest);
   });
 
-  test("of an executable gives the digest of the listed sources, in any checkout", () => {
+  test("gives an executable the digest of the listed sources, in any checkout", () => {
     const digestsOf = (files: { readonly [name: string]: string }, machine: string) => {
       const folder = projectOf({ ...files, compiled: `\x7fELF${machine}`, "make.sh": "cp compiled made" });
       const { digest } = program({ folder, build: ["sh", "make.sh"], command: ["./made"], files: ["src"] })
@@ -193,7 +193,7 @@ describe("a build", () => {
     );
   });
 
-  test("that fails, or lacks its tool or folder, says so", () => {
+  test("reports that it has failed, or lacks its tool or folder", () => {
     const prepare = (options: object) => () => program({ command, ...options }).prepare!();
     expect(prepare({ build: ["sh", "-c", "echo broken >&2; false"] })).toThrow(/not be built:\n {2}broken$/);
     expect(prepare({ build: ["no-such-tool"] })).toThrow(/`no-such-tool`, which was not found/);

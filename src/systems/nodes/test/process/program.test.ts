@@ -16,14 +16,14 @@ const command = [
 
 testHost("a program", () => program({ command, callSeconds: 0.7 }));
 
-describe("a program", () => {
+describe("a node's program", () => {
   const host = program({ command });
 
   test("may write a byte order mark, CRLF, blank lines and null for nothing", () => {
     expect(host.run(firing("windows"))).toEqual({ effects: [], observed: { name: "é" } });
   });
 
-  test("has the keys named that nobody reads", () => {
+  test("has the unknown keys of its replies named", () => {
     expect(checkedRun(host, firing("odd-keys"), 3)).toMatchObject({
       lost: [
         'the unknown key "sent" of a reply',
@@ -37,7 +37,7 @@ describe("a program", () => {
     expect(() => host.run(firing("chatter"))).toThrow(/is not JSON.*to stderr:\n {2}became leader$/);
   });
 
-  test("that dies in a call fails, with the place that its stderr tells", () => {
+  test("fails if it dies in a call, with the place that its stderr gives", () => {
     expect(host.run(firing("throw"))).toEqual({
       failure: expect.stringMatching(
         /^the program exited with code 1: RangeError: out of range at sum-program.js:\d+$/,
@@ -45,7 +45,7 @@ describe("a program", () => {
     });
   });
 
-  test("that is missing is no failure of the node", () => {
+  test("is not reported as a failure of the node if it is missing", () => {
     const missing = program({ command: ["no-such-program"] });
     expect(() => missing.run(firing())).toThrow(new HostError("the harness `no-such-program` was not found"));
   });
@@ -62,7 +62,7 @@ describe("a program", () => {
     ]);
   });
 
-  test("is not named by one text", () => {
+  test("is refused if its command is one string and not a list", () => {
     expect(() => program({ command: "python3 node.py" as never })).toThrow(
       /must list a program and its arguments/,
     );
@@ -88,7 +88,7 @@ test.for([
   ],
   ["starting\ngiving up\n", ": giving up"],
   ["", ""],
-])("the last words %j give a cause without folders and addresses", ([stderr, cause]) => {
+])("a dying program's output %j gives a cause without folders and addresses", ([stderr, cause]) => {
   expect(causeIn(stderr!)).toBe(cause);
 });
 

@@ -39,10 +39,10 @@ function backdate(root: string, file: string, text: string): void {
   utimesSync(join(root, file), 0, 0);
 }
 
-describe.skipIf(lacksJava)("a library", () => {
+describe.skipIf(lacksJava)("a Java library", () => {
   const files = { "check/Main.java": HARNESS, "src/target/Library.java": library(1) };
 
-  test("in sources is compiled as it is now, with replacements that leave it as it is", () => {
+  test("is compiled from its current sources, which replacements leave unchanged", () => {
     const root = projectOf(files);
     const options = { sources: ["../src"] };
     const { digest, files: watched } = hostIn(root, options).prepare!();
@@ -56,7 +56,7 @@ describe.skipIf(lacksJava)("a library", () => {
     expect(hostIn(root, options).prepare!().digest).not.toBe(digest);
   });
 
-  test("on the class path is built first, and no later build changes a run", () => {
+  test("is built first if it is on the class path, and no later build changes a run", () => {
     const root = projectOf(files);
     const build = ["javac", "-d", "../classes", "../src/target/Library.java"] as const;
     const early = hostIn(root, { build, classPath: ["../classes"] });
@@ -81,7 +81,7 @@ describe.skipIf(lacksJava)("a library", () => {
     expect(() => termIn(root, { sources: ["../src"], main: "Mane" })).toThrow(/lacks the main class Mane/);
   });
 
-  test("that is missing is named", () => {
+  test("is named in the error if it is missing", () => {
     const root = projectOf(files);
     expect(() => termIn(root, {})).toThrow(/Main.java:7: error: package target does not exist/);
     expect(() => termIn(root, { classPath: ["lib.jar"] })).toThrow(/lib.jar is on the harness's class path/);
@@ -112,7 +112,7 @@ const MODULES = {
 
 // Maven first downloads its compiler.
 test.skipIf(lacksMaven || !isLong)(
-  "Maven builds the modules that a harness needs as they are now, and elsewhere",
+  "Maven builds the current sources of the modules that a harness needs, outside the project",
   () => {
     const root = projectOf({ ...MODULES, "runs/earlier.trace": "" });
     const options = { pom: "../app/pom.xml" };

@@ -13,7 +13,7 @@ const entriesIn = (root: string, ...classPath: (string | URL)[]): string[] =>
   entriesOf(classPath, root).map((entry) => relative(root, entry));
 
 describe("a class path", () => {
-  test("has wildcards, in paths and URLs", () => {
+  test("may have wildcards, in paths and URLs", () => {
     const root = projectOf(FILES);
     for (const wildcard of ["my libs/*", "my libs/*.jar", new URL("my libs/*", pathToFileURL(`${root}/`))])
       expect(entriesIn(root, wildcard)).toEqual(JARS);

@@ -67,7 +67,7 @@ describe.skipIf(lacksJava)("on the JVM", () => {
     ["sent cache", ["LinkedHashMap.accessOrder"]],
     ["shown batch", ["Probe$Batch.serial"]],
     ["shown namesakes", ["the class Probe$Role", "the class Probe$Wish"]],
-  ])("what the JSON loses of the %s is named", ([name, lost]) => {
+  ])("what JSON loses of the %s is named", ([name, lost]) => {
     expect(holding(host, name).lost).toEqual(lost);
   });
 
@@ -84,7 +84,7 @@ describe.skipIf(lacksJava)("on the JVM", () => {
     expect(() => holding(host, "an iterator")).toThrow("DeqIterator");
   });
 
-  test("what cannot travel is named", () => {
+  test("a value that cannot be sent as JSON is named", () => {
     expect(holding(host, "sent transient").lost).toEqual(["Probe$Derived.cache"]);
     expect(() => holding(host, "sent circle")).toThrow("leads back to itself");
     expect(() => holding(host, "sent lambda")).toThrow("a lambda cannot travel");

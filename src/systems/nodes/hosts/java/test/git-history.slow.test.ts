@@ -6,7 +6,7 @@ import { projectOf } from "../../../test/process/fixtures/project.ts";
 import { cloneHistory, workTreeOf } from "../git-history.ts";
 import { commitAll, git } from "./fixtures/git.ts";
 
-test("a copy has the commit and tags of its work tree, in a repository of its own", () => {
+test("a project's copy has the commit and tags of its work tree, in a repository of its own", () => {
   const root = projectOf({ "java/pom.xml": "" });
   const linked = join(folder(), "linked");
   commitAll(root);

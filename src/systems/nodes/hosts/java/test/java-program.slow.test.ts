@@ -38,7 +38,7 @@ describe.skipIf(lacksJava)("with a JDK", () => {
     ["recurse", "StackOverflowError"],
     ["submit", "NoSuchElementException"],
     ["log", "Exception: logged"],
-  ])("the failure of %s has its place", ([timer, what]) => {
+  ])("the failure of %s is reported with its place", ([timer, what]) => {
     expect(after(timer!)).toEqual({ failure: `${what} at ${placeOf(timer!)}` });
   });
 
@@ -69,7 +69,7 @@ describe.skipIf(lacksJava)("with a JDK", () => {
     expect(after("await").observed.term).toBe(7);
   });
 
-  test("a job and a send that has failed come back", () => {
+  test("a node gets back its job, and a message whose send has failed", () => {
     const [job] = after("later").effects;
     expect(host.run([START, job])).toMatchObject({ observed: { term: 3 } });
     expect(after("try").effects).toMatchObject([{ to: 2, message: 5, canFail: true }]);
@@ -77,7 +77,7 @@ describe.skipIf(lacksJava)("with a JDK", () => {
     expect(host.run([START, failed])).toMatchObject({ observed: { term: 25 } });
   });
 
-  test.for([2, 0])("a load sees the store of %i before it, also in a replay", (correction) => {
+  test.for([2, 0])("a load sees the value %i that was stored before it, also in a replay", (correction) => {
     const start = { ...START, stored: { sum: 1, correction } };
     for (const inputs of [[start, { kind: "timer", name: "pass" }], [start]] as Input[][])
       expect(host.run(inputs)).toMatchObject({ observed: { term: correction } });
@@ -109,7 +109,7 @@ describe.skipIf(lacksJava)("with a JDK", () => {
     expect(() => javaProgram(sum).run(firing("count"))).toThrow(/static field has changed.*"Sum.counted"/);
   });
 
-  test("an omission must match", () => {
+  test("an omission that matches no field is refused", () => {
     const misspelt = javaProgram({ ...sum, jvmOptions: ["-Domit=Sum.cereal"] });
     expect(() => misspelt.run([START])).toThrow(/"Sum.cereal" matches nothing: the class declares .*serial/);
   });

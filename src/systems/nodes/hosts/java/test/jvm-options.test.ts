@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { environmentForJvm, optionsAfterKit } from "../jvm-options.ts";
 
 test.for(["JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS"])(
-  "%s loses its collector and the sizes that a small heap contradicts",
+  "the variable %s loses its collector and the sizes that contradict a small heap",
   (name) => {
     const kept = `-Xmx4g -Dnote="a  -Xms2g" -XX:+UseCompressedOops`;
     const given = `-XX:+UseG1GC  -Xms2g ${kept} '-XX:+UseZGC'\n-XX:InitialHeapSize=2g -Xmn2g`;

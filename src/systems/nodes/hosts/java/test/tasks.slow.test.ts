@@ -73,16 +73,16 @@ describe.skipIf(lacksJava)("a task", () => {
     expect(sentAfter("cancels itself", "does nothing")).toEqual(["calm"]);
   });
 
-  test("that throws is a failure although code that waits for another catches everything", () => {
+  test("fails if it throws, although code that waits for another task catches everything", () => {
     expect(after("swallows").failure).toMatch(/^IllegalStateException: broken/);
   });
 
-  test("of another node does not inherit an interrupt", () => {
+  test("does not inherit an interrupt from a task of another node", () => {
     after("interrupts");
     expect(sentAfter("asks")).toEqual(["calm"]);
   });
 
-  test("that waits in vain for a CompletableFuture gets advice", () => {
+  test("gets advice if it waits in vain for a CompletableFuture", () => {
     expect(after("waits").failure).toContain("call drain() first");
   });
 });

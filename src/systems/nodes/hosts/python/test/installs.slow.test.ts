@@ -82,7 +82,7 @@ describe.skipIf(lacksPip)("the requirements of a harness in Python", () => {
     expect([files[1], run.mock.calls]).toEqual([join(root, "check/base.txt"), []]);
   });
 
-  test("that name the project's own folder find a bug that is planted there, even with an old time", async () => {
+  test("expose a bug in the project's own folder if they name it, even in a backdated file", async () => {
     const files = templateFiles("python");
     const root = projectOf({
       ...files,

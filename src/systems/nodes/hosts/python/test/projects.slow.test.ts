@@ -45,7 +45,7 @@ test("without Python, a harness tells where to get it", () => {
   expect(() => hostIn(root).prepare!()).toThrow(/which was not found: install Python 3.9 or later/);
 });
 
-test("the kit goes on from released checkpoints", () => {
+test("the Python kit has the digest with which released checkpoints can be resumed", () => {
   const advice = "if an edit of the kit keeps its dumps, put the new digest into KIT_DIGESTS";
   expect(kitDigest(), advice).toBe("5689d2139db10fcea06277b648cf6f19265d9f82a15ad5671112d18949205cbd");
 });
@@ -108,7 +108,7 @@ describe.skipIf(lacksPython)("a project in Python", () => {
     ["no call of serve", "", /main.py must call muchado.serve once/],
     ["a misspelt omission", 'serve(Server, omit=["Server.stat"])', /did you mean "Server.state"\?/],
     ["something else than a node", "serve(lambda host: 1)", /must get what makes a muchado.Node/],
-  ])("is told of %s", ([, lastLine, message]) => {
+  ])("gets an error that explains %s", ([, lastLine, message]) => {
     const host = hostIn(projectOf({ ...PROJECT, "check/main.py": harnessWith(lastLine) }));
     expect(() => host.run([START])).toThrow(message);
   });

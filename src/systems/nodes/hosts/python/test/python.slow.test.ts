@@ -31,7 +31,7 @@ describe.skipIf(lacksPython)("with Python", () => {
     ["check", "AssertionError: no sum"],
     ["recurse", "RecursionError"],
     ["leave", "SystemExit: 3"],
-  ])("the failure of %s has its place", ([timer, what]) => {
+  ])("the failure of %s is reported with its place", ([timer, what]) => {
     expect(after(timer!)).toEqual({ failure: `${what} at ${placeOf(timer!)}` });
   });
 
@@ -69,12 +69,12 @@ describe.skipIf(lacksPython)("with Python", () => {
     expect(outcomeOf(START, receiving(effects[0].message)).observed.seen).toBe(true);
   });
 
-  test("a call does not go on with a node that has got 1 in place of true", () => {
+  test("a call does not reuse a node that received 1 in place of true", () => {
     outcomeOf(START, receiving(1));
     expect(outcomeOf(START, receiving(true), receiving(0)).observed.seen).toBe("True");
   });
 
-  test("jobs and failed sends come back, and answers are plain JSON", () => {
+  test("a node gets back its jobs and failed sends, and its answers are plain JSON", () => {
     const [send, job, answer] = after("send_vote").effects;
     expect(send).toMatchObject({ canFail: true, text: "Vote(term=1, role=LEADER)" });
     expect(answer.result).toEqual(["LEADER", [9, 10], 2]);

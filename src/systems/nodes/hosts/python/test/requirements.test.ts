@@ -24,13 +24,13 @@ test.for([
   `-r $\{FOLDER}/base.txt`,
   Buffer.from("\ufeff-r more/base.txt", "utf16le"),
   Buffer.from("\ufeff-r more/base.txt", "utf16le").swap16(),
-])("requirements have the lines of the files that they include, in spelling %#", (text) => {
+])("Python requirements include the lines of the files that they name, in spelling %#", (text) => {
   vi.stubEnv("FOLDER", "more");
   const { files, lines, isOpen } = read(text);
   expect([files.length, lines.at(-1), isOpen]).toEqual([3, "six==1.16.0", false]);
 });
 
-test("requirements have the lines of the constraints that the environment names", () => {
+test("Python requirements include the constraints that the environment names", () => {
   vi.stubEnv("PIP_CONSTRAINT", "more/pins.txt");
   expect(read("six").lines).toContain("six==1.16.0");
 });
@@ -42,6 +42,6 @@ test.for([
   ["-r https://example.com/base.txt", true],
   ["--index-url=https://example.com/simple", false],
   ["-f https://example.com/wheels\nsix==1.16.0 --hash=sha256:1f # -f wheels", false],
-] as const)("whether %j leads to files that can change unseen is %s", ([text, isOpen]) => {
+] as const)("whether the requirement %j leads to files that can change unnoticed: %s", ([text, isOpen]) => {
   expect(read(text).isOpen).toBe(isOpen);
 });

@@ -37,7 +37,7 @@ test.for([
   ["peer[].seen", ["item", "link"]],
   ["wakes", ["wakes"]],
   ["own.polls", ["polls"]],
-] as const)("the omission %s leaves out that and nothing else, and is named", ([omission, unseen]) => {
+] as const)("the omission %s leaves only that out of the dump, and is named", ([omission, unseen]) => {
   const host = webassembly({ code, omit: [omission] });
   const dumpAfter = (...timers: string[]): string => Object(host.run(after(...timers))).dump;
   expect(DEEDS.filter((deed) => dumpAfter(deed) === dumpAfter())).toEqual(unseen);
@@ -85,7 +85,7 @@ test.for([
   expect(dumpAfter("count behind")).not.toBe(dumpAfter());
 });
 
-test("a field that a base class has too is refused", () => {
+test("the omission of a field that a base class also has is refused", () => {
   const files = [new URL("fixtures/omitted/derived.cpp", import.meta.url)];
   expect(webassembly({ code: { files }, omit: ["Server.retries"] }).prepare).toThrow(/a base class/);
 });

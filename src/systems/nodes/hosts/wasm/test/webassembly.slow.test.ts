@@ -60,7 +60,7 @@ describe("with muchado-later.h", () => {
     ]);
   });
 
-  test("a job of bytes needs a text, and any job a handler", () => {
+  test("a job of bytes is refused without a text, and any job without muchado_on_work", () => {
     const bytes: Input = { kind: "message", from: 1, message: { $bytes: "00" } };
     expect(() => host.run([START, bytes])).toThrow("bytes as a job without a text");
     expect(() => corners.run([START, job])).toThrow("does not define muchado_on_work");
@@ -117,7 +117,7 @@ describe("the state of a node", () => {
   });
 });
 
-describe("values", () => {
+describe("the values that a node sends or stores", () => {
   const message = { $bytes: "01000000000000000200000000000000" };
 
   test("carry no old bytes of the stack in their padding", () => {
@@ -160,13 +160,13 @@ test.for([
   ["exit", "an exit with status 3"],
   ["poll", "a loop without end"],
   ["overshoot", "a loop without end"],
-] as const)("the failure of %s names its line", ([name, what]) => {
+] as const)("the failure of %s is reported with its line", ([name, what]) => {
   const lines = readFileSync(fixture("corners/corners.c"), "utf8").split("\n");
   const line = lines.findIndex((text) => text.includes(`ON("${name}")`)) + 1;
   expect(outcomeOf(name).failure).toMatch(new RegExp(`^${what}.* in muchado_on_timer, corners.c:${line}$`));
 });
 
-test("a failure within the library of C++ names the line that has called it", () => {
+test("a failure within the C++ standard library names the line that called it", () => {
   const lines = readFileSync(fixture("sum.cpp"), "utf8").split("\n");
   const line = lines.findIndex((text) => text.includes('"overrun"')) + 1;
   expect(Object(cpp.run([START, timer("overrun")])).failure).toContain(`sum.cpp:${line}`);
@@ -177,7 +177,7 @@ test("a failure in a module with DWARF 5 is reported without its line", () => {
   expect(host.run([START, timer("abort")])).toHaveProperty("failure", "a call of abort");
 });
 
-test("a missing function may be named like a method of all objects", () => {
+test("a missing function may have the name of a method of Object.prototype", () => {
   const replace = [
     {
       text: "static int *sum;",
@@ -209,7 +209,7 @@ test.for([
   expect(() => outcomeOf(name)).toThrow(advice);
 });
 
-describe("preparing", () => {
+describe("preparing the host", () => {
   test("names the sources, and what the verdict rests on", () => {
     expect(corners.prepare!().files.map((file) => basename(file))).toEqual(["corners.c", "padded.h"]);
     expect(corners.prepare!().assumptions).toEqual([

@@ -86,7 +86,7 @@ test("a first global without a name is the stack pointer only if the code makes 
 test.for([
   ["Asyncify may have left frames on it", [named("asyncify_start_unwind", 0, 1)], false],
   ["data lies within it", [], true],
-] as const)("what seems to be the stack is state if %s", ([, more, isInitialised]) => {
+] as const)("memory that seems to be the stack counts as state if %s", ([, more, isInitialised]) => {
   const bounds = [named("__stack_pointer", 3, 0), named("__data_end", 3, 1)];
   expect(smallModule(bounds).prepare!().assumptions.join()).toContain("from 512 up to 8192");
   expect(smallModule([...bounds, ...more], { isInitialised }).run(TICK)).toHaveProperty("failure");
@@ -123,7 +123,7 @@ describe("an image of memory", () => {
   });
 });
 
-describe("known states", () => {
+describe("the states that the host has cached", () => {
   const timer = (name: string): Input => ({ kind: "timer", name });
   const snapshot = { pages: 1, globals: [], changes: new Int32Array(1000) };
   const state: WasmState = { node: 0, elapsedMilliseconds: 0, snapshot, stale: [], digest: "same" };
