@@ -100,7 +100,7 @@ describe.concurrent("endless model code", () => {
     expect(exitCode).toBe(70);
   });
 
-  test("is not many calls that together block the main thread for longer than one may take", async () => {
+  test("is not reported for many short calls that together exceed the limit of one", async () => {
     const mapping = `let slept = 0;
 export default { event() {
   if (slept++ < 200 * ${PATIENCE}) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);

@@ -141,7 +141,7 @@ const plain = (text: string): string =>
     .replaceAll(/^ *(trace|show|replay): .*\n/gm, "");
 
 test.each(sampleOfEach(Object.entries(CASES), ([, { exitCode }]) => exitCode, 2))(
-  "%s",
+  "all entry points give the same answer for %s",
   async (name, { exitCode, options }) => {
     const target = `${name}.mjs`;
     const [command, reply] = await Promise.all([

@@ -61,12 +61,12 @@ test("every example of TypeScript in the manual has correct types, after each of
   expect(typeErrorsIn(MANUAL_PAGES.flatMap(examplesOf))).toBe("");
 });
 
-test("an example with wrong types would be found", () => {
+test("the type check of the manual finds an example with wrong types", () => {
   const wrong = lease.replace("s.clients.get(by)", "s.clients.find(by)");
   expect(typeErrorsIn([["lease.ts", wrong]])).toContain("Property 'find' does not exist");
 });
 
-test("each context belongs to one fragment", () => {
+test("each context for the manual's examples belongs to one fragment", () => {
   const fragmentsOf = ({ mark }: (typeof CONTEXTS)[number]): Block[] =>
     MANUAL_PAGES.flatMap(blocksIn).filter((block) => isTypeScript(block) && block.text.includes(mark));
   expect(CONTEXTS.filter((context) => fragmentsOf(context).length !== 1)).toEqual([]);

@@ -14,8 +14,8 @@ async function fault(parts: Parameters<typeof counting>[0], ...options: string[]
 /** Endless code may be stopped anywhere in its loop. */
 const withoutColumn = (report: string) => report.replace(/(model\.ts:\d+):\d+/, "$1");
 
-describe.concurrent("a model that is at fault", () => {
-  test("is told which action does not end, with its state", async () => {
+describe.concurrent("a check", () => {
+  test("names the action that does not end, with its state", async () => {
     const actions =
       "loop: action({ hand }, (s, { hand }) => { while (hand === 1 && s.hands.get(0) === 2); return false; })";
     expect(withoutColumn(await fault({ actions }, "--step-seconds", PATIENCE))).toBe(
@@ -28,7 +28,7 @@ describe.concurrent("a model that is at fault", () => {
     );
   });
 
-  test("is told which property does not end, be it about a first state", async () => {
+  test("names the property that does not end, even in a first state", async () => {
     const properties = "ends: always((s) => { while (s.hands.get(1) === 0); return true; })";
     expect(withoutColumn(await fault({ properties }, "--step-seconds", PATIENCE))).toBe(
       [
@@ -39,7 +39,7 @@ describe.concurrent("a model that is at fault", () => {
     );
   });
 
-  test("is not one whose states have very many choices", async () => {
+  test("does not take a state with very many choices for an endless step", async () => {
     // Each choice sleeps when a thread first tries it. Together they take over twice as long as a step may.
     const actions = `slow: action({ a: range(1, 250 * ${PATIENCE}) }, (s, { a }) => {
       if (!tried.has(a)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10);
@@ -54,7 +54,7 @@ describe.concurrent("a model that is at fault", () => {
     expect(runs[0]!.seconds).toBeGreaterThan(2 * Number(PATIENCE));
   });
 
-  test("gives up where it is to stop at a state with very many choices", async () => {
+  test("keeps its time limit within a state with very many choices", async () => {
     const actions = `slow: action({ a: range(1, 1000), b: range(1, 1000), c: range(1, 1000) }, () => {
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
       return false;
@@ -66,7 +66,7 @@ describe.concurrent("a model that is at fault", () => {
     expect([exitCode, runs[0]]).toMatchObject([2, { verdict: "inconclusive", limit: "time", failure: null }]);
   });
 
-  test("gets no verdict if the limit of time ends the audit after a whole search", async () => {
+  test("gives no verdict if the time limit ends the audit after a whole search", async () => {
     const properties = `fine: always((s) => {
       if (last.isSeen) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000);
       last.isSeen ||= s.hands.get(0) + s.hands.get(1) === 2 * top;
@@ -83,7 +83,7 @@ describe.concurrent("a model that is at fault", () => {
     expect([exitCode, runs[0]]).toMatchObject([2, { verdict: "inconclusive", limit: "time", failure: null }]);
   });
 
-  test("is told which property throws, and about which state, whatever its steps do", async () => {
+  test("names the property that throws and its state, whatever the steps do", async () => {
     const actions =
       "leap: action({ hand }, (s, { hand }) => { if (s.hands.get(hand) === 3) throw new Error('far'); return false; })";
     const properties =
@@ -93,7 +93,7 @@ describe.concurrent("a model that is at fault", () => {
     );
   });
 
-  test("is told that bodies cannot be async", async () => {
+  test("says that the body of an action cannot be async", async () => {
     expect(await fault({ actions: "later: action({}, async () => {})" })).toMatch(
       /^ {2}action later answered a promise: a body cannot be async \(model\.ts:17:\d+\)\n/,
     );
@@ -107,7 +107,7 @@ describe.concurrent("a model that is at fault", () => {
       "wrote to the state and then returned false (hands[h1]: 0 → 1)",
     ],
     ["(s) => { s.hands.set(0, ++calls); }", "did something else when it was run again"],
-  ])("is told what the choice of first states must not do: %s", async (body, what) => {
+  ])("says what the choice of first states must not do: %s", async (body, what) => {
     const model = counting({ top: 40, first: "let calls = 0;" });
     const cwd = folder({ "model.ts": model.replace("actions:", `init: action({}, ${body}), actions:`) });
     const { exitCode, stdout } = await muchado(["check", "model.ts"], { cwd });
@@ -120,7 +120,7 @@ describe.concurrent("a model that is at fault", () => {
     ["always(() => null)", "null"],
     ["step(() => ({}))", "an object"],
     ["atEnd(() => 1)", "a number"],
-  ])("is told that a test answers true, false or a text: %s", async (property, what) => {
+  ])("says that a test must answer true, false or a text: %s", async (property, what) => {
     expect(await fault({ properties: `odd: ${property}` })).toContain(
       `property odd threw TypeError: the test answered ${what}: a test answers true, false, or what is wrong`,
     );
@@ -130,7 +130,7 @@ describe.concurrent("a model that is at fault", () => {
     ["({ seen: new Set([s.hands.get(0)]) })", ".seen is a Set"],
     ["[1 / s.hands.get(0)]", "[0] is Infinity"],
     ["void s", "undefined"],
-  ])("is told that views are compared as JSON: %s", async (view, what) => {
+  ])("says that views are compared as JSON: %s", async (view, what) => {
     const specification =
       "{ initial: () => undefined, explain: () => ({ why: 'no' }), events: [], print: () => [] }";
     const said = await fault({ properties: `fits: refines(${specification}, (s) => ${view})` });
@@ -141,13 +141,13 @@ describe.concurrent("a model that is at fault", () => {
   test.each([
     ["Promise.resolve(false)", "a promise"],
     ["undefined", "nothing"],
-  ])("is told that a witness is true or false, not %s", async (answer, what) => {
+  ])("says that a witness must be true or false, not %s", async (answer, what) => {
     expect(await fault({ properties: `seen: sometimes(() => (${answer}))` })).toContain(
       `property seen threw TypeError: the test answered ${what}: the test of a witness answers true or false`,
     );
   });
 
-  test("is told that a specification has to explain a step or say why not", async () => {
+  test("says that a specification has to explain a step or say why not", async () => {
     const specification =
       "{ initial: () => undefined, explain: () => ({ event: 'Up' }), events: [], print: () => [] }";
     expect(await fault({ properties: `fits: refines(${specification}, (s) => s.hands.get(0))` })).toContain(
@@ -155,7 +155,7 @@ describe.concurrent("a model that is at fault", () => {
     );
   });
 
-  test("is told about which step a property throws", async () => {
+  test("names the step about which a property throws", async () => {
     const properties =
       "calm: step((was, is) => { if (was.hands.get(0) === 1 && is.hands.get(0) === 2) throw new Error('up'); return true; })";
     expect(await fault({ properties })).toMatch(
@@ -182,13 +182,13 @@ export default model({
   },
 });`;
 
-  test("may look for a row that there is not", async () => {
+  test("lets a model look up a missing row with ?.", async () => {
     const cwd = folder({ "model.ts": lamps("?.isLit") });
     const { exitCode, stdout } = await muchado(["check", "model.ts"], { cwd });
     expect([exitCode, stdout]).toEqual([1, expect.stringContaining("2  light(at: 2)")]);
   });
 
-  test("is told which row there is not, where it looks no further than that", async () => {
+  test("names the missing row if a model reads a field of it", async () => {
     const cwd = folder({ "model.ts": lamps(".isLit") });
     const { exitCode, stdout } = await muchado(["check", "model.ts"], { cwd });
     expect([exitCode, stdout]).toEqual([
@@ -205,7 +205,7 @@ export default model({
       "model.ts:1:",
       counting({ first: spin }).replace("const hand =", "spin(); const hand ="),
     ],
-  ])("is told where it is at if its file loops: it %s", async (what, place, text) => {
+  ])("names the line at which a model file loops: the model %s", async (what, place, text) => {
     const cwd = folder({ "model.ts": text });
     const words = ["check", "model.ts", "--step-seconds", PATIENCE];
     const { exitCode, stdout, stderr } = await muchado(words, { cwd });
@@ -215,7 +215,7 @@ export default model({
     expect([exitCode, stdout]).toEqual([70, ""]);
   });
 
-  test("can be interrupted where its file loops", async () => {
+  test("can be interrupted while a model file loops", async () => {
     const cwd = folder({ "model.ts": counting({ first: 'console.log("loaded"); for (;;);' }) });
     let signal: NodeJS.Signals | null = null;
     const { stdout } = await muchado(["check", "model.ts"], {
@@ -237,7 +237,7 @@ export default model({
       'Promise.reject(new Error("late"));',
       /^muchado: the process ended with exit code 1 before there was an answer; does a model file end it\?$/m,
     ],
-  ])("does not look as if it held where its file %s", async (_, first, says) => {
+  ])("does not pass a model whose file %s", async (_, first, says) => {
     const cwd = folder({ "model.ts": counting({ first, top: 2000 }) });
     const { exitCode, stdout, stderr } = await muchado(["check", "model.ts"], { cwd });
     expect(stdout).toBe("");
@@ -245,7 +245,7 @@ export default model({
     expect(exitCode).toBe(70);
   });
 
-  test("is refused if it waits while it is loaded", async () => {
+  test("refuses a model file that waits while it is loaded", async () => {
     const cwd = folder({ "model.ts": `await new Promise(() => {});\n${counting()}` });
     const { exitCode, stderr } = await muchado(["check", "model.ts", "--step-seconds", PATIENCE], { cwd });
     expect([exitCode, stderr]).toEqual([

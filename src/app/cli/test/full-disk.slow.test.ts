@@ -15,7 +15,7 @@ const filesIn = (path: string): object =>
   Object.fromEntries(readdirSync(path).map((name) => [name, readFileSync(join(path, name), "utf8")]));
 
 describe("on a full disk", () => {
-  test("a sweep answers, and its kept results stay", async () => {
+  test("a sweep still answers, and its kept results stay", async () => {
     const cwd = folder();
     const sweep = ["sweep", "two-phase-commit", "--workers", "1", "--results", ".", "--bound"];
     expect((await muchado([...sweep, "participants=1..2"], { cwd })).exitCode).toBe(0);

@@ -65,7 +65,7 @@ function contents(path: string): string[] {
 }
 
 describe("hostile input is refused in one line, and nothing is touched:", () => {
-  test("a hundred of them", () => {
+  test("the list has at least a hundred such inputs", () => {
     expect(hostileInputs.length).toBeGreaterThanOrEqual(100);
   });
 

@@ -82,7 +82,7 @@ function outcomeOf(name: string): Outcome {
   return ending === "complete" ? "as ordinary objects" : ending === "fault" ? "refused" : "something else";
 }
 
-test("There are at least 200 idioms for all three places", () => {
+test("at least 200 idioms are tried in a first step, a late step and a property", () => {
   expect(new Set(READING).size).toBeGreaterThanOrEqual(200);
 });
 
@@ -93,8 +93,8 @@ const SIMULATED = [...thinned(READING), ...sampleOf(WRITING, 15)];
 
 const refused: number[] = [];
 
-describe.each(IDIOMS.map((idiom, i) => [idiom, i] as const))("%s", (idiom, i) => {
-  test("does the same in a first step, with probes and without", async () => {
+describe.each(IDIOMS.map((idiom, i) => [idiom, i] as const))("the idiom %s", (idiom, i) => {
+  test("behaves the same in a first step, with probes and without", async () => {
     const first = outcomeOf(`first${i}`);
     expect(first).not.toBe("something else");
     const { failure, verdict } = await check(inHand.get(`first${i}`)!, { maxBytes: 2 ** 24 });
@@ -105,7 +105,7 @@ describe.each(IDIOMS.map((idiom, i) => [idiom, i] as const))("%s", (idiom, i) =>
   });
 
   if (SIMULATED.includes(idiom))
-    test("does the same in a random run, shrunk or not, and in its replay", async () => {
+    test("behaves the same in a random run, shrunk or not, and in its replay", async () => {
       const isRefused = outcomeOf(`first${i}`) === "refused";
       const expected = isRefused
         ? { failure: expect.any(String) }
@@ -117,7 +117,7 @@ describe.each(IDIOMS.map((idiom, i) => [idiom, i] as const))("%s", (idiom, i) =>
     });
 
   if (!SEARCHED_LATE.includes(idiom)) return;
-  test("does the same in a first step, in a late one and in a property", () => {
+  test("behaves the same in a first step, a late step and a property", () => {
     const [first, late, property] = PLACES.slice(0, 3).map((place) => outcomeOf(place + i));
     expect(late).toBe(first);
     // A write that changes nothing, such as `push()`, is no write.
@@ -125,7 +125,7 @@ describe.each(IDIOMS.map((idiom, i) => [idiom, i] as const))("%s", (idiom, i) =>
   });
 });
 
-test("A model in hand, which has no probes, is refused in late states too", async () => {
+test("a model object without probes is refused for a wrong idiom in late states too", async () => {
   expect(refused.length).toBeGreaterThan(50);
   for (const [k, i] of sampleOf([...refused.filter((_, k) => k % 8 === 0).entries()], 2)) {
     const { failure } = await check(inHand.get(`${k % 2 === 0 ? "late" : "property"}${i}`)!);

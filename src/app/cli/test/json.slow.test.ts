@@ -4,7 +4,7 @@ import type { Document } from "../../../verdicts/judge/document.ts";
 import { counting, folder, muchado, PATIENCE, telling } from "./fixtures/command.ts";
 import { expectNoAnswer } from "./fixtures/no-answer.ts";
 
-test.concurrent("for the list of targets, and for what a mutant of it does", async () => {
+test.concurrent("the JSON of list and of mutants keeps to its schema", async () => {
   const cwd = folder();
   const { stdout } = await muchado(["list", "--json"], { cwd });
   const listing = JSON.parse(stdout) as { targets: { name: string; of: string | null }[] };
@@ -47,7 +47,7 @@ describe.concurrent("JSON keeps to its schema", () => {
       /for ever/,
       { file: "loop.ts", line: 1 },
     ],
-  ])("where there is no answer: for %s", async (_, words, code, message, place) => {
+  ])("if there is no answer: for %s", async (_, words, code, message, place) => {
     const cwd = folder({
       "bad.ado": "ADO A { shared a : ; }",
       "h.jsonl": '{"process":0',
@@ -56,7 +56,7 @@ describe.concurrent("JSON keeps to its schema", () => {
     await expectNoAnswer(words, { code, message, place }, cwd);
   });
 
-  test("where it is interrupted before there is an answer", async () => {
+  test("if the command is interrupted before there is an answer", async () => {
     const { exitCode, stdout } = await muchado(["linearize", "-", "--spec", "register", "--json"], {
       cwd: folder(),
       // No pipe holds so much: when all is written, the command has begun to read.
@@ -67,7 +67,7 @@ describe.concurrent("JSON keeps to its schema", () => {
     expect([exitCode, document.exitCode]).toEqual([130, 130]);
   });
 
-  test("for runs that were not begun when it was interrupted, and text counts them", async () => {
+  test("for runs that an interrupt kept from beginning, which the text counts", async () => {
     const cwd = folder({ "a.ts": counting({ top: 50_000, properties: telling }), "b.ts": counting() });
     const { exitCode, stdout } = await muchado(["check", "a.ts", "b.ts", "--json", "--workers", "1"], {
       cwd,
@@ -82,7 +82,7 @@ describe.concurrent("JSON keeps to its schema", () => {
     expect([document.verdict, document.exitCode, exitCode]).toEqual(["inconclusive", 130, 130]);
   });
 
-  test("for what follows from two of them, and not from what only is called a refinement", async () => {
+  test("for a theorem composed of two runs, which needs a true refinement of the ADO", async () => {
     const cwd = folder({
       "called.ts": counting({
         properties: `"refines-ado": refines({

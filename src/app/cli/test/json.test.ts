@@ -56,7 +56,7 @@ describe.concurrent("JSON keeps to its schema", () => {
       /exit code 0/,
       { file: "exit.ts", line: 1, column: 9 },
     ],
-  ])("where there is no answer: for %s", async (_, words, code, message, place) => {
+  ])("if there is no answer: for %s", async (_, words, code, message, place) => {
     const cwd = folder({
       "syntax.ts": "\nconst a = = 1;",
       "exit.ts": "process.exit(0);",

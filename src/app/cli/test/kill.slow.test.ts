@@ -38,7 +38,7 @@ describe("a run that is killed again and again", () => {
       ] as const,
       1,
     ),
-  )("answers as one that never was: %s", async (target, kills) => {
+  )("gives the same answer as an uninterrupted run: %s", async (target, kills) => {
     const properties = "near: always((s) => s.hands.get(0) < 690 || s.hands.get(1) < 690)";
     const cwd = folder({ "model.ts": counting({ properties }) });
     const words = ["check", ...target.split(" "), "--json", "--quiet"];
@@ -92,7 +92,7 @@ function tinyDisk(parent: string): string | undefined {
 describe("a full disk", () => {
   const check = ["check", "model.ts", "--bound", "top=600", "--quiet", "--checkpoint"];
 
-  test("ends a run that cannot leave its checkpoint with 70", async ({ skip }) => {
+  test("makes a run exit with 70 if it cannot write its checkpoint", async ({ skip }) => {
     // The search dawdles when its states no longer fit on the disk, so that a checkpoint falls due.
     const properties = `fine: always((s) => {
       if (s.hands.get(0) > 500) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
@@ -121,7 +121,7 @@ describe("a full disk", () => {
     }
   });
 
-  test("is the same with a device that is always full", async () => {
+  test("in the form of /dev/full is refused as a place for checkpoints", async () => {
     const cwd = folder({ "model.ts": counting() });
     const { exitCode, stderr } = await muchado([...check, "/dev/full/here"], { cwd });
     expect(stderr).toMatch(/^muchado: --checkpoint \/dev\/full\/here: it cannot be written/);

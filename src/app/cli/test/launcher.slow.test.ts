@@ -4,12 +4,12 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { folder, launcher, muchado } from "./fixtures/command.ts";
 
-test("says nothing of its own, whatever flags the engine knows", async () => {
+test("the launcher prints nothing of its own, whatever flags Node knows", async () => {
   const { stdout, stderr, exitCode } = await muchado(["--version"], { cwd: folder() });
   expect([stdout, stderr, exitCode]).toEqual([expect.stringMatching(/^\d+\.\d+\.\d+\n$/), "", 0]);
 });
 
-test("names the versions that will do, where the engine is another", async () => {
+test("the launcher names the supported versions if Node is too old", async () => {
   const cwd = folder({
     "old.mjs": `delete process.availableMemory; await import(${JSON.stringify(pathToFileURL(launcher).href)});`,
   });
@@ -19,7 +19,7 @@ test("names the versions that will do, where the engine is another", async () =>
   expect(JSON.parse(manifest)).toMatchObject({ engines: { node: "^20.19.0 || >=22.12.0" } });
 });
 
-test("keeps the engine compiled, and does without what is damaged", async () => {
+test("the launcher caches the compiled engine, and ignores a damaged cache", async () => {
   const cwd = folder();
   const root = fileURLToPath(new URL("../../../../../", import.meta.url));
   for (const part of ["bin", "lib", "package.json"])

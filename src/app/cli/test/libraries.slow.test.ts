@@ -18,7 +18,7 @@ async function runOf(cwd: string, command: string) {
 }
 
 test.runIf(isLong)(
-  "a search has the same figures on one thread, on three, and from a checkpoint",
+  "a library's search has the same figures on one thread, on three, and from a checkpoint",
   async () => {
     const cwd = folder(files);
     const whole = { verdict: "holds", states: 1527, transitions: 3850, vacuous: [] };
@@ -31,7 +31,7 @@ test.runIf(isLong)(
   },
 );
 
-test("a trace replays, diverges once the code is mended, and lists the inputs of each node", async () => {
+test("a library's trace replays, diverges on mended code, and lists the inputs of each node", async () => {
   const cwd = folder(files);
   await muchado("check bad.js --property committed-on-quorum --out runs".split(" "), { cwd });
   const trace = join("runs", readdirSync(join(cwd, "runs")).find((name) => name.endsWith("quorum.trace"))!);
@@ -49,7 +49,7 @@ test("a trace replays, diverges once the code is mended, and lists the inputs of
   ]);
 });
 
-test("random runs are made in rounds, and count alike on any number of threads", async () => {
+test("a library's random runs are made in rounds, and count alike on any number of threads", async () => {
   const cwd = folder(files);
   const command = "simulate good.js --seed 1 --runs 200 --steps 1000 --workers";
   const [one, two] = [await runOf(cwd, `${command} 1`), await runOf(cwd, `${command} 2`)];
@@ -66,7 +66,7 @@ test("ci checks a harness and its mutant", async () => {
   expect([exitCode, stdout]).toEqual([0, expect.stringContaining("good.js")]);
 });
 
-test.for(["symmetry", "order"])("--reduce %s is refused", async (reduction) => {
+test.for(["symmetry", "order"])("--reduce %s is refused for a library", async (reduction) => {
   await expectRefused(["check", "good.js", "--reduce", reduction], /is not possible: .*black-box nodes/, {
     cwd: folder(files),
   });

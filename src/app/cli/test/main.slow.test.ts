@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { counting, expectRefused, folder, muchado } from "./fixtures/command.ts";
 import { mistakenFolder } from "./fixtures/mistakes.ts";
 
-describe.concurrent("wrong usage ends with 64 and one line", () => {
+describe.concurrent("wrong usage exits with 64 and one line:", () => {
   const cases: [string, string[], string | RegExp][] = [
     [
       "an unknown command with options",

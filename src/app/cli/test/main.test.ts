@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { expectRefused, folder, launcher, muchado } from "./fixtures/command.ts";
 import { mistakenFolder } from "./fixtures/mistakes.ts";
 
-describe.concurrent("wrong usage ends with 64 and one line", () => {
+describe.concurrent("wrong usage exits with 64 and one line:", () => {
   const cases: [string, string[], string | RegExp][] = [
     ["no command", [], /^say what to do/],
     ["an unknown command", ["chekc"], 'unknown command "chekc"; did you mean `check`?'],
@@ -36,7 +36,7 @@ describe("muchado", () => {
     expect(version.exitCode).toBe(0);
   });
 
-  test("says what to run where it is not built", async () => {
+  test("says what to run if it has not been built", async () => {
     const root = folder();
     const bare = join(root, "bin/muchado.js");
     cpSync(dirname(launcher), dirname(bare), { recursive: true });

@@ -32,20 +32,20 @@ function counter(name: string): Model {
 
 const misspelt = "property low threw TypeError: cuont is not a field of stores[0]; it has count";
 
-test("A search tells of a misspelt field that a property reads", () => {
+test("a search reports a misspelt field that a property reads", () => {
   const { ending, fault } = explore(instantiate(counter("cuont")), { maxBytes: 2 ** 22 });
   expect(ending).toBe("fault");
   expect(fault?.message).toBe(misspelt);
 });
 
-test("A simulation tells of it", async () => {
+test("a simulation reports a misspelt field that a property reads", async () => {
   const options = { properties: ["low"], strategy: "mixed", steps: 20, seed: 1, from: 0, to: 2 } as const;
   const { ending, fault } = await simulate(instantiate(counter("cuont")), options);
   expect(ending).toBe("fault");
   expect(fault?.message).toBe(misspelt);
 });
 
-test("A replay tells of it, too", () => {
+test("a replay reports a misspelt field that a property reads", () => {
   const document = documentsOf(counter("count")).get("low")!;
   expect(() => replay(instantiate(counter("cuont")), document)).toThrow(misspelt);
 });

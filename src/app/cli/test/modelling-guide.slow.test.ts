@@ -85,7 +85,7 @@ function modelIn(file: string): muchado.Model {
 }
 
 describe("docs/reference/models.md", () => {
-  test("has examples that the types allow", async () => {
+  test("has examples that pass the type check", async () => {
     const names = Object.keys(muchado).join(", ");
     const cwd = project({ "examples.ts": `import { ${names} } from "muchado"; ${examples}; make();` });
     const options = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2023", "--skipLibCheck"];
@@ -109,7 +109,7 @@ describe("docs/reference/models.md", () => {
   });
 
   test.each(tableRows(mistakes!, "you write | the tool says | write instead"))(
-    "tells what the answer is to %s",
+    "gives the real answer to %s",
     (written, said) => {
       const [code] = codeIn(written!);
       const isBody = /\bs\./.test(code!);

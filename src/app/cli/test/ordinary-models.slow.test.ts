@@ -63,7 +63,7 @@ export default model({
   })),
 });`;
 
-test("Ctrl-C ends the making of a long trace, and the violation stays", async () => {
+test("Ctrl-C stops the building of a long trace, and the violation is still reported", async () => {
   const { stdout } = await muchado(["check", "model.ts", "--json", "--quiet", "--workers", "1"], {
     cwd: folder({ "model.ts": slowToTrace }),
     meanwhile: (child) => child.stderr!.once("data", () => child.kill("SIGINT")),

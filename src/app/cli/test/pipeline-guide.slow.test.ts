@@ -107,7 +107,7 @@ describe("the configurations of the guide, with the fixed lease,", () => {
 });
 
 describe("the sample pipeline of the guide", () => {
-  test("is green for the configuration of the reference, once it is certified, and leaves what its later steps take", async () => {
+  test("passes for the reference's certified configuration, and leaves files for later steps", async () => {
     const cwd = project();
     mkdirSync(join(cwd, "certificates"));
     const { exitCode: uncertified } = await pipeline(cwd);
@@ -128,7 +128,7 @@ describe("the sample pipeline of the guide", () => {
     expect(summary).toMatch(/^## Muchado: everything is as it should be\n/);
   });
 
-  test("is red, in every output, where the lease expires after all", async () => {
+  test("fails in every output if the lease can expire", async () => {
     const cwd = project();
     const config = block("docs/reference/configuration.md", "ts").replace(
       'expected: "violated"',

@@ -155,7 +155,7 @@ describe("--reduce all", () => {
     expect([exitCode, stdout]).toEqual([2, expect.stringContaining("stopped at the limit of time")]);
   });
 
-  test("is named by a run that was cut off", async () => {
+  test("is suggested by a run that was cut off", async () => {
     expect((await run("check multi-paxos --max-depth 3")).stdout).toContain(
       "--reduce all may make this search",
     );
@@ -172,7 +172,7 @@ describe("--reduce all", () => {
 });
 
 describe("--reduce dead", () => {
-  test("begins again on all workers, and after a checkpoint, when a value comes back to life", async () => {
+  test("restarts on all workers, and after a checkpoint, when a value turns out not to be dead", async () => {
     const steps = ({ properties }: Run): number | undefined => properties[0]!.trace?.steps.length;
     expect(steps(await resultOf("late.ts --reduce dead --workers 2"))).toBe(1003);
     const stopped = await resultOf("late.ts --reduce dead --max-depth 500 --checkpoint half");

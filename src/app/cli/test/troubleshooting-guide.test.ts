@@ -31,6 +31,6 @@ test("each message that a heading of the troubleshooting page quotes occurs in t
   expect(messages.filter((message) => !isInSource(message))).toEqual([]);
 });
 
-test("a message with other words would be found", () => {
+test("the test of the troubleshooting page would notice a reworded message", () => {
   expect(isInSource("action … has never happened")).toBe(false);
 });

@@ -67,7 +67,7 @@ async function runOf(line: string, exitCode = 0): Promise<Run> {
 }
 
 describe("a refinement of the ADO", () => {
-  test.each(["check", "prove"])("without a comparison passes %s, which says what to do", async (command) => {
+  test.each(["check", "prove"])("that compares nothing passes %s, with advice", async (command) => {
     const { exitCode, stdout } = await muchado([command, "weak.js"], { cwd });
     expect(stdout).toMatch(/warning: no node's log and no answer .*`answers`.*`matchesBranch`/);
     expect(exitCode).toBe(0);

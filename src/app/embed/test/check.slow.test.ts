@@ -84,7 +84,7 @@ test("hundreds of small checks in one process keep little memory", async () => {
   expect(process.memoryUsage.rss() - before).toBeLessThan(2 ** 29);
 });
 
-test("a model file can be checked after many models in hand, which reserve much memory", async () => {
+test("a model file can be checked after many model objects, which reserve much memory", async () => {
   const idle = model({
     name: "idle",
     about: "",

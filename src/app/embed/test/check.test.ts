@@ -40,7 +40,7 @@ const hands = model({
   },
 });
 
-describe("a model in hand", () => {
+describe("a model object passed to check()", () => {
   test("is checked within the bounds and faults that are given", async () => {
     const result = await check(hands, { faults: { drop: 0 } });
     expect(result).toHold();
@@ -82,11 +82,11 @@ describe("a model in hand", () => {
     { all: "false" },
     { workers: 4 },
     { signal: AbortSignal.abort() },
-  ])("does not pass over %o", async (options) => {
+  ])("is refused with the invalid option %o", async (options) => {
     await expect(check(hands, options)).rejects.toThrow(`check: ${Object.keys(options)[0]} `);
   });
 
-  test("says what is wrong with the options", async () => {
+  test("gets an error that says what is wrong with the options", async () => {
     // @ts-expect-error: a bound that the model does not have
     await expect(check(hands, { bounds: { tops: 1 } })).rejects.toThrow('hands has no bound "tops"');
     // @ts-expect-error: an option that there is not
@@ -133,7 +133,7 @@ describe("a test", () => {
     expect(() => expect(result).not.toViolate("low")).toThrow("expected low to hold");
   });
 
-  test("cannot take what is not known for what it expects", async () => {
+  test("fails on an inconclusive or vacuous result, whatever it expects", async () => {
     const cut = await check(hands, { maxStates: 2 });
     const vacuous = await check(hands, { properties: ["low", "third"] });
     for (const result of [cut, vacuous]) {

@@ -85,11 +85,11 @@ const driven = (isBroken: boolean): DrivenSystem<Server> => ({
 });
 
 describe("a system that is driven by a model", () => {
-  test("passes where it does as the model", async () => {
+  test("passes if it behaves as the model does", async () => {
     expect(await reportOf(lock, driven(false), { seed: 1, numRuns: 10, steps: 10 })).toBe("");
   });
 
-  test("fails over HTTP after as few steps as can be, and again by seed, path and replayPath", async () => {
+  test("fails over HTTP in the fewest steps, and again by seed, path and replayPath", async () => {
     const report = await reportOf(lock, driven(true), { seed: 1 });
     expect(report).toContain("Got holder is c2 in the model, and 2 in the system");
     expect(report).toContain("\n  4  release(client: c1)\n");

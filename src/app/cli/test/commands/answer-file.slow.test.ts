@@ -51,7 +51,7 @@ test("a solver without memory leaves a proof open with a warning, and is asked a
   expect(existsSync(join(cwd, "asked"))).toBe(true);
 });
 
-test("a proof that fails keeps none of the answers that it had got", async () => {
+test("a failed proof keeps none of the solver's answers", async () => {
   const { run, kept } = project("[ -e asked ] && kill -KILL $$; touch asked; echo unsat");
   const { exitCode, stdout } = await run("prove ball.js --solver ./solver --workers 1 --quiet");
   expect([exitCode, kept()]).toEqual([70, []]);
@@ -59,7 +59,7 @@ test("a proof that fails keeps none of the answers that it had got", async () =>
 });
 
 test.runIf(isLong)(
-  "answers are recalled, unless they are in the first format or others can write them",
+  "the solver's answers are recalled, unless their file has the first format or others can write it",
   async () => {
     const { cache, run, recalled, kept } = project();
     expect(await recalled()).toBe(0);

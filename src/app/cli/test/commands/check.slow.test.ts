@@ -60,7 +60,7 @@ theorem few: always Counter count < 2 given clients = 1, each add(), times = 2;`
     expect(exitCode).toBe(130);
   });
 
-  test("tells the first state of a counterexample by what makes it that one", async () => {
+  test("describes the first state of a counterexample by what sets it apart", async () => {
     const init = "init: action({ hand }, (s, { hand }) => { s.hands.set(hand, 1); }), actions:";
     const properties = "low: always((s) => s.hands.get(1) < 2)";
     const cwd = folder({ "model.ts": counting({ properties }).replace("actions:", init) });
@@ -79,7 +79,7 @@ theorem few: always Counter count < 2 given clients = 1, each add(), times = 2;`
     expect(run).toMatchObject({ verdict: "holds", reductions: ["symmetry", "order"], states: 275 });
   });
 
-  test("runs a target once that is named twice, and says so", async () => {
+  test("runs a target only once if it is named twice, and says so", async () => {
     const words = ["check", "model.ts", "model.ts", "--json", "--quiet"];
     const { stdout, stderr } = await muchado(words, { cwd: folder({ "model.ts": counting() }) });
     expect(stderr).toBe("muchado: model.ts is named more than once: it is run once\n");
@@ -122,7 +122,7 @@ theorem few: always Counter count < 2 given clients = 1, each add(), times = 2;`
     expect(exitCode).toBe(70);
   });
 
-  test("tells what was found of all runs that go on side by side at Ctrl-C", async () => {
+  test("reports at Ctrl-C what each of the parallel runs has found", async () => {
     const endless = counting({ top: 50_000, properties: telling });
     const cwd = folder({ "a.ts": endless, "b.ts": endless });
     const { exitCode, stdout } = await muchado(["check", "a.ts", "b.ts", "--workers", "2", "--verbose"], {
@@ -157,7 +157,7 @@ theorem few: always Counter count < 2 given clients = 1, each add(), times = 2;`
     expect(exitCode).toBe(130);
   });
 
-  test("writes a file for each run with --out, and no part of one", async () => {
+  test("writes a file for each run with --out, and leaves no partial file", async () => {
     const cwd = folder({ "model.ts": counting(), "other.ts": counting() });
     const words = ["check", "model.ts", "other.ts", "--bound", "top=4", "--out", "deep/runs"];
     const { exitCode } = await muchado(words, { cwd });
@@ -177,7 +177,7 @@ theorem few: always Counter count < 2 given clients = 1, each add(), times = 2;`
     expect(stderr).toBe("");
   });
 
-  test("colours its answer only where that is asked for, when it is no terminal", async () => {
+  test("colours output that goes to no terminal only if asked to", async () => {
     const cwd = folder({ "model.ts": counting() });
     const outputs = await Promise.all(
       [{}, { FORCE_COLOR: "1" }, { FORCE_COLOR: "1", NO_COLOR: "1" }].map(async (environment) => {

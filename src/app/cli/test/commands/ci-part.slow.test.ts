@@ -10,7 +10,7 @@ const suite = {
 };
 const files = { "small.ts": small, "wrong.ts": wrong, "two.ts": counting({ top: 2 }) };
 
-test("Parts of a suite, put together, answer as the whole suite does", async () => {
+test("the merged parts of a suite give the same answer as the whole suite", async () => {
   const cwd = folder({ ...files, "muchado.config.json": JSON.stringify(suite) });
   const ci = (...words: string[]) => muchado(["ci", "--workers", "1", "--quiet", ...words], { cwd });
   const whole = await ci("--json");
@@ -52,7 +52,7 @@ test.each([
   expect(stderr).toContain(message);
 });
 
-test("Parts are merged from any folder, but not after a run's expected verdict has changed", async () => {
+test("parts of a suite merge from any folder, but not after an expected verdict has changed", async () => {
   const config = (expected: string) => JSON.stringify({ runs: [run("wrong.ts", { expected })] });
   const cwd = folder({ ...files, "muchado.config.json": config("violated") });
   const path = join(cwd, "muchado.config.json");

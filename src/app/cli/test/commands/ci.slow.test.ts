@@ -7,8 +7,8 @@ import type { Run } from "../../../../verdicts/judge/run.ts";
 import { type Answer, broken, ci, idle, run, small, wrong } from "../fixtures/ci.ts";
 import { counting, expectRefused, folder, muchado, telling } from "../fixtures/command.ts";
 
-describe.concurrent("muchado ci ends with", () => {
-  test("0 where runs and mutants end as they should, and what is absent is known to be", async () => {
+describe.concurrent("muchado ci", () => {
+  test("exits with 0 if runs and mutants end as expected, and unused actions are listed", async () => {
     const { exitCode, answer } = await ci(
       {
         runs: [
@@ -26,7 +26,7 @@ describe.concurrent("muchado ci ends with", () => {
     expect([exitCode, answer.exitCode, answer.verdict]).toEqual([0, 0, "holds"]);
   });
 
-  test("3 for each gate that a run fails, its certificate among them", async () => {
+  test("exits with 3 for each gate that a run fails, including that of its certificate", async () => {
     const runs = [run("small.ts", { counts: { states: 1 } })];
     const { exitCode, answer } = await ci({ runs, certificates: "kept" }, { "small.ts": small });
     expect(answer.gates).toEqual([
@@ -41,7 +41,7 @@ describe.concurrent("muchado ci ends with", () => {
     expect(exitCode).toBe(3);
   });
 
-  test("3 for a gate, though a run was cut", async () => {
+  test("exits with 3 for a failed gate, even if a run was cut off", async () => {
     const { exitCode, answer } = await ci(
       { runs: [run("idle.ts"), run("small.ts", { budget: { states: 3 } })], mutants: ["small.ts"] },
       { "small.ts": small, "idle.ts": idle },
@@ -53,7 +53,7 @@ describe.concurrent("muchado ci ends with", () => {
     expect(exitCode).toBe(3);
   });
 
-  test("3 where no counterexample is found though one is expected", async () => {
+  test("exits with 3 if an expected counterexample is not found", async () => {
     const { exitCode } = await ci(
       { runs: [run("small.ts", { expected: "violated" })] },
       { "small.ts": small },
@@ -61,7 +61,7 @@ describe.concurrent("muchado ci ends with", () => {
     expect(exitCode).toBe(3);
   });
 
-  test("2 where the budget of all ends, with a word for each run that was not begun", async () => {
+  test("exits with 2 if the suite's budget runs out, and reports each run that was not begun", async () => {
     const { exitCode, answer } = await ci(
       { runs: [run("small.ts"), run("small.ts"), run("small.ts")], budget: { states: 20 } },
       { "small.ts": small },
@@ -74,13 +74,13 @@ describe.concurrent("muchado ci ends with", () => {
     expect(exitCode).toBe(2);
   });
 
-  test("2 where the budget of seconds ends a search that would take hours", async () => {
+  test("exits with 2 if the budget of seconds ends a search that would take hours", async () => {
     const files = { "huge.ts": counting({ top: 100_000 }) };
     const { exitCode, answer } = await ci({ runs: [run("huge.ts")], budget: { seconds: 1 } }, files);
     expect([exitCode, answer.runs[0]!.limit]).toEqual([2, "time"]);
   });
 
-  test("70 for a model that is at fault, whatever else there is", async () => {
+  test("exits with 70 for a faulty model, whatever the other runs find", async () => {
     const { exitCode, answer } = await ci(
       { runs: [run("wrong.ts"), run("broken.ts"), run("idle.ts")] },
       { "wrong.ts": wrong, "broken.ts": broken, "idle.ts": idle },
@@ -89,7 +89,7 @@ describe.concurrent("muchado ci ends with", () => {
     expect(exitCode).toBe(70);
   });
 
-  test("130 on Ctrl-C, with a report of what was found", async () => {
+  test("exits with 130 on Ctrl-C, and reports what was found", async () => {
     const cwd = folder({
       "large.ts": counting({ top: 50_000, properties: telling }),
       "small.ts": small,
@@ -108,7 +108,7 @@ describe.concurrent("muchado ci ends with", () => {
 });
 
 describe.concurrent("certificates", () => {
-  test("are written, stand for what they are of, and fall with the model", async () => {
+  test("are written by --certify, and are valid until the model changes", async () => {
     const config =
       'import { defineConfig } from "muchado";\nexport default defineConfig({ runs: [{ target: "small.ts" }] });';
     const cwd = folder({ "muchado.config.ts": config, "small.ts": small });
@@ -156,7 +156,7 @@ describe.concurrent("certificates", () => {
   });
 
   test.runIf(isLong)(
-    "of a full search and of a reduced one are two, neither in place of the other",
+    "are separate for a full and a reduced search, and neither replaces the other",
     async () => {
       const cwd = folder({ "small.ts": small });
       const ciOf = (reduce: string, ...words: string[]) => {
@@ -176,7 +176,7 @@ describe.concurrent("certificates", () => {
     },
   );
 
-  test("are never written of a run that is violated, cut or vacuous", async () => {
+  test("are never written for a run that is violated, cut off or vacuous", async () => {
     const cwd = folder({
       "wrong.ts": wrong,
       "idle.ts": idle,
@@ -191,8 +191,8 @@ describe.concurrent("certificates", () => {
   });
 });
 
-describe.concurrent("reports", () => {
-  test("as pages are a folder with a page to look at and a file for each trace", async () => {
+describe.concurrent("the reports of ci", () => {
+  test("in HTML are a folder with one page and a file for each trace", async () => {
     const cwd = folder({
       "wrong.ts": wrong,
       "muchado.config.json": JSON.stringify({ runs: [run("wrong.ts")] }),
@@ -230,7 +230,7 @@ describe.concurrent("reports", () => {
     );
   });
 
-  test("go to folders that are there, and none is made for them", async () => {
+  test("go only to existing folders, and ci creates none", async () => {
     const cwd = folder({
       "muchado.config.json": JSON.stringify({ runs: [run("small.ts")] }),
       "small.ts": small,
@@ -242,7 +242,7 @@ describe.concurrent("reports", () => {
   });
 });
 
-test("what is certified is searched again only where something changed, or is asked to", async () => {
+test("ci searches a certified run again only if something has changed or it is asked to", async () => {
   const cwd = folder({ "small.ts": small });
   const answerOf = async (config: object, ...words: string[]): Promise<string> => {
     const runs = [run("small.ts", config)];
@@ -281,7 +281,7 @@ describe.concurrent("logs in a configuration", () => {
     return { log: name, target: "two-phase-commit", mapping: "mapping.js", ...rest };
   };
 
-  test("are runs beside the others, and reports point at the line that cannot come next", async () => {
+  test("run beside the other checks, and reports point at the line that cannot come next", async () => {
     const cwd = folder({
       "mapping.js": mapping,
       "good.jsonl": logOf({ who: "rm1", did: "hearCommit" }),
@@ -317,7 +317,7 @@ describe.concurrent("logs in a configuration", () => {
     expect(readFileSync(join(cwd, "answer.xml"), "utf8")).toContain("bad.jsonl:5 cannot come next");
   });
 
-  test("are all that is run where no runs are named, and names that are wrong are refused before", async () => {
+  test("run alone if no runs are named, and a wrong file name is refused beforehand", async () => {
     const files = { "mapping.js": mapping, "good.jsonl": logOf() };
     const { exitCode, answer } = await ci({ logs: [log("good.jsonl")] }, files);
     expect([exitCode, answer.runs.length]).toEqual([0, 1]);

@@ -4,8 +4,8 @@ import { describe, expect, test } from "vitest";
 import { ci, run, small, wrong } from "../fixtures/ci.ts";
 import { expectRefused, folder, muchado } from "../fixtures/command.ts";
 
-describe.concurrent("muchado ci ends with", () => {
-  test("1 for a violation, whatever gates say and limits do", async () => {
+describe.concurrent("muchado ci", () => {
+  test("exits with 1 for a violation, whatever the gates and limits say", async () => {
     const { exitCode, answer } = await ci(
       {
         runs: [
@@ -21,7 +21,7 @@ describe.concurrent("muchado ci ends with", () => {
     expect(exitCode).toBe(1);
   });
 
-  test("3 if a known bug is gone, with the advice to stop expecting it", async () => {
+  test("exits with 3 if a known bug is gone, and advises to stop expecting it", async () => {
     const config = JSON.stringify({ runs: [{ target: "small.ts", expected: "violated" }] });
     const cwd = folder({ "muchado.config.json": config, "small.ts": small });
     const { exitCode, stdout } = await muchado(["ci"], { cwd });
@@ -31,13 +31,13 @@ describe.concurrent("muchado ci ends with", () => {
     ]);
   });
 
-  test("64 for a limit on the command line, which belongs in the configuration", async () => {
+  test("exits with 64 for a limit on the command line, which belongs in the configuration", async () => {
     await expectRefused(["ci", "--max-seconds", "40"], /^ci has no --max-seconds; .*`budget`/, {
       cwd: folder(),
     });
   });
 
-  test("64 before anything is run, with the place in the configuration", async () => {
+  test("exits with 64 for a wrong configuration before any run, and names the place", async () => {
     const text =
       '{\n  "runs": [\n    { "target": "small.ts" },\n    { "target": "small.ts", "bounds": { "tpo": 3 } }\n  ]\n}';
     const cwd = folder({ "muchado.config.json": text, "small.ts": small });
@@ -49,8 +49,8 @@ describe.concurrent("muchado ci ends with", () => {
   });
 });
 
-describe.concurrent("reports", () => {
-  test("go where they are told to, from the folder of the configuration or of the command line", async () => {
+describe.concurrent("the reports of ci", () => {
+  test("go to the given paths, relative to the configuration or to the command's folder", async () => {
     const cwd = folder({
       "wrong.ts": wrong,
       "muchado.config.json": JSON.stringify({

@@ -35,7 +35,7 @@ describe.concurrent("muchado estimate", () => {
     ["two-phase-commit --bound participants=8", 1_745_408],
     ["single-paxos --bound ballots=4", 23_040_225],
     ["multi-paxos --bound nodes=3 --bound ballots=3 --bound entries=2", 138_968_393],
-  ] as const)("has the truth between its bounds, whatever time it gets: %s", async ([words, truth]) => {
+  ] as const)("gives a range that contains the true count, in any time: %s", async ([words, truth]) => {
     for (const seconds of ["0.05", isLong ? "3" : "1"]) {
       const { atLeast, states } = await estimated([...words.split(" "), "--max-seconds", seconds], folder());
       expect(atLeast).toBeLessThanOrEqual(truth);
@@ -44,7 +44,7 @@ describe.concurrent("muchado estimate", () => {
     }
   });
 
-  test("leaves out what smaller bounds refuse to be reduced by", async () => {
+  test("skips smaller bounds at which the model refuses the reductions", async () => {
     const words = ["few.ts", "--max-seconds", "1", "--reduce", "symmetry,order"];
     expect(await estimated(words, folder({ "few.ts": refusing }))).toMatchObject({ states: null });
   });

@@ -3,7 +3,7 @@ import { counting, folder, muchado } from "../fixtures/command.ts";
 import { estimated, unbounded } from "../fixtures/estimates.ts";
 
 describe.concurrent("muchado estimate", () => {
-  test("says so where it cannot tell, and what would help", async () => {
+  test("says if it cannot estimate, and what would help", async () => {
     const far = ["--bound", "top=100000", "--max-seconds", "0.1"];
     const cwd = folder({ "far.ts": counting(), "unbounded.ts": unbounded });
     const [known, unknown] = await Promise.all([

@@ -33,7 +33,7 @@ describe("muchado explore", () => {
     expect(exitCode).toBe(130);
   });
 
-  test("says in a line what is wrong with what was typed", async () => {
+  test("reports wrong arguments in one line", async () => {
     const cwd = folder({ "model.ts": counting() });
     const trace = encodeTrace(documentsOf(pinging).get("endless")!, "msgpack");
     writeAtomically(join(cwd, "other.trace"), trace);

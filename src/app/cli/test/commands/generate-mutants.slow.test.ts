@@ -132,7 +132,7 @@ async function generated(line: string): Promise<GeneratedMutants & { exitCode: n
 }
 
 describe("mutants --generate", () => {
-  test("shows the line that only larger bounds miss, exits with 1, and leaves the file alone", async () => {
+  test("shows the line that only larger bounds catch, exits with 1, and leaves the file alone", async () => {
     const { stdout, exitCode } = await run("mutants store.ado --generate");
     expect(stdout).toContain(
       "  store.ado:11:5: statement dropped\n    - cell.write(x)!;\n    survives at times=3, caught at times=4 by linearizable\n",

@@ -37,7 +37,7 @@ describe("muchado linearize --consistency", () => {
     });
   });
 
-  test("refuses a level that there is not", async () => {
+  test("refuses an unknown level", async () => {
     const words = ["linearize", "late.edn", "--consistency", "serialisable"];
     const message =
       /^unknown consistency "serialisable"; did you mean `serializable`\? there are linearizable, /;
@@ -45,10 +45,10 @@ describe("muchado linearize --consistency", () => {
   });
 });
 
-describe("the levels have Elle's names", () => {
+describe("an isolation level by Elle's name", () => {
   const cwd = folder({ "own.edn": late.replaceAll(":process 1", ":process 0") });
 
-  test("and a session must see its own writes", async () => {
+  test("requires a session to see its own writes if it is a strong-session level", async () => {
     const judged = (level: string) =>
       muchado(["linearize", "own.edn", "--consistency", level, "--json"], { cwd });
     const [plain, strong] = await Promise.all([
@@ -61,7 +61,7 @@ describe("the levels have Elle's names", () => {
     expect(json).toMatchObject({ exitCode: 1, anomalies: [{ name: "G-single-process" }] });
   });
 
-  test("and one that is not checked is told from a misspelt one", () => {
+  test("gets another message if it is unsupported than if it is misspelt", () => {
     const message = "read-uncommitted is not checked by itself; a history that passes read-committed has it";
     return expectRefused(["linearize", "own.edn", "--consistency", "READ UNCOMMITTED"], message, { cwd });
   });

@@ -75,7 +75,7 @@ async function knowingEarly(...bugs: ("early" | "late")[]): Promise<string> {
 }
 
 describe.concurrent("known violations", () => {
-  test("pass at other bounds, but not beyond a limit, and never as holding", async () => {
+  test("pass at other bounds, but not if a limit stops the search, and never count as holding", async () => {
     const cwd = await knowingEarly("early");
     expect(await run(cwd, "check m.js")).toMatchObject({
       exitCode: 0,
@@ -90,7 +90,7 @@ describe.concurrent("known violations", () => {
     expect([exitCodeOf([result]), result.holds, result.counterexample]).toEqual([0, false, undefined]);
   });
 
-  test("hide no new one of their property, with workers, reductions or a checkpoint", async () => {
+  test("hide no new violation of their property, with workers, reductions or a checkpoint", async () => {
     const cwd = await knowingEarly("early", "late");
     expect((await run(cwd, "check m.js --max-depth 3 --checkpoint saved")).exitCode).toBe(2);
     for (const options of ["--workers 2", "--reduce symmetry", "--reduce all", "--resume saved"]) {
@@ -100,7 +100,7 @@ describe.concurrent("known violations", () => {
     expect((await run(cwd, "show")).stdout).toContain("late(at:");
   });
 
-  test("are gone only if the bounds include theirs, and --accept then removes them", async () => {
+  test("count as gone only if the check's bounds include theirs, and --accept removes them", async () => {
     const cwd = await knowingEarly();
     expect((await resultOf(cwd, "check m.js --bound top=1")).known).toMatchObject({
       gone: [],
@@ -147,7 +147,7 @@ describe.concurrent("known violations", () => {
     expect((await run(cwd, "ci")).exitCode).toBe(0);
   });
 
-  test("need a model that works behind them, and the report says so", async () => {
+  test("cannot be accepted if the model throws after them, and the report says so", async () => {
     const cwd = project({
       "m.js": counter("low: always((s) => s.n < 2)", "up: action({}, (s) => void s.n++)"),
     });
@@ -166,7 +166,7 @@ describe.concurrent("known violations", () => {
     });
   });
 
-  test("let a sweep go on to a new one, and pass once that is accepted", async () => {
+  test("let a sweep go on to a new violation, and the sweep passes once that is accepted", async () => {
     const cwd = await knowingEarly("early", "late");
     const found = await resultOf(cwd, "sweep m.js --results kept");
     expect([found.exitCode, endsOfNew(found)]).toEqual([1, ["late"]]);
@@ -234,13 +234,13 @@ describe.concurrent("distinct violations", () => {
   });
 });
 
-describe.concurrent("an entry that names its violation", () => {
+describe.concurrent("an entry of ci that names its expected violation", () => {
   const ciWith = (model: string, violation: unknown) => {
     const runs = [{ target: "m.js", expected: "violated", violation }];
     return run(project({ "m.js": model, "muchado.config.json": JSON.stringify({ runs }) }), "ci");
   };
 
-  test("passes with that one, and fails with any other or without it", async () => {
+  test("passes with that violation, and fails with any other or with none", async () => {
     const [{ id }] = (await resultOf(project({ "m.js": turns("early") }), "check m.js --all")).violations as [
       { id: string },
     ] &
@@ -256,7 +256,7 @@ describe.concurrent("an entry that names its violation", () => {
     expect(outcomes.map(({ exitCode }) => exitCode)).toEqual([0, 1, 0, 1, 3, 64]);
   });
 
-  test("fails with an exception", async () => {
+  test("fails if the model throws an exception", async () => {
     const { exitCode, stdout } = await ciWith(throwing("this.tpyo();", "this.calls++;"), "one-leader");
     expect([exitCode, stdout]).toEqual([1, expect.stringContaining("tpyo is not a function")]);
   });
@@ -276,7 +276,7 @@ test.concurrent("--skip leaves a property out, and the verdict says so", async (
   });
 });
 
-test.concurrent("a sweep keeps to the least size of a harness", async () => {
+test.concurrent("a sweep never goes below the least number of nodes that a harness allows", async () => {
   const harness = throwing("this.calls++;", "this.calls++;", "{ default: 2, min: 2 }").replace(
     "start: () => new Library()",
     'start(env) { if (env.peers.length === 0) throw new Error("needs two nodes"); return new Library(); }',

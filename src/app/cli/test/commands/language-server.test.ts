@@ -35,7 +35,7 @@ async function* messagesIn(stream: AsyncIterable<Buffer>): AsyncGenerator<Messag
   }
 }
 
-test("an editor is told of errors, definitions, theorems to check and the layout, and ends the server", async () => {
+test("the language server gives errors, definitions, theorems and formatting, and then ends", async () => {
   const cwd = folder({ "counter.ado": source, "step.ado": "// How far.\nconst STEP = 1;\n" });
   const uri = pathToFileURL(`${cwd}/counter.ado`).href;
   const server = spawn(

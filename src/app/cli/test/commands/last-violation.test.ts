@@ -47,7 +47,7 @@ describe.concurrent("show and replay without a file", () => {
   });
 });
 
-test("a violation that cannot be kept costs the run nothing, and names no command that would miss it", async () => {
+test("a check reports a violation that it cannot save, and does not suggest show", async () => {
   const here = project();
   const temporary = folder({ [`muchado-cache-${process.geteuid?.() ?? "user"}`]: "" });
   const environment = { XDG_CACHE_HOME: join(here.cwd, "model.ts"), TMPDIR: temporary };

@@ -24,7 +24,7 @@ test("files of one client each pass alone with a warning, and show a stale read 
 test.for([
   ["all call their client 0", ":process 0"],
   ["name no client", ""],
-])("files that %s get the warning too", async ([, process]) => {
+])("files that %s get the warning about --join", async ([, process]) => {
   const skew = (read: string, written: string) =>
     `{:type :ok ${process} :value [[:r ${read} nil] [:w ${written} 1]]}\n{:type :ok ${process} :value []}`;
   const cwd = folder({ "a.edn": skew(":x", ":y"), "b.edn": skew(":y", ":x") });

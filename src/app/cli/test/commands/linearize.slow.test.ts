@@ -37,7 +37,7 @@ describe("muchado linearize", () => {
     expect(exitCode).toBe(0);
   });
 
-  test("begins with the value that is given", async () => {
+  test("starts the object from the given first value", async () => {
     const cwd = folder({
       "zero.jsonl": events("0 invoke read", "0 ok read 0"),
       "empty.jsonl": events("0 invoke get", '0 ok get ""').replaceAll('"value"', '"key": 1, "value"'),
@@ -48,7 +48,7 @@ describe("muchado linearize", () => {
     expect(empty.stdout).toMatch(/^linearizable /);
   });
 
-  test("says unknown within its time", async () => {
+  test("answers unknown within its time limit", async () => {
     const cwd = folder({ "hard.jsonl": hard });
     const words = ["linearize", "hard.jsonl", "--spec", "register", "--max-seconds", "0.3", "--json"];
     const { exitCode, stdout } = await muchado(words, { cwd });
@@ -75,7 +75,7 @@ describe("muchado linearize", () => {
   });
 });
 
-describe("what is wrong with the words or the files ends with 64", () => {
+describe("linearize exits with 64 for wrong arguments or files:", () => {
   const cases: [string, string[], string][] = [
     ["no history", [], "say which history is meant: a file, a folder, or - for standard input"],
     ["a missing history", ["none.jsonl", "--spec", "kv"], "none.jsonl: there is no such file"],
@@ -95,7 +95,7 @@ describe("what is wrong with the words or the files ends with 64", () => {
     expect([exitCode, stdout]).toEqual([64, ""]);
   });
 
-  test("a program with errors, each with its line", async () => {
+  test("a program with errors, each of which is reported with its line", async () => {
     const cwd = folder({ "h.jsonl": good, "bad.ado": "ADO Box {\n  shared v : int := true;\n}" });
     const { exitCode, stderr } = await muchado(["linearize", "h.jsonl", "--spec", "bad.ado"], { cwd });
     expect(stderr).toMatch(/^muchado: bad\.ado:2:21: .*\n2 \| {3}shared v : int := true;\n/);
@@ -103,7 +103,7 @@ describe("what is wrong with the words or the files ends with 64", () => {
   });
 });
 
-test("a specification that ends its thread is at fault", async () => {
+test("linearize blames a specification that ends its thread", async () => {
   const cwd = folder({
     "good.jsonl": good,
     "leaves.ts": `${registerInTypeScript}

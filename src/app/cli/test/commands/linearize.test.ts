@@ -53,13 +53,13 @@ describe("muchado linearize", () => {
   });
 });
 
-test("A broken history ends with 64 and its place", async () => {
+test("linearize exits with 64 for a broken history, and names the place", async () => {
   const cwd = folder({ "h.jsonl": '{"process":0,"type":"invoke","f":"read"}\n{"process":0,' });
   const message = 'h.jsonl:2:14: a field without a name; write "name": value';
   await expectRefused(["linearize", "h.jsonl", "--spec", "register"], message, { cwd });
 });
 
-test("a specification that fails is at fault, with its place", async () => {
+test("linearize blames a specification that throws, and names the place", async () => {
   const cwd = folder({
     "h.jsonl": events("0 invoke read", "0 ok read 1"),
     "box.ado": "ADO Box {\n  shared v : option int := None;\n  method read() { return the(this.v); }\n}",

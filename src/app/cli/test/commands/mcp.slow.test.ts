@@ -69,14 +69,14 @@ test("an assistant gets the whole list of models, and a default limit below its 
   await close();
 });
 
-test("a check whose whole time is up answers with what it has", async () => {
+test("a check that runs out of its total time answers with what it has found", async () => {
   const target = join(folder({ "endless.ts": endless }), "endless.ts");
   const reply = await checkInChild({ target, workers: 1, maxSeconds: 600 }, { wholeSeconds: 1 });
   expect(reply).toMatchObject({ document: { runs: [{ verdict: "inconclusive", limit: "interrupted" }] } });
 });
 
 test.each(["SIGTERM", "SIGKILL"] as const)(
-  "a search reports its progress, and ends at %s for the server",
+  "an assistant's search reports its progress, and ends when the server gets %s",
   async (signal) => {
     const cwd = folder({ "endless.ts": endless });
     const { ask, notified, close } = await connect(cwd);
@@ -102,7 +102,7 @@ test.each(["SIGTERM", "SIGKILL"] as const)(
   },
 );
 
-test("a server without input ends quietly", () => {
+test("an MCP server without input ends quietly", () => {
   const { status, stderr } = spawnSync(process.execPath, [launcher, "mcp"], {
     stdio: ["ignore", "pipe", "pipe"],
     encoding: "utf8",

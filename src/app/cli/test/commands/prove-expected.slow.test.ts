@@ -65,7 +65,7 @@ async function isTraceExpected(file: string): Promise<boolean> {
 }
 
 describe("the proof of a model that expects a violation", () => {
-  test("is refuted in the words of a check", async () => {
+  test("is refuted in the same words as a check", async () => {
     const [checked, proved] = [await run("check false.js"), await run("prove false.js")];
     const body = (text: string) => text.split("\n").slice(1, -2);
     expect(proved).toMatchObject({
@@ -119,7 +119,7 @@ describe("the proof of a model that expects a violation", () => {
     }
   });
 
-  test("does not let a document say that all is proved", async () => {
+  test("keeps the JSON document from saying that all is proved", async () => {
     expect(await documentOf("prove unexpected.js false.js")).toMatchObject({
       exitCode: 0,
       verdict: "refuted",
@@ -150,7 +150,7 @@ test.runIf(isLong)(
 );
 
 test.runIf(isLong)(
-  "toViolate passes for a refuted proof, and no matcher for one that should have been",
+  "toViolate passes for a refuted proof, and no matcher passes if an expected violation is missing",
   async () => {
     const proofOf = (file: string) => prove(pathToFileURL(join(cwd, file)));
     const [refuted, broken, vacuous, proved] = [

@@ -11,7 +11,7 @@ test.runIf(isLong).for(["single-paxos", "cas-paxos"])("%s is proved by inference
 });
 
 test.runIf(isLong)(
-  "The file for a bundled model imports it by name, and is proved in any folder",
+  "the inferred file for a bundled model imports it by name, and is proved in any folder",
   async () => {
     const here = project("");
     await proof(here, "two-phase-commit", "--infer", "--out", "out");

@@ -29,7 +29,7 @@ describe("late requests", () => {
     theorem t: never Shop exists c: c.isRefunded && pay.state[c] == CHARGED given clients = 1, each order();`;
   const careless = shop({});
 
-  test("a proof without them names that assumption in its text and in JSON, and explain knows it", async () => {
+  test("a proof that assumes no late requests says so in text and JSON, and explain knows it", async () => {
     const { stdout, exitCode } = await run(careless, "prove");
     expect(exitCode).toBe(0);
     expect(stdout).toContain("not covered: requests that arrive late");
@@ -41,7 +41,7 @@ describe("late requests", () => {
     expect((await muchado(["explain", "no-late-requests"], project(""))).stdout).toContain("--faults late=1");
   });
 
-  test("a program whose calls are never late needs no such assumption", async () => {
+  test("a program whose calls are never late needs no assumption about late requests", async () => {
     expect((await proofAsJson(shop({ form: "!" }))).assumed).toMatchObject([{ id: "exact-arithmetic" }]);
   });
 
@@ -52,7 +52,7 @@ describe("late requests", () => {
     });
   });
 
-  test("a proof with them says that it covers any number, and drops the assumption", async () => {
+  test("a proof with late requests says that it covers any number, and drops the assumption", async () => {
     const { stdout, exitCode } = await run(shop({ refunded: "VOID" }), "prove", "--faults", "late=1");
     expect(exitCode).toBe(0);
     expect(stdout).toContain("late=any");

@@ -11,7 +11,7 @@ theorem natural: always App counter.n >= 0 given clients = 2, each add(1);
 theorem grows: sometimes App counter.n > 0 given clients = 1, each add(1);
 `;
 
-test("proves the safety theorems of a file, and leaves the others to check", async () => {
+test("prove takes the safety theorems of a file, and leaves the others to check", async () => {
   const here = project("", { "counter.ado": counter() });
   const { stdout, stderr, exitCode } = await muchado(["prove", "counter.ado", "--infer"], here);
   expect(exitCode).toBe(0);
@@ -71,7 +71,7 @@ test.for([
   ],
   [family("always W r_2.v == 0"), /\(clients=any, n=any; [\s\S]*r_2.v == 0, for n >= 2/],
   [family("always W r_1.v < 2", "", "invariant false;"), /warning: .* this invariant says nothing/],
-] as const)("says what a proof leaves out: %#", async ([source, said]) => {
+] as const)("the proof of a program says what it leaves out, case %#", async ([source, said]) => {
   const { stdout } = await muchado(["prove", "family.ado"], project("", { "family.ado": source }));
   expect(stdout).toMatch(/^proved /);
   expect(stdout).toMatch(said);

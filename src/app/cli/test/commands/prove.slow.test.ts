@@ -185,7 +185,7 @@ describe("muchado prove", () => {
     });
   });
 
-  test("does not take a property that it does not cover", async () => {
+  test("refuses a property that it cannot prove", async () => {
     const here = project(election());
     await expectRefused(["prove", "election.js", "--property", "elects"], /^elects cannot be proved/, here);
   });

@@ -31,7 +31,7 @@ describe.concurrent("muchado show", () => {
     expect(JSON.parse(json.stdout)).toEqual(document);
   });
 
-  test("tells the whole of a field in which something changed, and what did", async () => {
+  test("shows the whole of a changed field, and what changed in it", async () => {
     const { first, steps } = document.trace;
     const sent = (elements: string[]) => ({ path: "net.job", elements });
     const trace = {
@@ -93,7 +93,7 @@ describe.concurrent("muchado replay", () => {
     expect([plain.exitCode, json.exitCode, answer.exitCode]).toEqual([code, code, code]);
   });
 
-  test("runs on the model of the trace, and says where it no longer fails", async () => {
+  test("uses the model that the trace names, and says if that no longer fails", async () => {
     const own = folder({ "model.ts": counting({ properties: "small: always(() => true)" }) });
     writeFileSync(join(own, "t.trace"), encodeTrace(document, "msgpack"));
     const { exitCode, stdout } = await muchado(["replay", "t.trace"], { cwd: own });
@@ -104,7 +104,7 @@ describe.concurrent("muchado replay", () => {
   });
 });
 
-describe.concurrent("wrong usage of traces ends with 64 and one line", () => {
+describe.concurrent("wrong usage of show or replay exits with 64 and one line:", () => {
   const cases: [string, string[], string | RegExp][] = [
     ["two files are named", ["show", "--", "t.trace", "t.json"], "name one trace file"],
     ["there is no such file", ["show", "nowhere.trace"], "nowhere.trace: there is no such file"],

@@ -44,6 +44,6 @@ describe.concurrent("muchado replay", () => {
   });
 });
 
-test("Something else than a trace is refused in one line", async () => {
+test("a file that is not a trace is refused in one line", async () => {
   await expectRefused(["show", "model.ts"], /^model\.ts: not a trace; /, { cwd });
 });

@@ -57,7 +57,7 @@ describe.concurrent("muchado simulate", () => {
     expect(again.simulation).toMatchObject({ runs: 1, failingRun: run.simulation!.failingRun });
   });
 
-  test("exits with 64 for a strategy that there is not", async () => {
+  test("exits with 64 for an unknown strategy", async () => {
     const cwd = folder({ "model.ts": counting() });
     await expectRefused(["simulate", "model.ts", "--strategy", "unifrom"], /did you mean `uniform`/, { cwd });
   });
@@ -129,7 +129,7 @@ describe.concurrent("muchado simulate --keep", () => {
     return [...new Set(pairs)].sort();
   };
 
-  test("writes each run, or as few as have every action and every two in a row that any run has", async () => {
+  test("writes every run, or just enough to cover each action and each two actions in a row", async () => {
     const cwd = folder();
     const words = ["simulate", "two-phase-commit", "--runs", "30", "--seed", "5"];
     const [all, covering] = await Promise.all(
@@ -146,7 +146,7 @@ describe.concurrent("muchado simulate --keep", () => {
 
   const properties = 'small: always((s) => s.hands.get(1) < 5 || "h2 went too far")';
 
-  test("says that the model is at fault where it is", async () => {
+  test("blames the model if an action throws", async () => {
     const actions = "leap: action({ hand }, (s, { hand }) => s.hands.set(hand, 99))";
     const cwd = folder({ "model.ts": counting({ actions }) });
     const { exitCode, stderr } = await muchado(
@@ -157,7 +157,7 @@ describe.concurrent("muchado simulate --keep", () => {
     expect(exitCode).toBe(70);
   });
 
-  test("writes what can be followed again, and has the same steps in ITF", async () => {
+  test("writes runs that can be replayed, with the same steps in ITF", async () => {
     const cwd = folder({ "model.ts": counting({ properties }) });
     await muchado(["simulate", "model.ts", "--runs", "1", "--seed", "3", "--keep", "all", "--out", "."], {
       cwd,

@@ -192,7 +192,7 @@ describe.concurrent("muchado sweep", () => {
     expect((await swept(cwd, "--results", "kept")).repeat).toBe(found.repeat);
   });
 
-  test("looks at the bounds of a kept random run if its seed now stands for another run", async () => {
+  test("checks the bounds of a kept random run if its seed now gives another run", async () => {
     const cwd = project({ "m.js": counter("s.count < 4 || s.resets !== 1") });
     const place = { target: "m.js", property: "gone", bounds: { top: 4 }, faults: { reset: 1 } };
     const kept = { ...place, states: 0, repeat: "", random: { seed: 1, number: 0 } };
@@ -263,7 +263,7 @@ describe.concurrent("muchado sweep", () => {
     expect([exitCode, stderr]).toEqual([64, expect.stringContaining(message)]);
   });
 
-  test("is an entry of ci, also in shards", async () => {
+  test("can be an entry of ci, also in shards", async () => {
     const sweeps = [2, 3].map((max) => ({ target: "m.js", bounds: { top: { max } }, faults: { reset: 1 } }));
     const cwd = project({ "m.js": counter(DEEP), "muchado.config.json": JSON.stringify({ sweeps }) });
     expect((await muchado(["ci", "--shard", "1/2"], { cwd })).exitCode).toBe(0);
@@ -274,13 +274,13 @@ describe.concurrent("muchado sweep", () => {
     expect([exitCode, stdout.match(/^ {2}[✓✗] .* (swept|violated)\b/gm)?.length]).toEqual([1, 2]);
   });
 
-  test("is a function for test runners", async () => {
+  test("can be called as a function from a test runner", async () => {
     const model = pathToFileURL(join(project({ "m.js": counter(DEEP) }), "m.js"));
     expect((await sweep(model, { bounds: { twice: 0 } })).counterexample?.name).toBe("fine");
     await expect(sweep(model, { bounds: { top: { to: 2 } as never } })).rejects.toThrow("{ min, max }");
   });
 
-  test("with one seed and one worker, searches the same choices in the same order", async () => {
+  test("searches the same choices in the same order, given one seed and one worker", async () => {
     const searchesWith = async (seed: string) => {
       const cwd = project({});
       const words = ["--seed", seed, "--workers", "1", "--results", ".", "--json"];
@@ -305,7 +305,7 @@ describe.concurrent("muchado sweep", () => {
     expect(runs[0]!.sweep!.movedDefaults).toEqual({ reset: 0 });
   });
 
-  test("with --all, its command has the seed that it has drawn", async () => {
+  test("prints the seed that it has drawn in its repeat command, with --all", async () => {
     const cwd = project({ "m.js": counter("true") });
     const { repeat, sweep } = await swept(cwd, "--all", "--workers", "1", "--max-seconds", "0.001");
     expect(repeat).toMatch(new RegExp(`^muchado sweep .*--all.* --seed ${sweep!.seed} --workers 1$`));

@@ -51,7 +51,7 @@ describe.concurrent("muchado validate", () => {
     expect([exitCode, stdout]).toEqual([3, expect.stringMatching(/^vacuous a\.log /)]);
   });
 
-  test("writes a run that begins in a state from the log, which can be followed again", async () => {
+  test("writes a replayable run that begins in a state from the log", async () => {
     const mapping =
       'first(s, [e]) { s.hands.set(1, e.top); }, event: () => ({ steps: [{ action: "count" }, { action: "count" }] })';
     const cwd = withMapping('{"top":2}', mapping);

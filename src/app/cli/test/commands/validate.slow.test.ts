@@ -4,7 +4,7 @@ import { folder, muchado } from "../fixtures/command.ts";
 import { files, words } from "../fixtures/logs.ts";
 
 describe("muchado validate", () => {
-  test("writes the run where the model has no properties", async () => {
+  test("writes the run even if the model has no properties", async () => {
     const model = `import { oneOf, system } from "muchado";
 export default { name: "m", about: "", bounds: {}, system: () => system({ x: oneOf("a", "b") }, ({ action }) => ({
   actions: { go: action({}, (s) => { s.x = "b"; }) },
@@ -17,7 +17,7 @@ export default { name: "m", about: "", bounds: {}, system: () => system({ x: one
     expect([again.exitCode, again.stdout]).toEqual([0, expect.stringMatching(/^can be followed: /)]);
   });
 
-  test("says what the mapping says is wrong with the state after a step", async () => {
+  test("quotes the mapping's objection to the state after a step", async () => {
     const wrong = `export default { event: () => ({ action: "prepare", after: () => "it is too early" }) };`;
     const cwd = folder({ ...files, "mapping.js": wrong });
     const { stdout } = await muchado(["validate", "good.log", ...words], { cwd });

@@ -4,7 +4,7 @@ import { folder, muchado } from "../fixtures/command.ts";
 import { files, words } from "../fixtures/logs.ts";
 
 describe("muchado validate", () => {
-  test("writes the run of a log that is explained, which can be followed again", async () => {
+  test("writes a replayable run for a log that is explained", async () => {
     const cwd = folder(files);
     const { exitCode, stdout } = await muchado(["validate", "good.log", ...words, "--out", "run.trace"], {
       cwd,

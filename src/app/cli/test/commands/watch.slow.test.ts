@@ -35,20 +35,20 @@ async function expectTurns(
 const below = (limit: string, first = ""): string =>
   counting({ first, properties: `low: always((s) => s.hands.get(0) < ${limit})` });
 
-test("files that are saved together are all checked again", () =>
+test("--watch checks all files again that are saved together", () =>
   expectTurns(["a.ts", "b.ts"], { "a.ts": below("9"), "b.ts": below("9") }, [
     [/holds b\.ts/, { "a.ts": below("1"), "b.ts": below("1") }],
     [/^(?=.*violated a\.ts)(?=.*violated b\.ts)/s],
   ]));
 
-test("an import is watched that was missing or wrong from the start", () =>
+test("--watch notices an import that was missing or wrong from the start", () =>
   expectTurns(["a.ts"], { "a.ts": below("LIMIT", 'import { LIMIT } from "./limit.js";') }, [
     [/Could not resolve/, { "limit.ts": "export const LIMIT =" }],
     [/limit\.ts:1:/, { "limit.ts": "export const LIMIT = 9;" }],
     [/holds a\.ts/],
   ]));
 
-test("a violation within the smallest bounds does not stand for the bounds that are asked for", () =>
+test("with --watch, a violation at the smallest bounds does not decide the requested bounds", () =>
   expectTurns(["a.ts"], { "a.ts": below("top * top") }, [
     [/violated a\.ts \(top=1\).*holds a\.ts \(top=3\)/s],
   ]));

@@ -26,7 +26,7 @@ describe("a shell completes", () => {
   });
 });
 
-test("bash asks for what stands before the cursor", async () => {
+test("bash completes the word before the cursor", async () => {
   const { stdout: script } = await muchado(["completion"], {
     cwd: folder(),
     environment: { SHELL: "/bin/bash" },

@@ -20,7 +20,7 @@ describe("the help", () => {
   });
 
   test.each(Object.entries<CommandInfo>(commands))(
-    "tells of %s, however narrow the terminal",
+    "describes %s, however narrow the terminal",
     (name, { options }) => {
       expect(helpText("all", 100)).toContain(`\n  ${name} `);
       for (const width of [30, 60, 100]) {
@@ -32,7 +32,7 @@ describe("the help", () => {
     },
   );
 
-  test("stands beside names, and below them where they leave no room", () => {
+  test("puts descriptions beside the names of options, or below them if there is no room", () => {
     expect(helpText("replay", 40)).toContain(
       "\n  --no-color        print no colours\n                    (also NO_COLOR)\n",
     );

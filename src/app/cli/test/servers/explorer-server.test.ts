@@ -59,7 +59,7 @@ describe("the explorer's server", () => {
     ["another origin", { origin: "https://example.org" }],
     ["the origin of a file", { origin: "null" }],
     ["another site", { "sec-fetch-site": "cross-site" }],
-  ])("refuses who comes with %s", async (_, headers) => {
+  ])("refuses a request with %s", async (_, headers) => {
     const written = JSON.stringify(headers).replace("PORT", `example.org:${new URL(server.url).port}`);
     for (const path of ["/", "/moves?way=0", "/story?way=0"]) {
       expect(await ask(path, { headers: JSON.parse(written) as { [name: string]: string } })).toMatchObject({
@@ -77,7 +77,7 @@ describe("the explorer's server", () => {
     expect(await ask(path, { headers })).toMatchObject({ status });
   });
 
-  test("takes a host without a port for its own on port 80 alone", () => {
+  test("accepts a Host header without a port only on port 80", () => {
     const asked = { url: "/moves", headers: { host: "localhost", origin: "http://localhost" } };
     expect([80, 8080].map((port) => isFromHere(asked, port))).toEqual([true, false]);
   });
@@ -100,7 +100,7 @@ describe("the explorer's server", () => {
     }
   });
 
-  test("says in a line what is wrong with a question", async () => {
+  test("says in one line what is wrong with a request", async () => {
     expect(await ask("/moves?way=0.9")).toMatchObject({
       status: 404,
       text: expect.stringContaining("only one step can be taken"),

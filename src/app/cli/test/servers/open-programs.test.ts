@@ -24,7 +24,7 @@ test("an editor shows a warning at its place, or at the import of its file", () 
   expect(diagnosticsOf("const A = B;")).toMatchObject([{ severity: 1 }]);
 });
 
-test("a run reports the same warning", async () => {
+test("a run reports the same warning as the editor", async () => {
   const { stdout, exitCode } = await muchado(["check", "counter.ado", "--json"], { cwd });
   expect(JSON.parse(stdout).runs).toMatchObject([
     { verdict: "holds", warnings: [expect.stringMatching(/^counter\.ado:1:6: `bool` is built in/)] },

@@ -96,7 +96,7 @@ test.each([
   expect(await check(await stopped(model), "1", "--resume ck")).toEqual(holds(WARNING));
 });
 
-test("a model that only speaks of processes resumes without a word", async () => {
+test("a model that only mentions processes resumes without a warning", async () => {
   const model = switched(
     "const all = [{ process: Number('1') }];",
     'all.some((one) => String(one.process) === "a process.env.BUG")',

@@ -12,7 +12,7 @@ import {
 const check = ["check", "model.ts", "--bound", "top=40"];
 
 describe.concurrent("muchado check --checkpoint, end to end", () => {
-  test("leaves a file to go on from, and the answer is that of one run", async () => {
+  test("leaves a file to resume from, and the final answer equals that of one run", async () => {
     const cwd = folder({ "model.ts": counting() });
     const words = [...check, "--max-states", "500", "--checkpoint", "here"];
     const cut = await muchado(words, { cwd });
@@ -32,7 +32,7 @@ describe.concurrent("muchado check --checkpoint, end to end", () => {
 });
 
 describe.concurrent("muchado check --resume, end to end", () => {
-  test("is not for a search that may have to begin again", async () => {
+  test("is refused for a search that may have to begin again", async () => {
     const words = ["check", "paxos", "--reduce", "order", "--checkpoint", "here"];
     const { exitCode, stderr } = await muchado(words, { cwd: folder({}) });
     expect(stderr).toBe(
@@ -50,7 +50,7 @@ async function cutRun(): Promise<string> {
 }
 
 describe("muchado check --checkpoint", () => {
-  test("leaves one when it is interrupted", async () => {
+  test("leaves a checkpoint when it is interrupted", async () => {
     const properties =
       'fine: always((s) => { if (!isCommandThread && s.hands.get(0) === 99) console.error("far"); return true; })';
     const cwd = folder({ "model.ts": counting({ top: 50_000, properties, first: knowingThreads }) });
@@ -72,7 +72,7 @@ describe("muchado check --checkpoint", () => {
     expect(stdout).toMatch(/^2 of 2 passed/m);
   });
 
-  test("says that it cannot be written before it searches", async () => {
+  test("says before the search if the checkpoint cannot be written", async () => {
     const cwd = folder({ "model.ts": counting(), file: "" });
     const { exitCode, stderr } = await muchado([...check, "--checkpoint", "file/below"], { cwd });
     const other = await muchado([...check, "--checkpoint", "model.ts"], { cwd });

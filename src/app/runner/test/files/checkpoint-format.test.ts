@@ -46,7 +46,7 @@ const emptyParts = (): Snapshot["parts"] => [
 ];
 
 describe("a checkpoint", () => {
-  test("comes back from its file as it was", async () => {
+  test("is read back from its file unchanged", async () => {
     const path = join(folder(), "here");
     await writeCheckpoint(path, identity, snapshot);
     const reader = new CheckpointReader(path);
@@ -64,7 +64,7 @@ describe("a checkpoint", () => {
     );
   });
 
-  test("is left as it was where the next one cannot be written", async () => {
+  test("stays intact if the next checkpoint cannot be written", async () => {
     const cwd = folder();
     const path = join(cwd, "here");
     await writeCheckpoint(path, identity, snapshot);

@@ -23,13 +23,13 @@ const open = async (path: string, accepts = false): Promise<KnownFile> =>
   (await KnownFile.open({ path, accepts }))!;
 const entriesIn = async (path: string) => new Set((await open(path)).entriesOf("paxos"));
 
-test("no file is needed, unless one is named", async () => {
+test("a file of known violations may be missing, unless it is named explicitly", async () => {
   const folder = project({});
   expect(await KnownFile.open({ folder })).toBeUndefined();
   await expect(open(join(folder, "known.json"))).rejects.toThrow("--accept writes it");
 });
 
-test("a file with a byte order mark and CRLF is read, and keeps its line endings", async () => {
+test("a known-violations file with a byte order mark and CRLF is read, and keeps its CRLF", async () => {
   const path = fileWith(`\uFEFF${textOf(a).replaceAll("\n", "\r\n")}`);
   (await open(path, true)).update([b], []);
   expect(await entriesIn(path)).toEqual(new Set([a, b]));
@@ -37,7 +37,7 @@ test("a file with a byte order mark and CRLF is read, and keeps its line endings
 });
 
 test.for(["", "||||||| base\nanything\n"])(
-  "a merge conflict is named, and resolved to both sides",
+  "a merge conflict among known violations is reported, and resolved by keeping both sides",
   async (base) => {
     const [ours, theirs] = [textOf(a, b).split("\n"), textOf(a, c).split("\n")];
     const merged = ours.map((line, i) =>
@@ -50,7 +50,7 @@ test.for(["", "||||||| base\nanything\n"])(
   },
 );
 
-test("a violation that one run has met is not removed by another", async () => {
+test("a known violation that one run has met is not removed by another run", async () => {
   const path = fileWith(textOf(a, b));
   const file = await open(path, true);
   file.update([a], []);
@@ -58,7 +58,7 @@ test("a violation that one run has met is not removed by another", async () => {
   expect(await entriesIn(path)).toEqual(new Set([a]));
 });
 
-test("the violations of a model file that is gone are removed", async () => {
+test("the known violations of a deleted model file are removed", async () => {
   const path = fileWith(textOf(a, entryOf("a", "renamed.ts:lease")));
   (await open(path, true)).update([], []);
   expect(readFileSync(path, "utf8")).toBe(textOf(a));
@@ -108,7 +108,7 @@ describe("a file of known violations behind a link", () => {
   });
 });
 
-test("threads that accept at once, each by its own path, lose no entry", async () => {
+test("threads that accept violations at once, each by its own path, lose no entry", async () => {
   const path = fileWith("");
   symlinkSync(path, `${path}.link`);
   const source = `const { module, path, entries } = require("node:worker_threads").workerData;
@@ -126,7 +126,7 @@ test("threads that accept at once, each by its own path, lose no entry", async (
   expect(await entriesIn(path)).toEqual(new Set(shares.flatMap(({ entries }) => entries)));
 });
 
-test("a damaged file is read or refused, and never crashes the reader", async () => {
+test("a damaged file of known violations is read or refused, and never crashes the reader", async () => {
   const [text, path] = [textOf(a, b), fileWith("")];
   const insertions = fc.constantFrom("", "null", "[]", "7", '"', "\n<<<<<<<\n", "\n=======\n", "\n>>>>>>>\n");
   const law = fc.asyncProperty(fc.nat(text.length), fc.nat(20), insertions, async (at, length, inserted) => {

@@ -5,14 +5,14 @@ import { counting, folder, muchado } from "../../../cli/test/fixtures/command.ts
 import { makeFolder } from "../../files/make-folder.ts";
 
 describe("a folder", () => {
-  test("is made with those above it, and may be there already", () => {
+  test("is created with its parents, and may exist already", () => {
     const deep = join(folder(), "a/b/c");
     makeFolder(deep);
     makeFolder(deep);
     expect(statSync(deep).isDirectory()).toBe(true);
   });
 
-  test("is made whole or not at all", () => {
+  test("is created with all its parents or not at all", () => {
     const cwd = folder({ file: "" });
     expect(() => makeFolder(join(cwd, "a/b", "c".repeat(1000)))).toThrow("ENAMETOOLONG");
     expect(existsSync(join(cwd, "a"))).toBe(false);
@@ -23,7 +23,7 @@ describe("a folder", () => {
   test.each([
     ["--out", "/proc/muchado", "it cannot be written to"],
     ["--checkpoint", "/proc/muchado/", "it cannot be written"],
-  ])("where nobody can make one is refused by %s, rather than tried for ever", async (option, path, says) => {
+  ])("that cannot be created is refused by %s, not tried for ever", async (option, path, says) => {
     const words = ["check", "model.ts", "--quiet", option, path];
     const { exitCode, stdout, stderr } = await muchado(words, { cwd: folder({ "model.ts": counting() }) });
     expect(stderr).toMatch(

@@ -17,7 +17,7 @@ describe("--html", () => {
     expect(page).toContain("it is over");
   });
 
-  test("says what there is to say where a check has no trace to show, and leaves no older page", async () => {
+  test("writes the result if a check has no trace to show, and leaves no older page", async () => {
     const cwd = folder({ "model.ts": counting(), "it.html": "an older page" });
     const words = ["check", "model.ts", "--html", "it.html", "--quiet"];
     const { exitCode } = await muchado(words, { cwd });

@@ -94,7 +94,7 @@ test("twelve timeouts do not defeat a user's specification", async () => {
   expect(await reportOn(store, revisions)).toMatch(/^linearizable .* 12 pending of which 12 took effect/);
 });
 
-test("unknown counts the explained answers by time where the lines are in another order", async () => {
+test("the verdict unknown counts explained answers by time, whatever the order of the lines", async () => {
   const lines = [
     '{"client": 98, "method": "create", "args": [50], "result": 777, "invoked": 900, "returned": 901}',
     ...revisions,

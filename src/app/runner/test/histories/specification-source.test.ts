@@ -25,13 +25,13 @@ describe("a specification", () => {
     [`${cwd}/notes.txt`, "notes.txt: no specification; those are ADOs in .ado files"],
     [`${cwd}/box.ado:Bax`, "box.ado: it has no ADO called Bax; did you mean `Box`? It has Box"],
     [`${cwd}/empty.mjs`, /empty\.mjs: no specification is exported; write `export default/],
-  ])("is not had by the name %s", async (name, message) => {
+  ])("is refused with advice if its name is %s", async (name, message) => {
     const loading = findSpecification(name).then(loadSpecification);
     await expect(loading).rejects.toThrow(UsageError);
     await expect(loading).rejects.toThrow(message);
   });
 
-  test("has the name that it is given by", async () => {
+  test("is named after the argument that selects it", async () => {
     const load = async (name: string) => (await loadSpecification(await findSpecification(name))).name;
     expect(await load("kv")).toBe("kv");
     expect(await load(`${cwd}/box.ado`)).toBe(`${cwd}/box.ado:Box`);

@@ -53,7 +53,7 @@ test.each([
 test.each([
   ["the parts of a suite merge", "--merge parts"],
   ["a new search repeats the figures", "--workers 1"],
-])("%s, and the certificates stand", async (_, options) => {
+])("a suite of release 25724b7 keeps its certificates, and %s", async (_, options) => {
   const { stdout, stderr, exitCode } = await run(`ci ${options} --json --quiet`);
   expect(exitCode, stdout + stderr).toBe(0);
   expect(JSON.parse(stdout)).toMatchObject({
@@ -70,7 +70,7 @@ test.each([
   });
 });
 
-test("every built-in target is known by the digest that it had", async () => {
+test("every built-in target keeps its digest from release 25724b7", async () => {
   const digests: Record<string, string> = JSON.parse(readFileSync(join(cwd, "digests.json"), "utf8"));
   const now: Record<string, string> = {};
   for (const { model, reference } of await loadCatalog())
@@ -78,7 +78,7 @@ test("every built-in target is known by the digest that it had", async () => {
   expect(now).toMatchObject(digests);
 });
 
-test("what was stored of Raft with logs of at most six entries stands, and a new search goes further", async () => {
+test("stored results of Raft with at most six entries stay valid, and a search goes further", async () => {
   const inRaft = (line: string) => muchado(line.split(" "), { cwd: join(cwd, "raft") });
   const check = "check raft --bound servers=2 --bound terms=4 --bound entries=2 --faults crash=0 --quiet";
   expect(await inRaft("ci --quiet")).toMatchObject({ exitCode: 0 });

@@ -17,13 +17,13 @@ function copyOf(part: string): string {
 
 const run = (line: string, cwd: string) => muchado(line.split(" "), { cwd });
 
-test("every built-in model has the revision that it had", () => {
+test("every built-in model keeps its revision from release 3383f2e", () => {
   expect(readRevisions()).toMatchObject(
     JSON.parse(readFileSync(new URL("revisions.json", released), "utf8")),
   );
 });
 
-test("the certificates of the default suite stand", async () => {
+test("the default suite's certificates from release 3383f2e stay valid", async () => {
   const { stdout, exitCode } = await run("ci --json --quiet", copyOf("suite"));
   expect([exitCode, JSON.parse(stdout).gates]).toEqual([0, []]);
 });
@@ -60,8 +60,8 @@ describe("bundled theorems that had a bound on times", () => {
   });
 });
 
-describe("a sweep", () => {
-  test("recalls its results", async () => {
+describe("a sweep stored by release 3383f2e", () => {
+  test("has its results recalled", async () => {
     const { stdout } = await run("sweep lease.ts --faults expire=0 --results held --json", copyOf("."));
     expect(JSON.parse(stdout).runs[0].sweep).toMatchObject({
       recalled: 5,
@@ -69,7 +69,7 @@ describe("a sweep", () => {
     });
   });
 
-  test("repeats its violation", async () => {
+  test("has its violation repeated", async () => {
     const { stdout } = await run("sweep lease.ts --results violated --json", copyOf("."));
     expect(JSON.parse(stdout).runs[0]).toMatchObject({
       verdict: "violated",
@@ -79,7 +79,7 @@ describe("a sweep", () => {
   });
 });
 
-test("an inferred invariant is proved", async () => {
+test("an invariant that release 3383f2e inferred is still proved", async () => {
   const { stdout, exitCode } = await run("prove inferred/weak-inferred.ts --quiet", copyOf("."));
   expect([exitCode, stdout]).toEqual([0, expect.stringMatching(/^proved .* 3 conjuncts/)]);
 });

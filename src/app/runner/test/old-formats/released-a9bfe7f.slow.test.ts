@@ -30,7 +30,7 @@ test.each([
   expect(resumed.stdout.includes("not checked: commit-grows")).toBe(["servers", "elector"].includes(name));
 });
 
-test("the certificate of a library stands without commit-grows, until --certify adds that", async () => {
+test("a library's old certificate stays valid without commit-grows, until --certify adds that", async () => {
   const own = { cwd: folder(), environment };
   for (const file of ["servers.ts", "server.ts"]) cpSync(join(cwd, file), join(own.cwd, file));
   const ci = (properties: string[] | undefined, ...flags: string[]) => {
@@ -72,7 +72,7 @@ test.each(
     ],
     1,
   ),
-)("%s, its proofs are made again, and the certificates stand", async (_, options) => {
+)("a suite of release a9bfe7f keeps its certificates and proves again, and %s", async (_, options) => {
   const { stdout, stderr, exitCode } = await run(`ci ${options} --json --quiet`);
   expect(exitCode, stdout + stderr).toBe(0);
   const { gates, runs } = JSON.parse(stdout);
@@ -88,7 +88,7 @@ test.each(
     if (i > 0) expect([isRecalled, seconds === stored[i]!.seconds]).toEqual([undefined, false]);
 });
 
-test("the certificate of a proof is still compared", async () => {
+test("a proof's certificate from release a9bfe7f is still compared", async () => {
   const changed = folder();
   cpSync(cwd, changed, { recursive: true });
   const text = readFileSync(join(cwd, "fenced.ts"), "utf8");
@@ -98,7 +98,7 @@ test("the certificate of a proof is still compared", async () => {
   expect([exitCode, JSON.parse(stdout).gates]).toMatchObject([3, [objection, objection, objection]]);
 });
 
-describe("a harness program", () => {
+describe("a harness program of release a9bfe7f", () => {
   test("understands every input of a search", async () => {
     const { stdout } = await run("check program/keeper.ts --workers 1 --json --quiet");
     expect(JSON.parse(stdout).runs).toMatchObject([

@@ -107,7 +107,7 @@ describe("a program whose calls are requests", () => {
     expect(runs[0]!.sweep).toMatchObject({ recalled: 4, held: [{ states: 1193 }] });
   });
 
-  test("has those results recalled by a sweep that adds late requests", async () => {
+  test("has the results of its sweep recalled by a sweep that adds late requests", async () => {
     const line = "sweep till.ado:once --faults crash=..1,lost=..1,late=..1 --results held --workers 1";
     const { runs } = await documentOf(line, copyOf("programs"));
     expect(runs[0]!.sweep!.recalled).toBeGreaterThan(0);

@@ -7,7 +7,7 @@ import { folder, muchado } from "../../../cli/test/fixtures/command.ts";
 /** What users of the first release have on their disks; its README says how it was made. */
 const released = fileURLToPath(new URL("../../../../../../results/released/", import.meta.url));
 
-describe("Files of the first release", () => {
+describe("files of the first release", () => {
   const cwd = folder();
   beforeAll(() => cpSync(released, cwd, { recursive: true }));
   const run = (...words: string[]) => muchado([...words, "--workers", "1"], { cwd });
@@ -21,13 +21,13 @@ describe("Files of the first release", () => {
     expect(replayed.exitCode).toBe(1);
   });
 
-  test("are gone on with: a checkpoint leads to the states of the whole search", async () => {
+  test("include a checkpoint that resumes to the states of the whole search", async () => {
     const { stdout, exitCode } = await run("check", "counters.ts", "--resume", "counters.checkpoint");
     expect(stdout).toContain("343 states, 1,239 steps, depth 15");
     expect(exitCode).toBe(0);
   });
 
-  test("are of programs whose steps were counted that are left out now", async () => {
+  test("still work for programs whose old counts include steps that are now left out", async () => {
     const programs = { cwd: join(cwd, "programs") };
     const replayed = await muchado(["replay", "retry.trace"], programs);
     expect(replayed.stdout).toContain("still fails");
@@ -40,7 +40,7 @@ describe("Files of the first release", () => {
     expect(checked.stdout).toContain("7,106 states, 24,320 steps, depth 23");
   });
 
-  test("configure a pipeline, whose certificate stands", async () => {
+  test("configure a pipeline, whose certificate stays valid", async () => {
     const { stdout, exitCode } = await run("ci");
     expect(stdout).not.toContain("certificate");
     expect(exitCode).toBe(0);

@@ -42,7 +42,7 @@ async function planIn(catalog: readonly CatalogEntry[], words: readonly string[]
 }
 
 describe("a plan", () => {
-  test("is refused with all that is wrong in any of its programs", async () => {
+  test("is refused with the errors of all its programs", async () => {
     const folder = mkdtempSync(join(tmpdir(), "plan-"));
     const files = ["first", "good", "last"].map((name) => join(folder, `${name}.ado`));
     const program = `ADO C { shared n : int := 0; method get() { return this.n; } }
@@ -101,7 +101,7 @@ theorem t: always C n == 0 given clients = 1, each get(), times = 1;\n`;
     ]);
   });
 
-  test("spells the command that repeats a run out, whatever the defaults become", async () => {
+  test("has repeat commands that spell everything out, in case the defaults change", async () => {
     const [run] = await plan("lamp", "--bound", "uses=3", "--property", "lit", "--max-states", "9");
     expect(run!.repeat).toBe(
       "muchado check lamp --bound uses=3 --faults burnOut=1 --property lit --max-states 9",
@@ -109,7 +109,7 @@ theorem t: always C n == 0 given clients = 1, each get(), times = 1;\n`;
     expect(run!.properties).toEqual(["lit"]);
   });
 
-  test("repeats what a run that is stopped means, and each property once", async () => {
+  test("has repeat commands that keep --inconclusive, and name each property once", async () => {
     const [run] = await plan("lamp", "--property", "lit", "--inconclusive=warn", "--property", "lit");
     expect(run!.repeat).toBe(
       "muchado check lamp --bound uses=2 --faults burnOut=1 --property lit --inconclusive=warn",

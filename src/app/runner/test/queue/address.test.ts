@@ -11,7 +11,7 @@ test.each([
   ["redis://:sesame", "it takes the address"],
   ["user:sesame@host:6379", "it takes the address"],
   ["http://:se/same@host", "it takes the address"],
-])("%s is refused, and no part of its password is shown", (text, words) => {
+])("the queue address %s is refused, and no part of its password is shown", (text, words) => {
   expect(() => addressOf("--queue", text)).toThrow(words);
   expect(() => addressOf("--queue", text)).not.toThrow(/same|:12/);
 });

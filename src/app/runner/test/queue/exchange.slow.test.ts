@@ -4,7 +4,7 @@ import { Exchange } from "../../queue/exchange.ts";
 import { describeWithRedis, startRedis } from "../fixtures/redis.ts";
 
 describeWithRedis("an exchange", () => {
-  test("spares a machine that is behind the pieces before the order to stop", async () => {
+  test("a machine that lags behind skips the pieces that precede the order to stop", async () => {
     const redis = await startRedis();
     const server = {
       prefix: "muchado",

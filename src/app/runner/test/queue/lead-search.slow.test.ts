@@ -45,7 +45,7 @@ describeWithRedis("a search on several machines", () => {
   test.each([
     ["its last checkpoint", ["--checkpoint", "saved", "--checkpoint-every", "0.001"]],
     ["the first states", []],
-  ])("goes on from %s when a worker is killed and another comes late", async (from, words) => {
+  ])("a split search goes on from %s when a worker is killed and another comes late", async (from, words) => {
     const { redis, cwd, expected, shared } = await setUp();
     const [killed, other] = await Promise.all([startWorker(cwd, redis.url), startWorker(cwd, redis.url)]);
     hold(cwd, killed.pid());
@@ -61,7 +61,7 @@ describeWithRedis("a search on several machines", () => {
     await redis.end();
   });
 
-  test("resumes where a limit stopped it, but not as another search", async () => {
+  test("a split search resumes where a limit stopped it, but not as another search", async () => {
     const { redis, cwd, expected, shared } = await setUp();
     await startWorker(cwd, redis.url);
     const files = () => readdirSync(join(cwd, "saved"));
@@ -80,7 +80,7 @@ describeWithRedis("a search on several machines", () => {
     await redis.end();
   });
 
-  test("says that it waits for workers, and can be interrupted meanwhile", async () => {
+  test("a split search says that it waits for workers, and can be interrupted meanwhile", async () => {
     const { redis, cwd, shared } = await setUp();
     const search = start(shared, cwd);
     await search.says("waits for one worker");
@@ -90,7 +90,7 @@ describeWithRedis("a search on several machines", () => {
     await redis.end();
   });
 
-  test("frees its workers when it is killed, and fails when the server is", async () => {
+  test("a split search frees its workers when it is killed, and fails when the server is", async () => {
     const { redis, cwd, shared } = await setUp();
     const worker = await startWorker(cwd, redis.url);
     const killed = start([...shared, "--machines", "3"], cwd);
@@ -104,7 +104,7 @@ describeWithRedis("a search on several machines", () => {
     expect(answerOf(outcome).failure?.message).toBe(`the search broke off: ${redis.url} went away`);
   });
 
-  test("gives way if two searches wait for each other's workers", async () => {
+  test("one of two split searches gives way if they wait for each other's workers", async () => {
     const { redis, cwd, expected, shared } = await setUp();
     const searches = [];
     while (searches.length < 2) {
@@ -119,7 +119,7 @@ describeWithRedis("a search on several machines", () => {
     await redis.end();
   });
 
-  test("takes no worker that has another database, or builds other states from the same code", async () => {
+  test("a split search refuses a worker with another database, or that builds other states", async () => {
     const redis = await startRedis();
     const reading = counting({ first: 'import { readFileSync } from "node:fs";' }).replace(
       "node(2,",
@@ -137,7 +137,7 @@ describeWithRedis("a search on several machines", () => {
     await redis.end();
   });
 
-  test("can be interrupted while a trace from its checkpoint waits for a worker", async () => {
+  test("a split search can be interrupted while a trace from its checkpoint waits for a worker", async () => {
     const { redis, cwd, shared } = await setUp();
     const worker = await startWorker(cwd, redis.url);
     await muchado([...shared, "--all", "--max-depth", "35", "--checkpoint", "saved"], { cwd });
@@ -149,7 +149,7 @@ describeWithRedis("a search on several machines", () => {
     await redis.end();
   });
 
-  test("keeps its answer if the folder of its checkpoints vanishes", async () => {
+  test("a split search keeps its answer if the folder of its checkpoints vanishes", async () => {
     const { redis, cwd, expected, shared } = await setUp();
     const worker = await startWorker(cwd, redis.url);
     const held = hold(cwd, worker.pid());
@@ -160,7 +160,7 @@ describeWithRedis("a search on several machines", () => {
     await redis.end();
   });
 
-  test("leaves nothing in a server that is full, and refuses one that evicts", async () => {
+  test("a split search leaves nothing in a server that is full, and refuses one that evicts", async () => {
     const { redis, cwd, shared } = await setUp();
     const search = start(shared, cwd);
     await vi.waitFor(() => expect(redis.ask("dbsize")).not.toBe("0"), { timeout: 300_000 });
@@ -176,7 +176,7 @@ describeWithRedis("a search on several machines", () => {
     await redis.end();
   });
 
-  test("lets a worker leave while the server hangs", async () => {
+  test("a split search lets a worker leave while the server hangs", async () => {
     const { redis, cwd, shared } = await setUp();
     start([...shared, "--machines", "3"], cwd);
     const worker = await startWorker(cwd, redis.url);
@@ -187,7 +187,7 @@ describeWithRedis("a search on several machines", () => {
     await redis.end();
   });
 
-  test.runIf(process.platform === "linux")("leaves no memory reserved in a worker", async () => {
+  test.runIf(process.platform === "linux")("a split search leaves a worker no reserved memory", async () => {
     const { redis, cwd, shared } = await setUp();
     const worker = start(["worker", "--queue", redis.url, "--workers", "1", "--max-memory", "8G"], cwd);
     const reservedGiB = () =>

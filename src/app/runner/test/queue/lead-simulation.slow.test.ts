@@ -22,7 +22,7 @@ const holding = counting({
 const rare = "rare: always((s) => s.hands.get(0) !== 13 || s.hands.get(1) !== 52)";
 
 describeWithRedis("a simulation that is shared out", () => {
-  test("counts every run once, though a worker is killed at one and another comes late", async () => {
+  test("a split simulation counts every run once, though one worker is killed and one is late", async () => {
     const redis = await startRedis();
     const cwd = folder({ "model.ts": holding });
     const runs = scaled(1500);
@@ -46,7 +46,7 @@ describeWithRedis("a simulation that is shared out", () => {
     await redis.end();
   });
 
-  test("finds the violation that one process finds, and shrinks it to the same steps", async () => {
+  test("a split simulation finds and shrinks the same violation as one process", async () => {
     const redis = await startRedis();
     const cwd = folder({ "model.ts": counting({ top: 60, properties: rare }) });
     const worker = await startWorker(cwd, redis.url);
@@ -62,7 +62,7 @@ describeWithRedis("a simulation that is shared out", () => {
     await redis.end();
   });
 
-  test("is refused by a worker with another model, until that is mended", async () => {
+  test("a worker with another model refuses a split simulation, until the model is mended", async () => {
     const redis = await startRedis();
     const [here, there] = [2, 3].map((top) => folder({ "model.ts": counting({ top }) }));
     const worker = await startWorker(there!, redis.url);
@@ -84,7 +84,7 @@ describeWithRedis("a simulation that is shared out", () => {
     await redis.end();
   });
 
-  test("ends with one message, here and at the workers, when the server goes away", async () => {
+  test("a split simulation and its workers each end with one message when the server goes away", async () => {
     const redis = await startRedis();
     const cwd = folder({ "model.ts": counting({ top: 60 }) });
     const worker = await startWorker(cwd, redis.url);

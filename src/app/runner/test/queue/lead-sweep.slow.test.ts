@@ -29,7 +29,7 @@ function answerIn({ stdout }: { readonly stdout: string }): unknown {
 }
 
 describeWithRedis("a sweep that is shared out", () => {
-  test("searches all choices of a library, though one of two workers is killed at its search", async () => {
+  test("a split sweep searches all choices of a library, though one of two workers is killed", async () => {
     const redis = await startRedis();
     const cwd = folder({ "model.ts": LIBRARY });
     const alone = answerIn(await muchado(WORDS, { cwd }));

@@ -11,7 +11,7 @@ const cwd = folder({ "model.ts": counting() });
 const placeOfStranger = stranger();
 
 describe.concurrent("a queue", () => {
-  test("needs a server that answers; a password is not shown", async () => {
+  test("needs a server that answers, and the error shows no password", async () => {
     const message = new RegExp(
       `^--queue: no Redis server answers at redis://${placeOfStranger()} \\(.+\\); \`redis-server\` starts one$`,
     );
@@ -20,7 +20,7 @@ describe.concurrent("a queue", () => {
     await Promise.all(commands.map((command) => expectRefused([...command, ...words], message, { cwd })));
   });
 
-  test("has an address", async () => {
+  test("is refused if its address is not a Redis URL", async () => {
     const message = `--queue: it takes the address of a Redis server, such as redis://127.0.0.1:6379, and not "${placeOfStranger()}"`;
     await expectRefused(["worker", "--queue", placeOfStranger()], message, { cwd });
   });
@@ -53,11 +53,11 @@ describe("a worker", () => {
     ],
     ["a file anywhere", { target: "/model.ts" }, /outside of the worker's folder/],
     ["an installed package", { target: "node_modules/vitest/index.js" }, /outside of the worker's folder/],
-  ])("takes no part with %s", async (_, change, message) => {
+  ])("refuses a simulation with %s", async (_, change, message) => {
     await expect(planAnnounced({ ...announcement, ...change }, loadCatalog)).rejects.toThrow(message);
   });
 
-  test("passes over what is no announcement", () => {
+  test("ignores a message that is not an announcement", () => {
     expect(readAnnouncement(announcement)).toBe(announcement);
     expect(readAnnouncement({ over: "0-1" })).toEqual({ over: "0-1" });
     for (const other of [null, 1, "over", {}, { over: 1 }, { ...announcement, id: "a:b" }])

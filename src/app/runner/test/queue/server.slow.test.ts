@@ -11,7 +11,7 @@ const simulating = (url: string, ...limit: string[]): string[] => [
 const patience = { timeout: 300_000 };
 
 describeWithRedis("a server", () => {
-  test("that falls silent ends every process", async () => {
+  test("a queue server that falls silent ends every process that uses it", async () => {
     const redis = await startRedis();
     const worker = await startWorker(cwd, `${redis.url}?keyPrefix=other:`);
     const search = start(["check", "model.ts", "--workers", "1", "--queue", redis.url], cwd);
@@ -31,7 +31,7 @@ describeWithRedis("a server", () => {
     ["config set maxmemory 1", "is full: raise its maxmemory (OOM command not allowed"],
     ["acl setuser default -lpop", "refuses a command (NOPERM"],
     ["acl setuser default resetchannels", "refuses a command (NOPERM"],
-  ])("is quoted where it refuses after %s", async (command, words) => {
+  ])("the queue server's error is quoted if it refuses after %s", async (command, words) => {
     const redis = await startRedis();
     redis.ask(command);
     const { exitCode, stdout } = await muchado(simulating(redis.url), { cwd });
@@ -39,7 +39,7 @@ describeWithRedis("a server", () => {
     await redis.end();
   });
 
-  test("may deny INFO and scripts, keep a client to a prefix, and have any password", async () => {
+  test("a queue server may deny INFO and scripts, restrict a prefix, and have any password", async () => {
     const redis = await startRedis();
     redis.ask("acl setuser team on >50%@/x ~team:* &team:* +@all -info -@scripting");
     const url = `${redis.url.replace("//", "//team:50%25@%2Fx@")}/3?keyPrefix=team:`;
@@ -58,7 +58,7 @@ describeWithRedis("a server", () => {
     await redis.end();
   });
 
-  test("keeps nothing for ever of runs that are killed, and a worker in another database stays out", async () => {
+  test("the queue's keys of killed runs expire, and a worker in another database stays out", async () => {
     const redis = await startRedis();
     const worker = await startWorker(cwd, `${redis.url}/1`);
     const simulation = start(simulating(redis.url, "--max-seconds", "600"), cwd);

@@ -2,7 +2,7 @@ import { getEventListeners } from "node:events";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { startTraceClock, withGrace } from "../../run/clock.ts";
 
-test("However many runs wait for a signal a moment longer, it is listened to once", () => {
+test("a signal has one listener, however many runs wait for it with a grace period", () => {
   vi.useFakeTimers({ toFake: ["setTimeout"] });
   onTestFinished(() => void vi.useRealTimers());
   const controller = new AbortController();

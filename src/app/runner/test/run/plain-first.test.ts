@@ -87,7 +87,7 @@ async function evenRace() {
   return race;
 }
 
-describe("the time", () => {
+describe("in the race of a plain and a reduced search, the time", () => {
   test("goes to the plain search alone until its head start is over", async () => {
     const { plain, reduced, clock, result, plainSlices } = startRace();
     clock.seconds = HEAD_START_SECONDS - 0.1;
@@ -101,7 +101,7 @@ describe("the time", () => {
     expect(reduced.starts).toBe(0);
   });
 
-  test("then goes to the other side for as long, and then to both", async () => {
+  test("goes to the reduced side for as long as the head start, and then to both", async () => {
     const { plain, reduced, clock, plainSlices } = startRace();
     clock.seconds = HEAD_START_SECONDS;
     await plain.reach(5);
@@ -141,7 +141,7 @@ describe("the time", () => {
   });
 });
 
-describe("the result", () => {
+describe("the result of the race of a plain and a reduced search", () => {
   test.each([
     ["plain", "reduced"],
     ["reduced", "plain"],

@@ -72,7 +72,7 @@ function start(names: string, options: Partial<ScheduleOptions> = {}) {
   return { answers, end };
 }
 
-describe("runs side by side", () => {
+describe("parallel runs", () => {
   test("are as many as there are processors, and answer in their order", async () => {
     const { answers, end } = start("abc");
     expect(titles()).toBe("ab");
@@ -85,7 +85,7 @@ describe("runs side by side", () => {
     expect(answers).toEqual(["a", "b", "c"]);
   });
 
-  test("have one worker each until processors are left over", async () => {
+  test("have one worker each, unless processors are left over", async () => {
     const { end } = start("abc", { workers: 2 });
     await settled();
     expect(going.map(({ hasOthers }) => hasOthers)).toEqual([false, false]);
@@ -97,7 +97,7 @@ describe("runs side by side", () => {
     await end;
   });
 
-  test("have all workers where there are twice as many as runs", async () => {
+  test("each get all workers if there are twice as many workers as runs", async () => {
     const { end } = start("ab", { workers: 4 });
     await settled();
     expect(going.map(({ hasOthers }) => hasOthers)).toEqual([true, true]);
@@ -105,7 +105,7 @@ describe("runs side by side", () => {
     await end;
   });
 
-  test("share the memory, and what that is too little for is done again alone", async () => {
+  test("share the memory, and a run that lacks memory is repeated alone", async () => {
     const { answers, end } = start("abc");
     expect(going.map(({ turn }) => turn.maxBytes)).toEqual([500, 500]);
     await going[0]!.come("memory");
@@ -120,7 +120,7 @@ describe("runs side by side", () => {
     expect(answers).toEqual(["a!", "b", "c"]);
   });
 
-  test("come to an end when they are interrupted, and nothing begins any more", async () => {
+  test("end when they are interrupted, and no further run begins", async () => {
     const interrupt = new AbortController();
     const { answers, end } = start("abcd", { signal: interrupt.signal });
     await going[0]!.come("memory");
@@ -131,7 +131,7 @@ describe("runs side by side", () => {
     expect(answers).toEqual(["a!", "b!"]);
   });
 
-  test("throw what one throws when it is its turn to answer", async () => {
+  test("throw the error of a run only when it is that run's turn to answer", async () => {
     const { answers, end } = start("ab");
     const ended = expect(end).rejects.toThrow("no such file");
     await going[1]!.fail(new Error("no such file"));

@@ -22,13 +22,13 @@ test("a scout uses symmetry only if it may, and if that pays", async () => {
   expect(await scouted({ counters: 2 }, "symmetric")).toMatchObject({ states: 100, isReduced: false });
 });
 
-test("a slice ends a search by its work, and always at the same state", async () => {
+test("a time slice ends a search by the work done, and always at the same state", async () => {
   const first = await scouted({ counters: 6 }, "exhaustive", 0.05);
   expect(first).toMatchObject({ ending: "cut", work: expect.closeTo(0.05, 1) });
   expect(await scouted({ counters: 6 }, "exhaustive", 0.05)).toEqual(first);
 });
 
-test("a scout says that its find rests on symmetry", async () => {
+test("a scout says if the violation that it has found rests on symmetry", async () => {
   expect(await scouted({ counters: 3, bad: 20 }, "symmetric")).toMatchObject({
     ending: "suspect",
     isReduced: true,
@@ -49,7 +49,7 @@ const searchedForNovelty = (mistake: Mistake | undefined) =>
     method: "novelty",
   });
 
-test("a novelty search tells the inputs of its find, and without one that it has left out states", async () => {
+test("a novelty search reports the inputs of its violation, or that it has left out states", async () => {
   expect(await searchedForNovelty("commits-alone")).toMatchObject({
     ending: "suspect",
     usage: { used: { election: 1 } },

@@ -37,7 +37,7 @@ test.for(["cheap", "costly"])("a novelty search suspects the state in which a %s
   expect(result).toEqual({ ending: "suspect", state: expect.any(Int32Array) });
 });
 
-test("the sorting of a violation may overrun a slice, and its work counts", () => {
+test("the triage of a violation may overrun a time slice, and its work counts", () => {
   function* sorting() {
     for (let piece = 0; piece < 100; piece++) yield;
     return "sorted";
@@ -48,7 +48,7 @@ test("the sorting of a violation may overrun a slice, and its work counts", () =
   expect([overrun.overrun(sorting()), overrun.work]).toEqual(["sorted", expect.closeTo(0.1)]);
 });
 
-test("a novelty search keeps to its memory", () => {
+test("a novelty search keeps to its memory limit", () => {
   expect(searchNovel(instantiate(smallRaft()), { ...UNLIMITED, maxBytes: 10_000 })!.ending).toBe("cut");
 });
 

@@ -19,7 +19,7 @@ function tableOf(rows: Entries, scouted: Entries): SweepTable {
   return table;
 }
 
-test("the usual size is checked before a smaller one with more states, if the time allows", () => {
+test("a sweep checks the usual size before a smaller one with more states, if the time allows", () => {
   const table = tableOf(
     [],
     [
@@ -34,12 +34,12 @@ test("the usual size is checked before a smaller one with more states, if the ti
   ]);
 });
 
-test("a large row makes a small check needless only for systems up to its size", () => {
+test("a large row of a sweep makes a small check needless only for systems up to its size", () => {
   const bestAfter = (row: Choice) => tableOf([[row, 10 ** 6]], [[[3, 2, 0], 100]]).bestScouted(100, 1 / 20);
   expect([bestAfter([2, 3, 3])?.choice, bestAfter([3, 3, 3])]).toEqual([[3, 2, 0], undefined]);
 });
 
-test("a value that no row has outweighs a few more states", () => {
+test("a sweep prefers a check with a value that no row has to one with a few more states", () => {
   const table = tableOf(
     [[[3, 3, 1], 100]],
     [
@@ -50,7 +50,7 @@ test("a value that no row has outweighs a few more states", () => {
   expect(table.bestScouted(100)?.choice).toEqual([3, 1, 2]);
 });
 
-test("a check waits until work is saved up for it, or the time is nearly up", () => {
+test("a sweep's check waits until work is saved up for it, or the time is nearly up", () => {
   const isDue = (seconds: number, { limit = 300, pace = 1 } = {}): boolean => {
     const progress = { work: seconds / pace, seconds, secondsLeft: limit - seconds, threads: 1 };
     return tableOf([[[3, 1, 0], 100]], [[[3, 2, 0], 5000]]).due(progress) !== undefined;

@@ -30,7 +30,7 @@ async function leaveReleased(cwd: string, target: string, digest?: string): Prom
   writeFileSync(join(cwd, "old"), bytes);
 }
 
-test("a certificate passes the gate, and does not replace the search", async () => {
+test("a certificate with an older digest passes the gate, but does not replace the search", async () => {
   const cwd = folder(files);
   await muchado(["ci", "--certify"], { cwd });
   const path = join(cwd, "results/certificates/m.ts.json");
@@ -48,7 +48,7 @@ test("a certificate passes the gate, and does not replace the search", async () 
   expect((await muchado(["ci"], { cwd })).exitCode).toBe(1);
 });
 
-test("a checkpoint resumes, unless code that it knows nothing of is newer", async () => {
+test("a checkpoint with an older digest resumes, unless code that the digest omits is newer", async () => {
   const cwd = folder(files);
   await leaveReleased(cwd, "m.ts", DIGEST);
   const resume = () => muchado(["check", "m.ts", "--resume", "old"], { cwd });
@@ -65,7 +65,7 @@ test.each([
   ["put(x, one());", true],
   ["m := []; m[x] := one() + 1;", true],
   ["m := []; m[x] := one(); put(one(), x);", false],
-])("whether a program with `%s` begins anew: %s", async (body, isAnew) => {
+])("an old checkpoint of a program with `%s` begins anew: %s", async (body, isAnew) => {
   const cwd = folder({
     "a.ado": `ADO R { shared v : int := 0; method add(x) { v := v + x; return v; } }
       DApp A(r: R) { proc one() { return r.add(1)!; } proc put(a, b) { r.add(a + b)!; } proc p(x) { ${body} } }

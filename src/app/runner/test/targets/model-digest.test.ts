@@ -31,11 +31,11 @@ test.each([
   ],
   ["does something else", program.replace(":= n", ":= n + 1"), false],
   ["promises something else", program.replace("v == 2", "v == 3"), false],
-])("a theorem is told by its digest from one whose program %s, if it is another", async (_, text, isSame) => {
+])("the digest of a theorem whose program %s changes only if the meaning does", async (_, text, isSame) => {
   expect((await digestOf(text)) === (await digestOf(program))).toBe(isSame);
 });
 
-test("what is imported counts as if it stood in the program, whatever file it is in", async () => {
+test("a program's digest covers imported code as if it stood in the program, whatever its file", async () => {
   const [, object, theorem] = program.split("\n");
   const digests = [
     digestOf(program),
@@ -47,7 +47,7 @@ test("what is imported counts as if it stood in the program, whatever file it is
   expect(others.map((digest) => digest === whole)).toEqual([true, true, false]);
 });
 
-test("compiled code counts, and a model without any has the digest of its module", async () => {
+test("a digest covers compiled code, and a model without any has the digest of its module", async () => {
   const read = theoremsOf("a.ado", program);
   if ("errors" in read) throw new Error("the program has errors");
   const { origin } = read.entries[0]!;
@@ -61,7 +61,7 @@ test("compiled code counts, and a model without any has the digest of its module
   expect(new Set(digests).size).toBe(3);
 });
 
-test("code of one's own counts where it is imported by a name and not by a path", async () => {
+test("a digest covers the user's own code even if it is imported by a name and not by a path", async () => {
   const digests = [1, 1, 2].map((top) => {
     const cwd = folder({
       "package.json": JSON.stringify({ type: "module", imports: { "#limits": "./limits.js" } }),
@@ -155,7 +155,7 @@ test("a built-in model is known by its name and revision, and not by its code", 
 test.for([
   [undefined, "{}"],
   ['\uFEFF{ "version": "1.0.0" }', '{ "version": "1.0.0" }'],
-])("a package whose manifest is %j counts as with %s", async (manifests) => {
+])("a package whose manifest is %j has the same digest as with %s", async (manifests) => {
   const digests = manifests.map((manifest) => {
     const cwd = folder({ "m.js": 'export { default } from "limits";' });
     const installed = join(cwd, "node_modules/limits");

@@ -21,7 +21,7 @@ function place(files: { readonly [name: string]: string }): string {
 const lamp = `model({ name: "lamp", about: "a lamp", bounds: {}, system: () => system({ isOn: flag() }, () => ({ actions: {} })) })`;
 const words = 'import { flag, model, system } from "muchado";';
 
-test("a file may import its neighbours, installed packages, and Node's own modules", async () => {
+test("a model file may import its neighbours, installed packages, and Node's own modules", async () => {
   const path = place({
     "model.ts": `${words}
 import { existsSync } from "fs";
@@ -36,7 +36,7 @@ export default { ...${lamp}, name, about: about + existsSync("/") };`,
   expect([found!.model.name, found!.model.about]).toEqual(["near", "there: true"]);
 });
 
-test("a file may import JSON of a package, and CommonJS that requires modules and reads beside itself", async () => {
+test("a model file may import a package's JSON, and CommonJS that requires and reads files", async () => {
   const path = place({
     "model.ts": `${words}
 import manifest from "beside/package.json";
@@ -67,7 +67,7 @@ export default { ...${lamp}, ...options };`,
   expect([...files.keys()]).toContainEqual(expect.stringMatching(/plugin\.js$/));
 });
 
-test("a file that asks for its own place keeps its tsconfig.json", async () => {
+test("a model file that asks for its own location keeps its tsconfig.json", async () => {
   const path = place({
     "tsconfig.json": '{ "compilerOptions": { "useDefineForClassFields": false } }',
     "model.ts": `${words}
@@ -78,7 +78,7 @@ export default { ...${lamp}, name: String(new Derived().name), about: import.met
   expect((await openModule(path))[0]!.model.name).toBe("inherited");
 });
 
-test("all models of a file are found, each once, the default one first", async () => {
+test("all models of a file are found, each once, with the default export first", async () => {
   const path = place({
     "model.ts": `${words}\nexport const other = ${lamp};\nconst main = ${lamp};\nexport { main, main as again, main as default };`,
   });
@@ -93,7 +93,7 @@ test("a model shares the engine that checks it, and is found again by reference"
   expect(instantiate(await loadModel(found!.reference)).words).toBe(1);
 });
 
-test("a file finds what lies beside it", async () => {
+test("a model file finds the files that lie beside it", async () => {
   const path = place({
     "model.ts": `import { flag, model, system } from "muchado";
 import { readFileSync } from "node:fs";
@@ -105,7 +105,7 @@ export default model({ name: "lamp", about, bounds: {}, system: () => system({ o
   expect(found!.model.about).toBe("a lamp that stays off");
 });
 
-test("a file may read programs", async () => {
+test("a model file may read .ado programs", async () => {
   const path = place({
     "model.ts": `import { theoremsOf } from "muchado/language";
 const read = theoremsOf("register.ado", \`
