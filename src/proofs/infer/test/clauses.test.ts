@@ -54,7 +54,7 @@ describe("the signature of a model", () => {
   });
 });
 
-test("each sample is a step away from its parent", () => {
+test("each sampled state is one step away from its parent", () => {
   const random = new Random(3);
   for (let i = 0; i < 10; i++) expect(pathTo(random.pick(reachable)).steps).not.toContain(undefined);
 });

@@ -38,7 +38,7 @@ test.for([
     10,
   ],
   ["a recursion", "function view(n) { return n && n + view(n - 1); }", "(all) => view(all[1])", 10],
-] as const)("the copy of a replay with %s answers for other bounds", ([, before, result, expected]) => {
+] as const)("a replay with %s is copied correctly to other bounds", ([, before, result, expected]) => {
   const model = modelFrom(
     sourceOf({
       before,

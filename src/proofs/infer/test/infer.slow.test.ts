@@ -48,13 +48,13 @@ describe("inference", () => {
     expect((await inferred(source)).verdict).toBe("proved");
   });
 
-  test("says how long a list can be, which no small size shows", async () => {
+  test("infers a limit on the length of a list, which no small size shows", async () => {
     const result = await inferred(LENGTHS);
     expect(result.verdict).toBe("proved");
     expect(String(result)).toContain("s.log.length <= nodes");
   });
 
-  test("says that a guard keeps a field below the end of its type", async () => {
+  test("infers that a guard keeps a field below the end of its type", async () => {
     const parts = `properties: { fine: always((s) => s.until <= s.now + 2) }, actions: {
       tick: action({}, (s) => { if (s.now >= nodes) return false; s.now++; }),
       grant: action({}, (s) => { s.until = s.now + 2; }) }`;
@@ -71,7 +71,7 @@ describe("inference", () => {
     expect(String(result)).toContain("content: note.color");
   });
 
-  test("gives a false model its trace", async () => {
+  test("gives a trace for a model that is violated", async () => {
     const { verdict, violation } = await inferred(LATE_DEFECT);
     expect([verdict, violation!.name, violation!.bounds, violation!.trace!.steps.length]).toEqual([
       "violated",
@@ -95,7 +95,7 @@ describe("inference", () => {
   });
 });
 
-test("a proof that is not inductive has a guess, which excludes its counterexample", async () => {
+test("a proof that is not inductive suggests a conjunct that excludes its counterexample", async () => {
   const { guess, counterexample } = await prove(modelFrom(RING), OPTIONS);
   const source = RING.replace("properties:", `invariant: { ${guess!.name}: ${guess!.code} }, properties:`);
   const next = await prove(modelFrom(source), OPTIONS);

@@ -45,7 +45,7 @@ describe("the SAT solver", () => {
     );
   });
 
-  test("gives up after its conflicts, and with more finds that seven pigeons need seven holes", () => {
+  test("gives up at its limit of conflicts, and with a higher one refutes seven pigeons in six holes", () => {
     const [pigeons, holes] = [
       [0, 1, 2, 3, 4, 5, 6],
       [0, 1, 2, 3, 4, 5],
@@ -62,7 +62,7 @@ describe("the SAT solver", () => {
 });
 
 describe("a question about a circuit", () => {
-  test.for([5, 40])("chooses the first of %i values unless it must not, and counts", (length) => {
+  test.for([5, 40])("picks the first of %i values unless forced not to, and can count", (length) => {
     const circuit = new Circuit();
     const values = Array.from({ length }, (_, i) => i);
     const [free, counted] = [circuit.choice(values), circuit.choice(values)];

@@ -27,7 +27,7 @@ const LOOK = `properties: { down: always((s) => !s.isBad) },
   actions: { act: action({ at: id }, (s, { at }) => void (s.isBad = s.isUp.get(at))) }`;
 
 describe("an open obligation", () => {
-  test("says which conjunct the solver instantiates most", async () => {
+  test("gets advice that names the conjunct which the solver instantiates most", async () => {
     const { obligation } = lastOf(
       POINTERS,
       `${LOOK}, invariant: {
@@ -66,7 +66,7 @@ describe("an open obligation", () => {
     expect(result.soughtUpTo).toEqual({ nodes: 8 });
   });
 
-  test("names the conjunct that restsOn hides from it", async () => {
+  test("gets advice that names the conjunct which restsOn hides from it", async () => {
     const { instance, obligation } = lastOf(
       "a: id, b: id, c: id, d: id",
       `actions: { act: action({}, (s) => void (s.c = s.b)) }, restsOn: { c: ["a"] },

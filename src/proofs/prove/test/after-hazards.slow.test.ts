@@ -34,7 +34,7 @@ test.for([
     for (const kind of s.seen.add("write").add(s.owner > 0 ? "wrote" : "write")) if (kind !== "read" || last === "read") last = kind;
     s.last = last;`,
   ],
-] as const)("the facts are true where %s", ([, state, body]) =>
+] as const)("the facts of a translation stay true even if %s", ([, state, body]) =>
   withQueries(async (queries) => {
     const instance = instanceWith(state, body);
     const all = new AllSizes(instance.model, settingOf(instance, queries));

@@ -37,7 +37,7 @@ describe("an answer that depends on the script alone is remembered:", () => {
   });
 });
 
-describe("any other answer is unknown, and is not remembered:", () => {
+describe("any other answer of the solver is unknown, and is not remembered:", () => {
   test.for([
     ["no memory to read the script", '(error "out of memory")\n', true],
     ["no memory for one command", `(error "line 2 column 8: out of memory")\n${printed("unsat")}`, true],
@@ -50,7 +50,7 @@ describe("any other answer is unknown, and is not remembered:", () => {
   });
 });
 
-describe("there is no answer after", () => {
+describe("the solver has given no answer after", () => {
   test.for([
     [
       "an error before it",
@@ -78,7 +78,7 @@ test("values are read whichever line ends the solver writes", async () => {
   expect(await ask(printing(text))).toMatchObject({ outcome: "sat", values: [true], remembered: [] });
 });
 
-describe("a program", () => {
+describe("a solver program", () => {
   function running(commands: string): Solver {
     const script = `#!/bin/sh\n[ "$1" = --version ] && echo "Z3 version 0" && exit\ncat >/dev/null\n${commands}\n`;
     const path = join(folder({ z3: script }), "z3");

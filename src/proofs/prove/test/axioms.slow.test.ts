@@ -87,7 +87,7 @@ function counterexample(world: Interpretation, fact: Term): string | undefined {
   return undefined;
 }
 
-test("every kind of fact is true on small universes, whichever range is longer", () =>
+test("every kind of axiom is true on small universes, whichever range is longer", () =>
   withQueries(async (queries) => {
     const all = new AllSizes(model, settingOf(instantiate(model), queries));
     await all.stateObligations();

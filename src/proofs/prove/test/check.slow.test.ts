@@ -162,7 +162,7 @@ describe("the check of a translation", () => {
     expect((await prove(model, OPTIONS)).verdict).toBe("proved");
   });
 
-  test("gets past the size of a batch", async () => {
+  test("tries a size beyond that of a batch", async () => {
     const parts = `properties: { within: always((s) => s.sent <= s.log.length && s.log.length <= nodes) }, actions: {
       append: action({}, (s) => s.log.length < nodes && void s.log.push(0)),
       ship: action({}, (s) => void (s.sent = Math.min(s.log.length, s.sent + 100))) }`;

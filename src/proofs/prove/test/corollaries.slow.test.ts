@@ -33,7 +33,7 @@ function outcomeOf(second: string, third = "true") {
 }
 
 describe("a conjunct that rests only on the next state", () => {
-  test("has one obligation if it follows from what it names, and so has a property", async () => {
+  test("needs one obligation if it follows from the conjuncts it names, as does a property", async () => {
     expect(await outcomeOf("s.b <= 2 * s.a")).toEqual({
       own: ["the conjuncts imply second"],
       open: [],
@@ -42,7 +42,7 @@ describe("a conjunct that rests only on the next state", () => {
     });
   });
 
-  test("must be kept by each step otherwise, also if it follows from one that rests on it", async () => {
+  test("must be kept by each step if its premises do not imply it, or rest on it in turn", async () => {
     expect(await outcomeOf("s.b < 20", "s.b < 20")).toMatchObject({
       open: ["move keeps second"],
       failed: ["second"],

@@ -120,7 +120,7 @@ test("a name that a function expression around it hides is refused", async () =>
   );
 });
 
-test("such a name is refused even if the variable outside holds a function of the same text", async () => {
+test("a name hidden by a function expression is refused, even if the outer has the same text", async () => {
   const outside = `const make = (step) => function count() { return { again: () => count, step }; };
     const count = make(1), kept = () => count, { again } = make(0)();`;
   await expect(stepsCompared("bit", "s.bit = again()().step;", outside)).rejects.toThrow(
@@ -298,7 +298,7 @@ test("a body may replace a part by an equal one, and then be disabled", async ()
   expect(await stepsCompared("lock: record({ holder: option(bit) })", body)).toBeGreaterThan(0);
 });
 
-test("the console gets no object that prints itself", async () => {
+test("an object with its own toString is refused as an argument of console.log", async () => {
   const body = 'console.log("%s", { toString() { s.last = x; return ""; } });';
   await expect(stepsCompared("last: bit", body)).rejects.toThrow("an object with toString");
   const inState = stepsCompared("sent: messages({ note: { toString: bit } })", "String(s.sent.note);");
@@ -316,7 +316,7 @@ test("an inner loop may read what it writes at the index of an outer one", async
   expect(await stepsCompared("cells: array(id, array(id, bit))", body)).toBeGreaterThan(0);
 });
 
-test("a chosen function in a step that replaces a part is named", async () => {
+test("a proof names a chosen function in a step that replaces a part", async () => {
   const source = sourceOf({
     state: "owner: id, lease: record({ age: range(0, 1) })",
     parts: `properties: { fine: always((s) => s.lease.age <= 1) },
@@ -327,13 +327,13 @@ test("a chosen function in a step that replaces a part is named", async () => {
   );
 });
 
-test("forget takes more than a record only from forEach", async () => {
+test("forget with several arguments is refused, unless forEach passes them", async () => {
   const state = "one: record({ x: volatile(bit) }), all: array(id, record({ x: volatile(bit) }))";
   expect(await stepsCompared(state, "[s.one].forEach(forget);")).toBeGreaterThan(0);
   await expect(stepsCompared(state, "forget(s.one, s.all[0], s.all);")).rejects.toThrow("takes one record");
 });
 
-test("a body that may return an instance of a class is named", async () => {
+test("a proof names a body that may return an instance of a class", async () => {
   const source = sourceOf({
     state: "owner: id",
     parts: `properties: { fine: always((s) => s.owner >= 0) },
@@ -349,7 +349,7 @@ test.for([
   "s.next = Math.min(3, Math.max(...s.terms.values()) + 1);",
   "return Math.max(...s.terms.values().filter((term) => term > x)) + 1 < y + 2;",
   "return Math.min(...s.terms.values().slice(x)) - Math.max(...s.terms.values().slice(y)) > 0;",
-])("the extreme of a list that may be empty can be computed with: %s", async (body) => {
+])("a proof can compute with the extreme of a list that may be empty: %s", async (body) => {
   expect(await stepsCompared("terms: array(id, range(0, 2)), next: range(0, 3)", body)).toBeGreaterThan(0);
 });
 
@@ -361,7 +361,7 @@ test("a loop may go through a set to which an earlier iteration has added", asyn
   expect((await checked(instantiate(model), { share: 0.04, sizes: 2 })).uncompared).toEqual([]);
 });
 
-test("an object without a prototype is named, since it has no string", async () => {
+test("a proof names an object without a prototype, since it has no string", async () => {
   const source = sourceOf({
     state: "owner: id",
     parts: `properties: { fine: always((s) => s.owner >= LIMITS.least) },
@@ -373,7 +373,7 @@ test("an object without a prototype is named, since it has no string", async () 
   );
 });
 
-test("a message of the history does not excuse a misspelt field of the model's", async () => {
+test("a misspelt field of a message is reported, even if a message of the history has it", async () => {
   const source = sourceOf({
     before: "const sent = messages({ ack: { from: id } });",
     state: "sent, isSeen: flag()",

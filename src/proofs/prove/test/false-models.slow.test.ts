@@ -202,7 +202,7 @@ function translatedWith(assigned: string, property: string): AllSizes {
   return new AllSizes(instance.model, settingOf(instance));
 }
 
-test("a specification of the ADO with a replaced rule is one of the model's own", () => {
+test("a specification of the ADO with a replaced rule counts as the model's own specification", () => {
   const property = "refines(changed, () => ({ rounds: [], answers: [] }))";
   const { obligations } = translatedWith("adoSpecification(), { invariant: () => 'no' }", property);
   expect(obligations.properties.map(({ name }) => name)).toEqual(["own/invariant"]);
@@ -240,7 +240,7 @@ test("a shift that overflows in a state that only the solver finds is refused", 
   expect(refusal).toContain("can exceed 32 bits");
 });
 
-test("a Set as the result of a method is an error to exclude", () => {
+test("a proof must show that no method returns a Set", () => {
   const source = sourceOf({ state: "log: list(id, 2)", parts: refines("(all) => new Set(all)") });
   const instance = instantiate(modelFrom(source));
   const { before } = new AllSizes(instance.model, settingOf(instance)).obligations;

@@ -141,7 +141,7 @@ describe("with its defect put back, the check of the translation stops the proof
   });
 });
 
-test("a defect that makes an array endless in some states does not hide those from the check", () => {
+test("a defect that makes an array endless in some states does not hide those states from the check", () => {
   const source = sourceOf({
     state: "isOn: flag(), count: range(0, 2), log: list(id, 2 * nodes)",
     parts: `actions: { count: action({}, (s) => {
@@ -158,7 +158,7 @@ test("a defect that makes an array endless in some states does not hide those fr
   });
 });
 
-test.for([64, 200])("the check finds a defect after a loop in a branch that needs %i nodes", (least) => {
+test.for([64, 200])("the translation check finds a defect after a loop that needs %i nodes", (least) => {
   const source = sourceOf({
     state: "cells: array(id, id), isLost: flag()",
     parts: `properties: { kept: always((s) => !s.isLost) }, actions: {
@@ -174,7 +174,7 @@ test.for([64, 200])("the check finds a defect after a loop in a branch that need
   expect(provedWith(defect, source).failure?.message).toMatch(/this uses \d+, and in the formulas \d+/);
 });
 
-test("the check finds a defect in a function that only a list of 100 items chooses", () => {
+test("the translation check finds a defect in a function that only a list of 100 items chooses", () => {
   const source = sourceOf({
     state: "log: list(id, nodes), one: record({ isUp: volatile(flag()) }), all: array(id, flag())",
     parts: `properties: { down: always((s) => !s.one.isUp) }, actions: {
@@ -187,7 +187,7 @@ test("the check finds a defect in a function that only a list of 100 items choos
   expect(provedWith(defect, source).failure?.message).toMatch(/forget takes one argument/);
 });
 
-test("the check finds an error of a property that no obligation excludes", () => {
+test("the translation check finds an error of a property that no obligation excludes", () => {
   const source = sourceOf({
     state: "last: option(record({ by: id })), isUsed: flag(), isLost: flag()",
     parts: `properties: { known: always((s) => !s.isLost && (!s.isUsed || s.last.by >= 0)) }, actions: {
@@ -197,7 +197,7 @@ test("the check finds an error of a property that no obligation excludes", () =>
   expect(provedWith(defect, source).failure?.message).toMatch(/no obligation excludes this error/);
 });
 
-test("the check finds a false hypothesis about the errors of a property", () => {
+test("the translation check finds a false hypothesis about the errors of a property", () => {
   const source = sourceOf({
     state: "owner: id, copy: id",
     parts: `properties: { same: always((s) => s.owner === s.copy) }, actions: {

@@ -40,7 +40,7 @@ test("an update of history may not ask whether its state is the one that a param
   await expect(check(`withHistory(${acting("")}, () => (${history}))`)).rejects.toThrow("two states");
 });
 
-test("what the getter of a body has made lies outside the state", async () => {
+test("a variable that the getter of a body creates is refused as lying outside the state", async () => {
   const parts = `properties: { off: always((s) => !s.isOn) },
     actions: { act: counted }`;
   const before =
@@ -59,7 +59,7 @@ test("a limit of the translation counts in the getter of a specification too", a
   );
 });
 
-test("either side of Math.min is a branch", async () => {
+test("the check of a translation counts each side of Math.min as a branch", async () => {
   const { missed } = await check(acting("s.isOn = Math.min(s.owner * s.owner, -1) === 0;"));
   expect(missed.filter(({ of }) => of === "value").length).toBeGreaterThan(0);
 });
@@ -82,7 +82,7 @@ test("a capacity that is an object is refused", async () => {
   await expect(check(acting("sequence(flag(), { valueOf: () => 2 });"))).rejects.toThrow("as the capacity");
 });
 
-test("a helper keeps its identity while its operands are watched", async () => {
+test("a helper function keeps its identity while a proof watches its operands", async () => {
   const before = "const next = (n) => n + 1; function isNext(f) { return f === next || f === isNext; }";
   const { summary } = await check(
     acting("if (![next].includes(next) || !isNext(next) || !isNext(isNext)) s.isOn = next(s.owner) > 1;"),
@@ -91,7 +91,7 @@ test("a helper keeps its identity while its operands are watched", async () => {
   expect(summary.steps).toBeGreaterThan(0);
 });
 
-test("the operands in a method of an outer object are watched", async () => {
+test("a proof watches the operands in a method of an outer object", async () => {
   const before = "const rules = { limit: 1e6, isFar(n) { return Math.trunc(n / 2) === this.limit; } };";
   const { trunc } = Math;
   Math.trunc = (number) => (number === 0.5 ? 1 : trunc(number));
@@ -157,7 +157,7 @@ test("a quantifier that grows as it is rebuilt captures no outer variable", asyn
   expect((await check(source)).breaches).not.toEqual([]);
 });
 
-describe("a misreading that changes no result shows in the operands", () => {
+describe("a misreading that changes no result", () => {
   // The formulas take `[1][-7]` for undefined.
   beforeEach(() => {
     Object.defineProperty(Array.prototype, -7, { value: 7, configurable: true });
@@ -174,11 +174,11 @@ describe("a misreading that changes no result shows in the operands", () => {
     "table[0]();",
     "for (const hit of table) hit();",
     "[0].some(rules.hit);",
-  ])("of %s", async (statements) => {
+  ])("shows in the operands of `%s`", async (statements) => {
     await expect(check(acting(statements), HELPERS)).rejects.toThrow("this uses 7");
   });
 
-  test("of system", async () => {
+  test("shows in the operands of the model's system function", async () => {
     const source = acting("").replace("list(id, nodes)", "list(id, rules.hit() ? 1 : 2)");
     await expect(check(source, HELPERS)).rejects.toThrow("this uses 7");
   });

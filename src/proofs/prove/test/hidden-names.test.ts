@@ -6,7 +6,7 @@ test.for([
   ["if (!read) return early; let late; function early() { return late; }", true],
   ["let late; read = () => late; return read;", false],
   ["const other = (late) => late.late; let late; read = () => late; return read;", false],
-] as const)("whether a function may see late before its declaration in `%s` is %s", ([body, mayBeUnset]) => {
+] as const)("in `%s`, a function may read `late` before its declaration: %s", ([body, mayBeUnset]) => {
   const read = new Function(`let read; ${body}`)();
   expect(reflect(read)!.mayBeUnset("late")).toBe(mayBeUnset);
 });

@@ -26,7 +26,7 @@ function recorded(changes: Partial<typeof USUAL> = {}) {
   }))`);
 }
 
-describe("history", () => {
+describe("the history of a proof", () => {
   test("follows each step, disables none, and is no key of the model's state", async () => {
     expect(await prove(recorded(), OPTIONS)).toMatchObject({ verdict: "proved", conjuncts: ["noted"] });
   });

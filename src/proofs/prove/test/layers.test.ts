@@ -71,7 +71,7 @@ describe("the chain of obligations", () => {
     );
   });
 
-  test("lets one obligation rest on something else than its claim", () => {
+  test("lets one obligation rest on other conjuncts than its claim does", () => {
     const chain = chainOf(counters, "move", { a: ["b"], "move keeps a": ["c'"] });
     expect(hypothesesOf(chain, "a").always).toEqual(["a", "c'"]);
   });
@@ -103,7 +103,7 @@ describe("the chain of obligations", () => {
     expect([order[0], order.includes("stored")]).toEqual(["voted", false]);
   });
 
-  test("is found circular if it is turned round", () => {
+  test("is found to be circular if its order is reversed", () => {
     expect(circleIn(chainOf(counters, "move", {}).toReversed(), [])).toContain(
       "assumes a before it is shown",
     );

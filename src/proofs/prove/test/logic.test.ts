@@ -110,7 +110,7 @@ test("simplifying keeps the meaning of a formula", () => {
   );
 });
 
-test("and where a premise holds, so does simplifying by it", () => {
+test("simplifying by a premise keeps the meaning of a formula wherever the premise holds", () => {
   fc.assert(
     fc.property(formula, formula, values, (premise, one, numbers) => {
       fc.pre(premise.value(numbers));
@@ -125,7 +125,7 @@ test("and where a premise holds, so does simplifying by it", () => {
 test.for([
   [false, "(((f 1) (- 3))\n (x true) (y 0))"],
   [true, "((a #b11101)\n (x true) (y #x0))"],
-] as const)("the values in an answer are read, with bit vectors or without: %s", ([mayUseBits, answer]) => {
+] as const)("a solver's values are read, with bit vectors or without: %s", ([mayUseBits, answer]) => {
   const watched = [constant("a", "Int"), constant("x", "Bool"), constant("y", "Name")];
   const query = writeQuery([equals(watched[2]!, literal("a) name"))], { mayUseBits }, watched);
   expect(query.read(answer)).toEqual([-3, true, "a) name"]);

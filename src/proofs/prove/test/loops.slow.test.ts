@@ -177,7 +177,7 @@ const LOOPS: { readonly [name: string]: readonly [string, string] } = {
   "a sum": ["let sum = 0; for (const e of a) sum += e;", "sum >= 0 && (a.length !== 1 || sum === a[0])"],
 };
 
-test.for(sampleOf(Object.entries(LOOPS), 4))("%s", ([, [code, claim]]) =>
+test.for(sampleOf(Object.entries(LOOPS), 4))("the solver proves the loop: %s", ([, [code, claim]]) =>
   withQueries(async (queries) => {
     const body = `const { a, b } = s, old = s.logs[at].values(); ${code} if (!(${claim})) throw new Error("no");`;
     const parts = `actions: { act: action({ at: id }, (s, { at }) => { ${body} }) }, properties: { fine: always(() => true) }`;

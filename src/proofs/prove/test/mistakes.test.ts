@@ -149,7 +149,7 @@ test("a type has a name as often as a spread array has it", async () => {
   expect((await checked(instantiate(modelFrom(source)), EFFORT)).uncompared).toEqual([]);
 });
 
-test("correct code of these kinds needs no assumption", async () => {
+test("a proof needs no assumption for correct code that compares rows or builds local objects", async () => {
   const body = `if (head.message.granted || s.rows[0] === s.rows[1]) return false;
     const own = { id: 0 }; own.id = 1; s.last = own; majority(range(0, nodes)); id.print(0);`;
   expect(await assumedWith(body)).toEqual([]);

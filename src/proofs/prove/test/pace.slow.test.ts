@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 
-test("stopped work waits for its signal, even if nothing else keeps the thread alive", () => {
+test("a stopped proof waits for its signal, even if nothing else keeps the thread alive", () => {
   const script = `
     import { tick } from "${new URL("../logic/work.js", import.meta.url)}";
     import { Pace } from "${new URL("../stages/pace.js", import.meta.url)}";

@@ -98,7 +98,7 @@ test("a search accepts every answer that a proof accepts", () => {
   expect(accepted).toBeGreaterThan(50);
 });
 
-test("the theorems hold of plain rounds", () => {
+test("the ADO's theorems hold of rounds as plain data", () => {
   fc.assert(
     fc.property(step, position, position, ({ before, after }, at, commit) => {
       expect(isTree(before) && isSafe(before)).toBe(true);

@@ -94,7 +94,7 @@ const LATE: { readonly [mistake: string]: readonly [program: string, claim: stri
 };
 
 test.for(Object.entries(LATE))(
-  "is not proved, although a small search holds: %s",
+  "a false program is not proved, although a small search holds: %s",
   async ([, [text, claim, given]]) => {
     const under = (bounds: string) => theoremIn(`${text} theorem t: ${claim} given ${bounds} go();`);
     const small = under("clients = 2, calls = 2, each");

@@ -68,7 +68,7 @@ test.for([
       "invariant forall r in request, q in request: o.given[r] <= o.n && (r != q && o.given[r] > 0 ==> o.given[r] != o.given[q]);",
   },
   { method: "this.n := this.n + 1;", body: "if (o.pull() != FAIL) { o.m(x); o.m(x); o.push(); }" },
-])("proves %j", async (parts) => {
+])("a program with %j is proved", async (parts) => {
   expect(await prove(programWith(parts))).toMatchObject({ verdict: "proved" });
 });
 
@@ -80,7 +80,7 @@ test.for([
   [{ given: "Chain { next: None }" }, "cannot tell which values `x` takes"],
   [{ method: "list := [1]; list[5] := 2; for y in list { this.n := y; }" }, "only if the keys are 0, 1, 2"],
   [{ method: "for i in 0..x { this.n := this.n + 1; }" }, "for 8 rounds at most"],
-] as const)("refuses %j", async ([parts, reason]) => {
+] as const)("a proof refuses a program with %j", async ([parts, reason]) => {
   expect(await prove(programWith(parts))).toMatchObject({
     verdict: "refused",
     refusal: expect.stringContaining(reason),
@@ -97,7 +97,7 @@ describe("a proof that fails", () => {
     expect(failure!.steps).toEqual(["c1 calls go(-1)", expect.stringMatching(/^c1: o.m\(x\)! in line 5 /)]);
   });
 
-  test("shows a state and a step otherwise", async () => {
+  test("shows a state and a step if random runs find no violation", async () => {
     const { failure } = (
       await prove(programWith({ method: "if (x * 2 == 198) { this.n := -1; }" }), bySolverAlone)
     ).program!;
