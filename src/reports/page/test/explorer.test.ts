@@ -10,7 +10,7 @@ const origin = { tool: { name: "muchado", version: "0" }, target: "pinging", rep
 const explorer = new Explorer(instantiate(pinging), origin);
 const labels = (moves: readonly { readonly label: string }[]): string[] => moves.map(({ label }) => label);
 
-describe("exploring by hand", () => {
+describe("the explorer", () => {
   test("begins at a first state with the steps enabled there", () => {
     const { steps, nodes, firstStates } = explorer.story([0], "");
     expect([steps, nodes, firstStates]).toEqual([[], ["n1", "n2"], 1]);
@@ -71,12 +71,12 @@ describe("exploring by hand", () => {
     expect(broken.story([0, 0], "").steps).toHaveLength(1);
   });
 
-  test("refuses ways that are not there", () => {
+  test("refuses a path that does not exist", () => {
     expect(() => explorer.story([1], "")).toThrow(NoSuchPath);
     expect(() => explorer.story([0, 7], "")).toThrow("after 0 steps, only one step can be taken");
   });
 
-  test("finds a trace again, and is where it ends", () => {
+  test("follows a trace to its last state", () => {
     const document = documentsOf(pinging).get("endless")!;
     const { way, remark } = explorer.retrace(document);
     expect(remark).toBeNull();
@@ -105,7 +105,7 @@ describe("exploring by hand", () => {
     expect(remark).toBe("From step 2 on the states are not those of the trace.");
   });
 
-  test("says so where a trace is of something else", () => {
+  test("says so if a trace belongs to another model", () => {
     const { way, remark } = explorer.retrace(documentsOf(ring).get("endless")!);
     expect(way).toEqual([0]);
     expect(remark).toBe("The trace can be followed to step 0 of 5: begin: there is no such action or fault.");

@@ -6,7 +6,7 @@ const dataIn = (page: string): unknown =>
   JSON.parse(/<script type="application\/json"[^>]*>(.*?)<\/script>/s.exec(page)![1]!);
 
 describe("a page", () => {
-  test("keeps what a model says from ending the script that holds it", () => {
+  test("escapes a model's text, so that it cannot end the script that holds it", () => {
     const data = { why: "</script><script>alert(1)</script><!-- \u2028" };
     const page = pageHtml(data, parts);
     expect(page.match(/<script/g)).toHaveLength(2);
@@ -14,7 +14,7 @@ describe("a page", () => {
     expect(dataIn(page)).toEqual(data);
   });
 
-  test("has a title that is text", () => {
+  test("escapes its title as plain text", () => {
     expect(pageHtml({}, parts)).toContain("<title>a &lt; b</title>");
   });
 
@@ -26,7 +26,7 @@ describe("a page", () => {
     expect(pageHtml({}, { ...parts, asksServer: true })).toContain("connect-src 'self'");
   });
 
-  test("names no address beyond itself", () => {
+  test("refers to no outside address", () => {
     const addresses = pageHtml({}, parts).match(/\b(?:https?:)?\/\/[\w.]+/g);
     expect(addresses).toEqual(["http://www.w3.org"]);
   });

@@ -27,7 +27,7 @@ describe("the layout of a tree", () => {
     expect(placesOf(caches)).toEqual({ a: [1, 0], b: [2, 0], c: [3, 0], d: [2, 1], e: [1, 2] });
   });
 
-  test("has a row of its own for what stands on nothing", () => {
+  test("gives a cache without a parent a row of its own", () => {
     expect(placesOf([cache("a", null), cache("lost", "gone"), cache("odd", "odd")])).toEqual({
       a: [1, 0],
       lost: [1, 1],

@@ -12,7 +12,7 @@ test("docs/reference/explanations.md is current; `vitest -u` writes it again", a
   await expect(explanationsPage()).toMatchFileSnapshot(join(packageFolder, "docs/reference/explanations.md"));
 });
 
-test("each topic is found by its id in any case, and has all its parts", () => {
+test("each topic of explain is found by its id in upper or lower case, and has all its parts", () => {
   for (const topic of TOPICS) {
     expect(topicNamed(topic.id.toUpperCase())).toBe(topic);
     expect(topic.parts.filter(({ text }) => text).length + topic.members.length).toBeGreaterThan(2);
@@ -25,7 +25,7 @@ test("a contract lists its assumptions", () => {
   );
 });
 
-test("every text fits the terminal, and the list two screens", () => {
+test("every explanation fits the terminal, and their list fits two screens", () => {
   const text = explainText(TOPICS, { ...layout, width: 70 }) + topicsText({ ...layout, width: 70 });
   expect(text.split("\n").filter((line) => line.length > 70)).toEqual([]);
   expect(topicsText(layout).split("\n").length).toBeLessThan(60);

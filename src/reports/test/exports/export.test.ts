@@ -40,7 +40,7 @@ const oddTexts = fc.oneof(
 );
 
 describe("a trace in the Informal Trace Format", () => {
-  test("keeps to its definition", () => {
+  test("keeps to the definition of the format", () => {
     for (const document of documents) {
       const itf = JSON.parse(itfText(document)) as { vars: string[]; states: { [name: string]: unknown }[] };
       isItf(itf);
@@ -145,7 +145,7 @@ describe("a trace as a Mermaid diagram", () => {
     fc.assert(property, { numRuns: scaled(13) });
   });
 
-  test("has entity codes for what means something", () => {
+  test("escapes special characters as entity codes", () => {
     expect(escaped("a;b #1 <c>")).toBe("a#59;b #35;1 #60;c#62;");
     expect(escaped("wrap: x")).toBe("wrap#58; x");
   });

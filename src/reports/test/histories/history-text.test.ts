@@ -51,7 +51,7 @@ const hard = [
   ...["r invoke read", "r ok read 5"],
 ];
 
-describe("the text of an answer", () => {
+describe("the text of a history's verdict", () => {
   test("says that a history is linearizable, and how many pending calls took effect", () => {
     expect(textOf(answerTo(lost))).toBe(
       "linearizable h.jsonl (register): 2 operations, 2 clients, 1 pending of which 1 took effect, one configuration, 0.25 s\n" +
@@ -60,7 +60,7 @@ describe("the text of an answer", () => {
     );
   });
 
-  test("says why a history is not, in 80 columns", () => {
+  test("says why a history is not linearizable, in 80 columns", () => {
     expect(textOf(answerTo(stale)).split("\n").slice(1, -2)).toEqual([
       "  No order of the calls explains their answers up to line 8, where read() by 2",
       "  answered 1; without this answer, one does.",
@@ -75,7 +75,7 @@ describe("the text of an answer", () => {
     ]);
   });
 
-  test("shows what is pending, and what returned only later, without an end", () => {
+  test("draws pending calls, and those that returned only later, without an end", () => {
     const [, , , , ...rows] = textOf(
       answerTo([
         ...["a invoke write 1", "b invoke write 2", "a info write", "c invoke read", "d invoke read"],
@@ -126,7 +126,7 @@ describe("the text of an answer", () => {
   });
 });
 
-describe("the document of an answer", () => {
+describe("the JSON document of a history's verdict", () => {
   test.each([
     ["linearizable", lost, {}, null],
     ["not-linearizable", stale, {}, null],
@@ -138,7 +138,7 @@ describe("the document of an answer", () => {
     expect(document).toMatchObject({ verdict, limit, history: "h.jsonl" });
   });
 
-  test("refers to operations by their place, and has large integers whole", () => {
+  test("refers to operations by their position, and keeps large integers exact", () => {
     const document = JSON.parse(
       documentText(historyDocument(answerTo([...stale, "3 invoke write 9007199254740993"]))),
     );

@@ -14,23 +14,23 @@ const reports = [
   ["nothing does", fairReport],
 ] as const;
 
-describe("reports keep to their published formats", () => {
-  test.for(reports)("JUnit XML, where %s", async ([, report]) => {
+describe("the published format of a report", () => {
+  test.for(reports)("is kept by JUnit XML, where %s", async ([, report]) => {
     expect(await junitErrors(junitXml(report))).toEqual([]);
   });
 
-  test("JUnit XML that is damaged is noticed", async () => {
+  test("is not met by damaged JUnit XML", async () => {
     const xml = junitXml(fairReport).replace("<testcase name=", "<testcase title=");
     expect(await junitErrors(xml)).not.toEqual([]);
   });
 
-  test.for(reports)("SARIF, where %s", ([, report]) => {
+  test.for(reports)("is kept by SARIF, where %s", ([, report]) => {
     const log = JSON.parse(sarifLog(report)) as { runs: object[] };
     expect(sarifErrors(log)).toBeNull();
     expect(sarifErrors({ ...log, runs: [{}] })).not.toBeNull();
   });
 
-  test.for(reports)("JSON, where %s", ([, report]) => {
+  test.for(reports)("is kept by JSON, where %s", ([, report]) => {
     expect(schemaErrors("ci", JSON.parse(JSON.stringify(outcomeDocument(report.outcome))))).toBeNull();
   });
 });
@@ -59,7 +59,7 @@ describe("the cases of JUnit XML", () => {
     );
   };
 
-  test("are known apart by class and name, also those of one model at two bounds, or twice at the same", () => {
+  test("differ in class or name, even for one model at two bounds, or twice at the same", () => {
     const cases = casesOf([run(), run({ bounds: { uses: 4 } }), run()]);
     expect(cases).toContain("lamp (uses=3; faults: crash=1): lit");
     expect(cases).toContain("lamp (uses=4; faults: crash=1): lit");
@@ -111,7 +111,7 @@ describe("SARIF", () => {
     expect(tool.driver.rules).toEqual(Array(8).fill(rule));
   });
 
-  test("knows two properties apart that one action breaks, whatever their figures are", () => {
+  test("tells apart two properties that one action breaks, whatever their figures are", () => {
     const hashes = (why: string, count: number): string[] => {
       const properties = ["one", "other"].map(
         (name) => ({ name, kind: "always", verdict: "violated", why, trace: null }) as const,

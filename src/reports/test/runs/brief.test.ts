@@ -42,7 +42,7 @@ const crowded: Partial<Run> = {
   remarks: [remarkOn("inputs", { most: 3 }), remarkOn("prepared", { script: "election at n1" })],
 };
 
-describe("a pass", () => {
+describe("the report of a run that passes", () => {
   test("says what was checked, what was not tried, what can be acted on, and where the rest is explained", () => {
     expect(text({})).toBe(`${HEAD}
   within these bounds: agreement

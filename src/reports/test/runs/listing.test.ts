@@ -44,13 +44,13 @@ test("the overview names the targets by kind, and counts the mutants", () => {
   ).toEqual([]);
 });
 
-test("the whole catalog has a paragraph for each entry", () => {
+test("the listing of the whole catalog has a paragraph for each entry", () => {
   expect(catalogText(catalog, 100)).toContain(
     "lamp/never-ends (mutant of lamp)\n  burns for a while\n  uses=3 (1..7)\n",
   );
 });
 
-test("a target shows all that a user can choose", () => {
+test("the listing of a target shows all that a user can choose", () => {
   const target = { name: "lamp.ts", instance: instantiate(lamp), entry: undefined, variants: [] };
   expect(targetText(target, 100)).toBe(`lamp.ts: burns for a while
 Bounds (--bound NAME=N)

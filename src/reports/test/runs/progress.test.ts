@@ -27,7 +27,7 @@ describe("the pace of a search", () => {
     expect(paceOf([1, 100, 10_000, 20_000, 30_000]).secondsLeft).toBeUndefined();
   });
 
-  test("estimates what is left once they shrink", () => {
+  test("estimates what is left once levels shrink", () => {
     // Half of 20,000 states and then 10,000 + 5,000 + … are left.
     expect(paceOf([1, 80_000, 40_000, 20_000, 10_000]).secondsLeft).toBeCloseTo(3);
     // Half of 10,000 and then none.

@@ -51,7 +51,7 @@ const forgetful = model({
 const refinement = await counterexampleOf(forgetful);
 
 describe("the trace of a refinement", () => {
-  test("has the events in words, also the one that is refused, and the lists that are cut back", () => {
+  test("tells the events in words, including the refused one, and shows lists that are cut back", () => {
     expect(traceLines(refinement, plain)).toEqual([
       "1  next()   pull: round 1 starts from []",
       "2  next()   invoke: round 1 appends v1",
@@ -151,7 +151,7 @@ test("a step with very many changes is cut with a count, unless every field is a
   expect(traceLines(trace, { ...plain, isVerbose: true })).toHaveLength(22);
 });
 
-describe("a violation", () => {
+describe("the report of a violation", () => {
   const explanation = ["Round 2 forgets v1.", "A leader keeps what is committed."];
   const property = {
     name: "ado",
@@ -162,7 +162,7 @@ describe("a violation", () => {
   } as const;
   const run = { ...bareRun, properties: [{ ...property, explanation }] };
 
-  test("has its explanation in the place of its reason, and both if it is verbose", () => {
+  test("shows the explanation instead of the reason, and both if it is verbose", () => {
     expect(violationLines(run, plain)).toEqual([
       "  ado: Round 2 forgets v1.",
       "    A leader keeps what is committed.",
@@ -173,7 +173,7 @@ describe("a violation", () => {
     ]);
   });
 
-  test("names the next commands only if it is kept", () => {
+  test("names the next commands only if the violation is kept", () => {
     const traced = { ...run, properties: [{ ...property, trace: refinement }] };
     expect(violationLines(traced, plain).join()).not.toContain("muchado");
     expect(violationLines(traced, { ...plain, isKept: true }).at(-1)).toContain(

@@ -117,7 +117,7 @@ describe("the text of a run", () => {
     );
   });
 
-  test("calls false what claims that something can happen, and nothing did", () => {
+  test("calls a `sometimes` theorem false if it has no witness", () => {
     const properties: Run["properties"] = [
       { name: "late", kind: "sometimes", verdict: "vacuous", why: null, trace: null },
     ];
@@ -153,7 +153,7 @@ describe("the text of a run", () => {
     ["::1 is down", "::1 is down"],
     ["n1::error::no", "n1::error::no"],
     ["## Title", "## Title"],
-  ])("that would command a pipeline does so no longer: %s", (text, shown) => {
+  ])("escapes what a CI pipeline would take for a command: %s", (text, shown) => {
     expect(printable(text)).toBe(shown);
   });
 });
@@ -174,14 +174,14 @@ describe("the text of a trace", () => {
     ]);
   });
 
-  test("has it beside the concrete one on a wide terminal, within its width", () => {
+  test("has the abstract level beside the concrete one on a wide terminal, within its width", () => {
     const lines = traceLines(trace, { ...options, width: 100 });
     expect(lines[0]).toMatch(/^concrete +│ abstract$/);
     expect(lines).toContainEqual(expect.stringMatching(/^2 {2}lead\(at: n1\) +│ PushOk$/));
     for (const line of lines) expect(line.length).toBeLessThanOrEqual(98);
   });
 
-  test("is as narrow as the terminal, with what goes on further in", () => {
+  test("fits the width of the terminal, and indents wrapped lines", () => {
     const lines = traceLines(trace, { ...options, width: 44 });
     for (const line of lines) expect(line.length).toBeLessThanOrEqual(42);
     const [first] = trace.steps;
@@ -190,7 +190,7 @@ describe("the text of a trace", () => {
     expect(long).toContain("       before → another long value after");
   });
 
-  test("is on one level where the property has no other", () => {
+  test("has one level if the property has no abstraction", () => {
     const steps = trace.steps.map((step) => ({ ...step, view: null, events: [] }));
     const lines = traceLines({ first: { state: {}, view: null }, steps }, { ...options, width: 200 });
     expect(lines.join("\n")).not.toContain("│");

@@ -57,7 +57,7 @@ describe("a run that ends with a violation", () => {
     );
   });
 
-  test("decides every property if it goes on, each with a shortest way", () => {
+  test("decides every property if the search goes on, each with a shortest trace", () => {
     const all = run(counter(false), { pastViolations: true });
     expect(verdicts(all)).toEqual([
       "two violated",
@@ -79,8 +79,8 @@ describe("a run that ends with a violation", () => {
   });
 });
 
-describe("a property of what is so at the end", () => {
-  test("says beside its verdict that nothing ever ends", () => {
+describe("a property of final states", () => {
+  test("gets a remark beside its verdict if no run ever ends", () => {
     const endless = run(counter(true), { properties: ["end", "ten"] });
     expect(endless).toMatchObject({ verdict: "holds", vacuous: [] });
     expect(text(endless)).toContain(
@@ -89,7 +89,7 @@ describe("a property of what is so at the end", () => {
     expect(endless.coverage.events).toEqual({});
   });
 
-  test("says nothing beside it where something does", () => {
+  test("gets no remark if some run ends", () => {
     const ending = system({ x: range(0, 1) }, ({ action, atEnd }) => ({
       actions: { go: action({}, (s) => (s.x === 1 ? false : void s.x++)) },
       properties: { end: atEnd((s) => s.x === 1) },

@@ -12,7 +12,7 @@ const stuck = model({
     system({ isOpen: flag() }, ({ action }) => ({ actions: { go: action({}, (s) => s.isOpen) } })),
 });
 
-test("A refusal says which ways were tried", () => {
+test("the report on a log that is not explained says which ways were tried", () => {
   const validation = validate(stuck, logOf(["go"]), { event: (action) => ({ action }) });
   expect(refusalText(validation)).toContain("or other ways through the last event.");
   expect(refusalText({ ...validation, isExhaustive: false })).toContain("only some were tried");

@@ -14,7 +14,7 @@ const checking = (name: string, verdict: Run["verdict"] = "holds"): Partial<Run>
 const textOf = (runs: readonly Run[], more: Partial<EndedSuite> = {}, style = {}): string =>
   suiteText({ runs, exitCode: 0, seconds: 9, ...more }, { ...options, ...style });
 
-describe("a suite", () => {
+describe("the text of a suite", () => {
   const runs = [
     run({ target: "store", unbounded: ["times"], ...checking("linearizable") }),
     run({ target: "paxos", ...checking("refines-ado") }),
@@ -51,7 +51,7 @@ Known counterexamples
     expect(lines.filter((line) => line.length > 30 || line.includes("\u001b"))).toEqual([]);
   });
 
-  test("that fails ends with each cause and its remedy", () => {
+  test("ends with each cause and its remedy if the suite fails", () => {
     const failing = [
       run(),
       run(checking("lit", "violated")),
@@ -90,7 +90,7 @@ Known counterexamples
   });
 });
 
-describe("a row", () => {
+describe("a run's row in the table of a suite", () => {
   test.each<[Partial<Run>, string]>([
     [{ reductions: ["symmetry"] }, "reduced by symmetry"],
     [{ properties: [] }, "no property was checked"],
@@ -98,7 +98,7 @@ describe("a row", () => {
     [{ assumptions: ["all is well"] }, "assumes 1 of its own"],
     [{ uncheckedProperties: ["lasts"] }, "not checked: lasts"],
     [{ isRecalled: true }, "as certified"],
-  ])("has what makes a pass say less: %o", (differences, note) => {
+  ])("notes what weakens a pass: %o", (differences, note) => {
     expect(textOf([run(differences)])).toContain(`10 states, ${note}\n`);
   });
 
@@ -107,7 +107,7 @@ describe("a row", () => {
     { verdict: "inconclusive" },
     { vacuous: ["nothing happens"] },
     { warnings: ["too few"] },
-  ])("is not enough for %o", (differences) => {
+  ])("needs a fuller report if the run has %o", (differences) => {
     expect([isToldByRow(run()), isToldByRow(run(differences))]).toEqual([true, false]);
   });
 });

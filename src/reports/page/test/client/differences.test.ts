@@ -12,7 +12,7 @@ test.each([
   ],
   ["f(a), b", "f(a, c), b", "f(a[|, c]), b"],
   ["x = (1", "x = 1)", "x = [(1|1)]"],
-])("what differs between %j and %j is whole", (before, after, expected) => {
+])("the difference between %j and %j is marked in whole words", (before, after, expected) => {
   const { start, end, ...part } = changedPart(before, after);
   expect(`${start}[${part.before}|${part.after}]${end}`).toBe(expected);
 });

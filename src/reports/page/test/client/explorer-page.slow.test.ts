@@ -36,7 +36,7 @@ afterAll(async () => {
 });
 
 describeInBrowser("the explorer", () => {
-  test("is walked through step by step, and back again", async () => {
+  test("the explorer page goes forward step by step, and back again", async () => {
     const opened = await openPage(url);
     const { page } = opened;
     const title = page.locator(".step h2");
@@ -58,7 +58,7 @@ describeInBrowser("the explorer", () => {
     expectSilence(opened);
   });
 
-  test("takes a link to the place that it was made at", async () => {
+  test("a link to the explorer page opens the state at which it was made", async () => {
     const { page } = await openPage(url);
     for (const action of ["startElection", "promise", "promise"]) {
       const before = await page.locator(".count").textContent();
@@ -74,7 +74,7 @@ describeInBrowser("the explorer", () => {
     expectSilence(shared);
   });
 
-  test("goes where a trace goes, and says of each state what the watched property says", async () => {
+  test("the explorer page follows a trace, and shows the watched property in each state", async () => {
     const opened = await openPage(url);
     const { page } = opened;
     const trace = readdirSync(place).find((name) => name.endsWith("refines-ado.trace"))!;
@@ -97,7 +97,7 @@ describeInBrowser("the explorer", () => {
     expect(opened.complaints.filter((complaint) => !complaint.includes("400"))).toEqual([]);
   });
 
-  test("is of no use to another origin", async () => {
+  test("a page of another origin cannot read from the explorer's server", async () => {
     const { page } = await openPage("data:text/html,<title>elsewhere</title>");
     const refused = await page.evaluate(
       (address) =>
@@ -113,7 +113,7 @@ describeInBrowser("the explorer", () => {
   test.for([
     ["dark", 1400],
     ["light", 400],
-  ] as const)("passes an accessibility check in %s at %d pixels", async ([colorScheme, width]) => {
+  ] as const)("the explorer page is accessible in %s at %d pixels", async ([colorScheme, width]) => {
     const { page } = await openPage(url, { colorScheme, viewport: { width, height: 900 } });
     await page.locator(READY).first().click();
     await expect.poll(() => page.locator(".count").textContent()).toBe("1 / 1");

@@ -36,7 +36,7 @@ test.for(["show", "replay"])("%s calls a counterexample to induction no violatio
   expect(stdout).not.toMatch(VIOLATION);
 });
 
-test.for(["svg", "mermaid"])("nor does its diagram in %s", async (format) => {
+test.for(["svg", "mermaid"])("the %s diagram of a failed induction claims no violation", async (format) => {
   const { stdout } = await run(`show ${trace} --export ${format}`);
   expect(stdout).toContain("not inductive");
   expect(stdout).not.toMatch(VIOLATION);
@@ -48,7 +48,7 @@ describeInBrowser("the page of a counterexample to induction", () => {
     ["shown.html", "write keeps owned"],
     ["released.html", "write keeps fenced"],
     ["throws.html", "every step runs without an error"],
-  ])("%s says that no run need reach its first state", async ([file, obligation]) => {
+  ])("%s says that the first state of a failed induction may be unreachable", async ([file, obligation]) => {
     const opened = await openPage(pathToFileURL(join(cwd, file!)).href);
     const { page } = opened;
     await expect.poll(() => page.locator("[aria-live]").textContent()).toContain("not inductive");

@@ -41,14 +41,14 @@ beforeAll(async () => {
 });
 
 describeInBrowser("the page of a trace", () => {
-  test("has a legend for the lines that the trace has", async () => {
+  test("the trace page has a legend for the lines that the trace has", async () => {
     const { page } = await openPage(urlOf("faults.html"));
     await expect
       .poll(() => page.locator(".legend li").allTextContents())
       .toEqual(["received", "a copy", "lost"]);
   });
 
-  test("shows the source line of a step", async () => {
+  test("the trace page shows the source line of a step", async () => {
     const document = documentsOf(pinging).get("endless")!;
     const source = { file: "ping.ado", line: 7, text: "  end();" };
     const steps = document.trace.steps.map((step) => ({ ...step, source }));
@@ -58,7 +58,7 @@ describeInBrowser("the page of a trace", () => {
     expect(await page.locator(".row.current .source-line").textContent()).toBe("7 | end();");
   });
 
-  test("begins at the end, and says what is wrong there", async () => {
+  test("the trace page opens at the last step, and says what is wrong there", async () => {
     const opened = await openPage(urlOf("mutant.html"));
     const { page } = opened;
     expect(await page.locator("h1").textContent()).toBe(MUTANT);
@@ -73,7 +73,7 @@ describeInBrowser("the page of a trace", () => {
     expectSilence(opened);
   });
 
-  test("is gone through with the keys alone, from the first state to the last", async () => {
+  test("the trace page can be stepped through by keyboard, from the first state to the last", async () => {
     const opened = await openPage(urlOf("mutant.html"));
     const { page } = opened;
     const current = (): Promise<string | null> => page.locator("[aria-selected=true] .number").textContent();
@@ -92,7 +92,7 @@ describeInBrowser("the page of a trace", () => {
     expectSilence(opened);
   });
 
-  test("says the current step to a screen reader, and every way to it has a name", async () => {
+  test("the trace page tells a screen reader the current step, and names its step controls", async () => {
     const { page } = await openPage(urlOf("mutant.html"));
     await page.keyboard.press("Home");
     await page.keyboard.press("ArrowRight");
@@ -107,7 +107,7 @@ describeInBrowser("the page of a trace", () => {
     expect(await slider.inputValue()).toBe("3");
   });
 
-  test("shows where the focus is, all the way through", async () => {
+  test("the trace page shows where the focus is, all the way through", async () => {
     const { page } = await openPage(urlOf("mutant.html"));
     const reached: string[] = [];
     for (let stop = 0; stop < 12; stop++) {
@@ -125,7 +125,7 @@ describeInBrowser("the page of a trace", () => {
     expect(reached).toEqual(expect.arrayContaining(["Dark theme", "Steps", "Step", "Step back"]));
   });
 
-  test("shows each message once for each receipt, and those that are lost and copied", async () => {
+  test("the trace page shows each receipt of a message, and lost and copied messages", async () => {
     for (const name of ["mutant.html", "faults.html"]) {
       const opened = await openPage(urlOf(name), { viewport: { width: 1400, height: 1600 } });
       const { page } = opened;
@@ -152,7 +152,7 @@ describeInBrowser("the page of a trace", () => {
     }
   });
 
-  test("shows the tree, the log and what the step changed", async () => {
+  test("the trace page shows the tree, the log and what the step changed", async () => {
     const { page } = await openPage(urlOf("mutant.html"));
     expect(await page.locator(".tree .cache").count()).toBe(3);
     expect(await page.locator(".cache.committed").count()).toBe(2);
@@ -164,7 +164,7 @@ describeInBrowser("the page of a trace", () => {
     expect(await page.locator(".head.owner").textContent()).toBe("n2round 2");
   });
 
-  test("shows the objects of a program beside its clients, with what is committed and who owns them", async () => {
+  test("the trace page shows a program's clients, and its objects with commits and owners", async () => {
     const opened = await openPage(urlOf("program.html"));
     const { page } = opened;
     const [client, object] = await page.locator(".lane-name").allTextContents();
@@ -177,13 +177,13 @@ describeInBrowser("the page of a trace", () => {
     expectSilence(opened);
   });
 
-  test("prints all steps, however many are in view", async () => {
+  test("the trace page prints all steps, however many are in view", async () => {
     const { page } = await openPage(urlOf("mutant.html"), { viewport: { width: 900, height: 300 } });
     await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
     expect(await page.locator(".row").count()).toBe(12);
   });
 
-  test.for(["screen", "print"] as const)("cuts no words on a phone, for %s", async (media) => {
+  test.for(["screen", "print"] as const)("the page of %s cuts no words on a phone", async (media) => {
     for (const name of ["mutant.html", "program.html"]) {
       const { page } = await openPage(urlOf(name), { viewport: { width: 340, height: 1600 } });
       if (media === "print") await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
@@ -202,14 +202,14 @@ describeInBrowser("the page of a trace", () => {
     }
   });
 
-  test("is printed light, also where dark was chosen", async () => {
+  test("the trace page prints in light colours, even if dark ones were chosen", async () => {
     const { page } = await openPage(urlOf("mutant.html"), { colorScheme: "light" });
     await page.getByRole("button", { name: "Dark theme" }).click();
     await page.emulateMedia({ media: "print" });
     expect(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme)).toBe("light");
   });
 
-  test.runIf(isLong)(`scrolls through ${STEPS} steps, and makes only those in view`, async () => {
+  test.runIf(isLong)(`the trace page scrolls through ${STEPS} steps, and renders those in view`, async () => {
     const opened = await openPage(urlOf("long.html"));
     const { page } = opened;
     await expect.poll(() => page.locator("[aria-selected=true]").getAttribute("id")).toBe(`step-${STEPS}`);
@@ -255,7 +255,7 @@ describeInBrowser("the page of a trace", () => {
       ] as const,
       2,
     ),
-  )("passes an accessibility check in %s at %d pixels", async ([colorScheme, width]) => {
+  )("the trace page passes an accessibility check in %s at %d pixels", async ([colorScheme, width]) => {
     const opened = await openPage(urlOf("mutant.html"), { colorScheme, viewport: { width, height: 900 } });
     expect(await accessibilityProblems(opened.page)).toEqual([]);
     await opened.page.keyboard.press("Home");
@@ -267,7 +267,7 @@ describeInBrowser("the page of a trace", () => {
     expectSilence(opened);
   });
 
-  test("is dark or light as the system is, until one says otherwise", async () => {
+  test("the trace page is dark or light like the system, until the user chooses", async () => {
     const { page } = await openPage(urlOf("mutant.html"), { colorScheme: "dark" });
     const paper = (): Promise<string> =>
       page.evaluate(() => getComputedStyle(document.querySelector(".top")!).backgroundColor);
@@ -279,7 +279,7 @@ describeInBrowser("the page of a trace", () => {
     expect(await paper()).not.toBe(dark);
   });
 
-  test("needs no network and no other file", () => {
+  test("the trace page needs no network and no other file", () => {
     const text = readFileSync(join(place, "mutant.html"), "utf8");
     expect(text).not.toMatch(/(?:src|href)="(?!data:)/);
     expect(text).not.toMatch(/@import|url\(/);
