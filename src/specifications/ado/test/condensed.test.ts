@@ -12,7 +12,7 @@ describe("a condensed object", () => {
     expectIndistinguishable,
   );
 
-  it("is one with others that were reached in other ways", () => {
+  it("equals an object that was reached by other steps", () => {
     const [first] = pulls(initialCondensed(0, 3), 1);
     const owned = condense(first!.after, 1, "invoke");
     const written = condense(invokes(owned, 1, 1, 0, false), 1, "push");

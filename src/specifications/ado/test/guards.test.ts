@@ -11,7 +11,7 @@ const refused: readonly AdoEvent[] = [
 ];
 
 describe("guards in words", () => {
-  test.each(refused)("say what rule an event that is refused has broken: $kind", (event) => {
+  test.each(refused)("say which rule a refused event has broken: $kind", (event) => {
     expect(guardInWords(refusal(rounds, event, { leastPush: 1 })!)).toMatch(/^[A-Z].+\.$/);
   });
 

@@ -47,7 +47,7 @@ describe("shared objects", () => {
     { clients: 2, times: 2, most: 60 },
     { clients: 3, times: 3, most: 40 },
     { clients: 2, times: 4, most: 30 },
-  ])("become what the plain ones do, with $clients clients and $times times", ({ clients, times, most }) => {
+  ])("behave like plain objects, with $clients clients and $times times", ({ clients, times, most }) => {
     const shared = new SharedObjects();
     const first = initialCondensed([0], times);
     const seen = new Map([[JSON.stringify(first), first]]);

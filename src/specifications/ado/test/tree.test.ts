@@ -28,7 +28,7 @@ describe("the tree of some rounds", () => {
     expect(log).toEqual(["a", "c"]);
   });
 
-  test("is drawn where a round stands on nothing", () => {
+  test("is drawn even if the parent of a round is missing", () => {
     const astray: AdoR = [{ round: 2, owner: 0, parent: { round: 2, index: 0 }, methods: [], committed: -1 }];
     expect(drawTree(astray).caches).toMatchObject([{ id: "(2,0)", parent: "(2,0)" }]);
   });

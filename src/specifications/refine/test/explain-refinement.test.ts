@@ -24,7 +24,7 @@ function explained(before: AdoR, after: AdoR, answers: Answered[] = [], leastPus
 }
 
 describe("a step that the ADO refuses", () => {
-  test("is told with its values, and then the rule", () => {
+  test("is explained with its values, and then the rule", () => {
     expect(explained([committed], [committed, round(2)])).toEqual([
       "Round 2 starts from the empty log, but round 1 has committed [a].",
       "A new leader must keep every committed entry (PullPre).",
@@ -81,7 +81,7 @@ describe("a step that the ADO refuses", () => {
       [committed],
       [{ at: at(1, 1), result: 7 }],
     ],
-  ])("%s", ([happened, before, after, answers]) => {
+  ])("is explained as: %s", ([happened, before, after, answers]) => {
     expect(explained(before, after, answers)).toEqual([
       happened,
       expect.stringMatching(/^[A-Z].* \([\w-]+\)\.$/),
@@ -94,13 +94,13 @@ describe("a step that the ADO refuses", () => {
     { kind: "push", round: 2, index: 0 },
     { kind: "push", round: 1, index: 1 },
     { kind: "push", round: 1, index: 2 },
-  ])("is told for a guard that no pair of views breaks: %j", (event) => {
+  ])("is explained for a guard that no pair of views breaks: %j", (event) => {
     const rounds = [committed];
     const lines = explainRefinement(refusal(rounds, event, {})!, { before: rounds, after: rounds });
     expect(lines).toEqual([expect.stringMatching(/^Round \d /), expect.stringMatching(/Pre\)\.$/)]);
   });
 
-  test("is told for a first state, and for a log that does not match", () => {
+  test("is explained for a first state, and for a log that does not match", () => {
     const rounds = [appended];
     const reasons = [
       checkFirstView(adoSpecification(), { rounds, answers: [] }),

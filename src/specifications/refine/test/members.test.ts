@@ -17,19 +17,19 @@ function led(...steps: readonly (readonly [length: number, committed: number, me
 
 const [THREE, FOUR, FIVE] = [{ voters: [0, 1, 2] }, { voters: [0, 1, 2, 3] }, { voters: [0, 1, 2, 3, 4] }];
 
-test("a change that keeps Adore's rules is allowed", () => {
+test("a change of members that keeps Adore's rules is allowed", () => {
   expect(led([1, 1, THREE], [2, 1, FOUR], [2, 2, FOUR], [3, 2, FIVE]).wrong).toEqual({});
   expect(led([1, 0, THREE], [2, 0, { voters: [3, 4], outgoing: [0, 1, 2] }]).wrong).toEqual({});
   expect(led([1, 0, THREE], [1, 1, FOUR]).wrong).toEqual({});
 });
 
-test("a change that breaks one of them is named", () => {
+test("a change of members that breaks one of Adore's rules is reported", () => {
   expect(led([1, 1, THREE], [2, 1, FIVE]).wrong["refines-ado"]).toContain("R1");
   expect(led([1, 1, THREE], [2, 1, FOUR], [3, 1, FIVE]).wrong["refines-ado"]).toContain("R2");
   expect(led([1, 0, THREE], [2, 0, FOUR]).wrong["refines-ado"]).toContain("R3");
 });
 
-test("a change in the step that elects its leader is checked too", () => {
+test("a change of members in the step that elects its leader is checked too", () => {
   const follows = observe(NOTHING_OBSERVED, { nodes: [[0, { term: 1, members: THREE }]] });
   const wins = observe(follows, { nodes: [[0, { term: 1, leads: true, log: logOf(1), members: FOUR }]] });
   expect(wins.wrong["refines-ado"]).toContain("R3");
@@ -64,7 +64,7 @@ test("a commit that a follower shows first is judged by its leader's voters, and
   expect(after.committedBy).toEqual([FOUR]);
 });
 
-test("so is one that a learner without a term shows first", () => {
+test("a commit that a learner without a term shows first is judged by its leader's voters", () => {
   const learner = { term: 0, log: logOf(1), committed: 1, members: { voters: [0] } };
   expect(observe(led([1, 0, THREE]), { nodes: [[3, learner]] }).committedBy).toEqual([THREE]);
 });
@@ -95,7 +95,7 @@ test("a node that has lost its voters may not elect itself", () => {
   expect(observe(lost, { nodes: [[1, alone]] }).wrong["refines-ado"]).toContain("among the voters {n2}");
 });
 
-test("a quorum is one of the voters, and of both sets if they are joint", () => {
+test("a quorum must be a quorum of the voters, and of both sets if they are joint", () => {
   const objection = (members: object, holders: readonly number[]) => {
     const nodes = FIVE.voters.map((at) => ({ log: logOf(holders.includes(at) ? 1 : 0) }));
     return withQuorumChecked(led([1, 1, members]), nodes, majorityOf).wrong["committed-on-quorum"];
@@ -106,15 +106,15 @@ test("a quorum is one of the voters, and of both sets if they are joint", () => 
   expect(objection({ voters: [0], outgoing: [0, 1, 2] }, [0, 2])).toBeUndefined();
 });
 
-test("members must be nodes, and a field of another shape is the harness's own", () => {
+test("observed members must be nodes, and a members field of another shape is left to the harness", () => {
   expect(() => asObservation({ members: { voters: [1, 2, 3] } }, 3)).toThrow("numbered from 0 to 2");
   expect(asObservation({ members: ["a"] }, 3)).toEqual({ members: ["a"] });
 });
 
-test("a change stays open although its step commits another new entry", () => {
+test("a change of members stays open although its step commits another new entry", () => {
   expect(led([1, 1, THREE], [3, 2, FOUR], [4, 2, FIVE]).wrong["refines-ado"]).toContain("R2");
 });
 
-test("members need the count of commits", () => {
+test("an observation with members needs the count of commits", () => {
   expect(() => asObservation({ applied: 0, members: THREE }, 3)).toThrow("needs committed");
 });

@@ -172,7 +172,7 @@ describe("the observer", () => {
     );
   });
 
-  test("allows that commit if all nodes hold the entry, and then refuses leaders and commits without it", () => {
+  test("allows an overtaken commit that all nodes hold, then refuses leaders and commits without it", () => {
     const next = (before: Observed, node: number, seen: object, isHeldByAll = false): Observed =>
       observe(before, { nodes: [[node, asObservation(seen, 3)]] }, { isHeldByAll });
     const elected = seeing(
@@ -189,7 +189,7 @@ describe("the observer", () => {
       );
   });
 
-  test("allows that commit if adopted entries are accepted anew, and then refuses a leader without them", () => {
+  test("allows an overtaken commit of entries accepted anew, and then refuses a leader without them", () => {
     const paxos = (before: Observed, node: number, seen: object): Observed =>
       observe(before, { nodes: [[node, asObservation({ leads: true, ...seen }, 3)]] }, { reaccepts: true });
     const elected = [log("1:a"), log("2:b"), log("1:a")].reduce(
@@ -224,7 +224,7 @@ describe("the observer", () => {
     expect(seeing([0, { applied: ["a"] }], [1, { applied: ["b"] }]).wrong).toHaveProperty("agreement");
   });
 
-  test("compares those with the committed values, whichever come first", () => {
+  test("compares applied values with committed ones, whichever come first", () => {
     const wrongWith = (...applied: string[]) =>
       [seeing(committedA, [1, { applied }]), seeing([1, { applied }], committedA)].flatMap(({ wrong }) =>
         Object.keys(wrong),

@@ -39,14 +39,14 @@ const acceptor = (promise: number, slots: string, decided = 0, leads = false): P
   decided,
 });
 
-test("ballots keep their order as terms", () => {
+test("Paxos ballots keep their order when they are mapped to terms", () => {
   const ballots = [null, [0, 1], [1, 0], [1, 999], [2, 0]];
   expect(ballots.map((promise) => read({ ...follower(0, 0, ""), promise }).term)).toEqual([
     0, 1, 1000, 1999, 2000,
   ]);
 });
 
-test("a leader adopts what an earlier one had, and invokes what it had buffered", () => {
+test("a Paxos leader adopts what an earlier leader had, and invokes what it had buffered", () => {
   const { rounds, wrong } = after([0, leader(1, "ab")], [1, leader(2, "ac", 2)]);
   expect(wrong).toEqual({});
   expect(rounds[1]).toEqual({
@@ -90,7 +90,7 @@ test("a part of the adopted entries can be committed, and later leaders need jus
   ]);
 });
 
-test("such a part cannot be committed once a later leader lacks it", () => {
+test("a part of the adopted entries cannot be committed once a later leader lacks it", () => {
   const { wrong } = after(
     [0, leader(1, "ab")],
     [1, leader(2, "ab")],
@@ -163,7 +163,7 @@ test("a separate proposer is observed before the acceptors of the same step", ()
   expect(observe(NOTHING_OBSERVED, { nodes: [...nodes.entries()] }).wrong).toEqual({});
 });
 
-test("compacted entries are the committed ones", () => {
+test("the compacted entries of a Paxos log are taken to be the committed ones", () => {
   const snapshot = (log: string, compacted: number): Step => [
     1,
     { ...follower(1, 1, log, compacted), compacted },

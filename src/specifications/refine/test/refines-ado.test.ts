@@ -12,11 +12,11 @@ const specification = adoSpecification({ leastPush: 0, result: (methods) => meth
 const wrongWith = (rounds: AdoR, ...answers: Answered[]): string | undefined =>
   specification.invariant!({ rounds, answers });
 
-describe("what clients were told", () => {
+describe("an answer to a client", () => {
   test.each<[string, AdoR, Answered]>([
     ["a method that is committed", [first], { at: { round: 1, index: 1 }, result: "a" }],
     ["what a round adopted, once it pushed that", [first, heir], { at: { round: 2, index: 0 }, result: "a" }],
-  ])("is right of %s", (_, rounds, answer) => {
+  ])("is right if it is about %s", (_, rounds, answer) => {
     expect(wrongWith(rounds, answer)).toBeUndefined();
   });
 
@@ -40,22 +40,22 @@ describe("what clients were told", () => {
       "(9,0) is committed, and it is not",
     ],
     ["another result", [first], { at: { round: 1, index: 1 }, result: "ab" }, 'was told "ab" instead of "a"'],
-  ])("is wrong of %s", (_, rounds, answer, why) => {
+  ])("is wrong if it is about %s", (_, rounds, answer, why) => {
     expect(wrongWith(rounds, answer)).toContain(why);
   });
 });
 
-describe("a step", () => {
+describe("a step of a refinement of the ADO", () => {
   const explain = (before: AdoR, after: AdoR) =>
     specification.explain({ rounds: before, answers: [] }, { rounds: after, answers: [] });
 
-  test("is late if a later round is there already", () => {
+  test("is late if a later round exists already", () => {
     const earlier: Round = { round: 1, owner: 0, parent: root, methods: [], committed: -1 };
     const later: Round = { round: 2, owner: 1, parent: root, methods: [], committed: -1 };
     expect(explain([later], [earlier, later])).toEqual({ events: ["PullOk", "LatePull"] });
   });
 
-  test("that commits what a later round did not adopt is told the guard", () => {
+  test("is refused with the guard if it commits what a later round did not adopt", () => {
     const later: Round = { round: 2, owner: 1, parent: root, methods: [], committed: -1 };
     const before = [{ ...first, committed: -1 }, later];
     expect(explain(before, [first, later])).toEqual({ why: expect.stringMatching(/^PushPre: /) });
@@ -88,7 +88,7 @@ describe("a view", () => {
     expect(() => specification.invariant!(wrong)).toThrow(`the view's ${message}`);
   });
 
-  test("violates it where more is committed than there is, and can be printed all the same", () => {
+  test("violates the invariant if it commits more methods than exist, and can still be printed", () => {
     const view: AdoView = { rounds: [{ ...first, committed: 3 }], answers: [] };
     expect(specification.invariant!(view)).toBe("(1,3) is committed, and round 1 has 2 methods");
     expect(specification.print(view).at(-1)).toBe("committed: [(1,3) is not in the tree]");

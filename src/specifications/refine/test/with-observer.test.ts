@@ -47,7 +47,7 @@ test("an ordinary model refines the ADO by observations alone", async () => {
   });
 });
 
-test("a leader that drops a committed entry does not", async () => {
+test("an observed model whose leader drops a committed entry does not refine the ADO", async () => {
   const { properties } = await check(handOver(false));
   expect(properties.find(({ name }) => name === "refines-ado")?.why).toMatch(
     /n2 leads term 2 with the log \[\], but it lacks the entry .* \(PullPre/,

@@ -18,14 +18,14 @@ const stamps = (pattern: string, seconds: string): string[] =>
   [...seconds].map((s) => pattern.replace("#", s));
 
 test.each(["2024-01-01 10:00:0#+00", "2024-01-01 10:00:0# UTC", "#,5"])(
-  "times like %s order the events",
+  "times like %s order the events of a table",
   (pattern) => {
     expect(readThenWrite(stamps(pattern, "1234"))).toBe("linearizable");
     expect(readThenWrite(stamps(pattern, "3412"))).toBe("not-linearizable");
   },
 );
 
-test("times that cannot be read are refused unless the lines follow them", () => {
+test("unreadable times in a table are refused, unless the lines are in their order", () => {
   expect(readThenWrite(stamps("Jan 1 10:00:0#", "1234"))).toBe("linearizable");
   expect(() => readThenWrite(stamps("Jan 1 10:00:0#", "3412"))).toThrow(
     /^history:2:16: "Jan 1 10:00:03" is no time/,
@@ -36,7 +36,7 @@ test.each(["NULL", "\\N"])("a cell with %s is null", (nothing) => {
   expect(readThenWrite(stamps("#", "1234"), nothing)).toBe("linearizable");
 });
 
-test("results are refused where the time of the return has another name", () => {
+test("a table with results is refused if its column of return times has an unknown name", () => {
   expect(() => verdictOf("client;method;result;invoked;completed", "b;read;7;3;4")).toThrow(
     "a result, but no operation has returned",
   );

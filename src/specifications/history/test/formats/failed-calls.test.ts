@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { parseHistory } from "../../formats/history-file.ts";
 import { builtInSpecifications } from "../../objects/specifications.ts";
 
-test("failed calls are told beside the history, since a read may show what they wrote", () => {
+test("failed calls are listed beside the history, since a read may show what they wrote", () => {
   const text = `
     {"process": "a", "type": "invoke", "f": "write", "value": 7}
     {"process": "a", "type": "fail"}

@@ -17,7 +17,7 @@ test.each([
     "EDN with comments",
     "; first\n{:process 0 :type :invoke :f :read} ; second\n{:process 0 :type :ok :value 2}\n",
   ],
-])("%s is the same with CR alone at the end of its lines", (_, text) => {
+])("a history in %s is read the same with CR alone at the end of its lines", (_, text) => {
   expect(read(text).history).not.toEqual([]);
   expect(read(text.replaceAll("\n", "\r"))).toEqual(read(text));
   expect(read(`${text.replaceAll("\n", "\r")}\n`).history).toEqual(read(text).history);
@@ -36,7 +36,7 @@ test.each([
   ["a space precedes each quote", inEachCell((cell) => `"${cell}"`, ", ")],
   ["its columns are aligned", inEachCell((cell) => cell.padEnd(8), "| ")],
   ["its types are in capitals", table.replace(/invoke|ok/g, (type) => type.toUpperCase())],
-])("a table is the same if %s", (_, text) => {
+])("a table is read the same if %s", (_, text) => {
   expect(read(text)).toEqual(read(table));
 });
 
@@ -55,7 +55,7 @@ test.each([
   ).toEqual([value]);
 });
 
-test("a name that ends in .EDN says what the file is", () => {
+test("the extension .EDN in capitals selects the format of a history", () => {
   const text = '{"process" 0 "type" "invoke" "f" "read"}';
   expect(read(text, { file: "HISTORY.EDN" })).toEqual(read(text, { file: "history.edn" }));
 });
@@ -75,14 +75,14 @@ describe("transactions without processes", () => {
     expect(outcomesOf(overlapping)).toEqual(["committed 1,3", "failed 2", "pending 3"]);
   });
 
-  test("are refused where an end does not tell which it is", () => {
+  test("are refused if an end does not tell which transaction it ends", () => {
     expect(() => outcomesOf(`${overlapping} {:type :invoke, :value []} {:type :fail}`)).toThrow(
       "neither process nor value",
     );
   });
 
   test.each([{ needsProcesses: true }, { endsAreEnough: false }])(
-    "are refused where the level needs them: %j",
+    "are refused if the level needs processes: %j",
     (options) => {
       expect(() => outcomesOf(overlapping, options)).toThrow("history:1:1: an event without a process");
     },

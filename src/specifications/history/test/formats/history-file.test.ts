@@ -36,7 +36,7 @@ describe("events in JSON lines", () => {
     expect(parseHistory(text, ofRegister)).toEqual(writeAndRead);
   });
 
-  test("of type fail did not happen, of type info may have, and the client may go on", () => {
+  test("did not happen if their type is fail, may have if it is info, and the client may go on", () => {
     const text = `
       {"process": "a", "type": "invoke", "f": "cas", "value": [1, 2]}
       {"process": "a", "type": "fail"}
@@ -64,7 +64,7 @@ describe("events in JSON lines", () => {
     expect(parseHistory(text, ofRegister)).toMatchObject([{ method: "write", args: [1], instance: "x" }]);
   });
 
-  test("have keys that differ where only their types do", () => {
+  test("have different keys even if only the types of the keys differ", () => {
     const text = `
       {"process": 0, "type": "invoke", "f": "write", "key": 1, "value": 1}
       {"process": 1, "type": "invoke", "f": "read", "key": "1"}
@@ -184,7 +184,7 @@ describe("events in EDN", () => {
     expect(parseHistory(text, ofEdn)).toEqual(writeAndRead);
   });
 
-  test("have keywords that are their names, unless strings or symbols of these names stand beside them", () => {
+  test("have keywords read as their names, unless a string or symbol has the same name", () => {
     const written = (...values: string[]): unknown[] => {
       const text = values
         .map((value, i) => `{:process ${i} :type :invoke :f :write :value ${value}}`)

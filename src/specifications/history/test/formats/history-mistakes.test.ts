@@ -9,7 +9,7 @@ const [register, store] = builtInSpecifications.map(({ recording }) => recording
 const ofRegister = { file: "h.jsonl", recording: register! };
 const ofStore = { file: "h.jsonl", recording: store! };
 
-describe("a mistake in a file", () => {
+describe("a mistake in a history file", () => {
   const invoke = '{"process":0,"type":"invoke","f":"write","value":1}';
   const whole = '{"client":0,"method":"read","invoked":1,"returned":';
 
@@ -125,7 +125,7 @@ describe("a mistake in a file", () => {
     expect(() => parseHistory(text, { ...ofStore, file: "history.edn" })).toThrow(`history.edn:${message}`);
   });
 
-  test("has no other consequence than a message", () => {
+  test("gives a message, and never a crash", () => {
     const pieces = fc.constantFrom(
       '{"process":',
       "0,",

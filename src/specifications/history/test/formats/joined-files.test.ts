@@ -39,7 +39,7 @@ test.each([
 });
 
 test.each([false, true])(
-  "files whose clients overlap with their namesakes number their own",
+  "joined files get separate clients if clients of the same name overlap in time",
   (endsAreEnough) => {
     const read = (from: number, to: number) =>
       `{:process 0 :type :invoke :f :read :time ${from}}\n{:process 0 :type :ok :value nil :time ${to}}
@@ -51,7 +51,7 @@ test.each([false, true])(
   },
 );
 
-test("so do files of whole operations", () => {
+test("joined files of whole operations get separate clients if those of one name overlap", () => {
   const named = write.replace("{", '{"client": 0, ');
   const { history } = join({ "east.json": named, "west.json": named });
   expect(history.map(({ client }) => client)).toEqual(["east/0", "west/0"]);

@@ -32,7 +32,7 @@ describe("the order of events", () => {
     ["write", 2, 3],
   ];
 
-  test("is that of their index, else that of their time, else that of their lines", () => {
+  test("follows their index, else their time, else their lines", () => {
     expect(values(inOneFileAfterTheOther("index"))).toEqual(writeFirst);
     expect(values(inOneFileAfterTheOther("time"))).toEqual(writeFirst);
     expect(values(inOneFileAfterTheOther("at"))).toEqual(readFirst);
@@ -41,7 +41,7 @@ describe("the order of events", () => {
     expect(values(indexed)).toEqual(readFirst);
   });
 
-  test("is not that of an index which several have, nor of a time in which a return comes before its call", () => {
+  test("ignores an index that several events share, and times that put a return before its call", () => {
     const twice = inOneFileAfterTheOther("index").replace("30", "10").replace("40", "20");
     expect(values(twice)).toEqual(readFirst);
     const took = inOneFileAfterTheOther("time").replace("40", "5");

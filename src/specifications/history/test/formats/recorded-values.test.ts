@@ -6,10 +6,10 @@ import { canonicalText } from "../../operations/value.ts";
 
 const ofRegister = { file: "h.jsonl", recording: builtInSpecifications[0]!.recording };
 
-describe("a value", () => {
+describe("a recorded value", () => {
   const values = fc.jsonValue();
 
-  test("keeps numbers apart that a number of the machine cannot, and knows those that are only written differently", () => {
+  test("keeps apart numbers that a double cannot, and equates two spellings of one number", () => {
     const read = (text: string): string => {
       const event = `{"process":0,"type":"invoke","f":"write","value":${text},"took":0.10000000000000000001}`;
       return canonicalText(parseHistory(event, ofRegister).history[0]!.args[0]!);

@@ -32,7 +32,7 @@ test.each<[string, string[], IsolationLevel | undefined]>([
   ["a pending transaction that was seen", ["info x=1 y=1", "x?1 y?1"], "strict-serializable"],
   ["a pending transaction that was seen and then not", ["info x=1", "x?1", "x?null"], "serializable"],
   ["a failed transaction that was not seen", ["fail x=1", "x?null"], "strict-serializable"],
-])("%s", (_, texts, level) => {
+])("the strongest isolation level is found for %s", (_, texts, level) => {
   expect(strongest(...texts)).toBe(level);
 });
 
@@ -53,28 +53,28 @@ test.each<[string, string[], object]>([
   ["incompatible-order", ["k+1", "k+2", "k?[1,2]", "k?[2]"], { transactions: [3, 2], value: [2] }],
   ["reordered-appends", ["k+1 k+2", "k?[2,1]"], { transactions: [1, 0], value: [2, 1] }],
   ["lost-update", ["k?[] k+1", "k?[] k+2"], { transactions: [0, 1], value: [] }],
-])("%s: %s", (kind, texts, anomaly) => {
+])("the anomaly %s is found in %s", (kind, texts, anomaly) => {
   const answer = checkIsolation(written(...texts), { level: "serializable" });
   expect(answer).toMatchObject({ kind: "violated", anomalies: [{ kind, ...anomaly }] });
 });
 
-describe("what cannot be told is not said to be satisfied", () => {
-  test("a value that was appended twice", () => {
+describe("an isolation check", () => {
+  test("answers unknown if a value was appended twice", () => {
     const answer = checkIsolation(written("k+1", "info k+1", "k?[1]"), { level: "serializable" });
     expect(answer).toMatchObject({ kind: "unknown", doubts: [{ kind: "repeated-append", value: 1 }] });
   });
 
-  test("a key that is written and appended to", () => {
+  test("answers unknown if a key is both written and appended to", () => {
     const answer = checkIsolation(written("k+1", "k=2"), { level: "serializable" });
     expect(answer).toMatchObject({ kind: "unknown", doubts: [{ kind: "mixed-writes", key: "k" }] });
   });
 
-  test("yet what is wrong elsewhere is", () => {
+  test("finds a violation at one key although another key is in doubt", () => {
     const answer = checkIsolation(written("k+1", "k=2", "x?1"), { level: "read-committed" });
     expect(answer.kind).toBe("violated");
   });
 
-  test("what a limit kept from being found", () => {
+  test("answers unknown if a limit stops it", () => {
     const transactions = written("x=1", "x=2", "x?1");
     const answerWithin = (maxSteps: number) =>
       checkIsolation(transactions, { level: "serializable", maxSteps });
@@ -83,14 +83,14 @@ describe("what cannot be told is not said to be satisfied", () => {
   });
 });
 
-test("a register can begin with another value", () => {
+test("an isolation check can start a register from another value", () => {
   const transactions = written("x?0 x=1", "x?1");
   expect(checkIsolation(transactions, { level: "serializable" }).kind).toBe("violated");
   expect(checkIsolation(transactions, { level: "serializable", initial: 0 }).kind).toBe("satisfied");
 });
 
 describe("a conflict is told by a cycle", () => {
-  test("of the transactions that matter", () => {
+  test("that has only the transactions that matter", () => {
     const transactions = written("x=0 y=0", "x?0 y?0 x=1", "z=5", "x?0 y?0 y=2", "z?5");
     const [conflict] = conflictsOf(checkIsolation(transactions, { level: "serializable" }));
     expect(conflict).toMatchObject({
@@ -102,7 +102,7 @@ describe("a conflict is told by a cycle", () => {
     });
   });
 
-  test("with time as a reason", () => {
+  test("that can give real time as a reason", () => {
     const [conflict] = conflictsOf(checkIsolation(written("k+1", "k?[]"), { level: "strict-serializable" }));
     expect(conflict!.cycle).toMatchObject([
       { from: 0, to: 1, kind: "time" },
@@ -110,21 +110,21 @@ describe("a conflict is told by a cycle", () => {
     ]);
   });
 
-  test("one for each group of them", () => {
+  test("for each separate group of transactions", () => {
     const skew = (x: string, y: string): string[] => [`${x}?[] ${y}+1`, `${y}?[] ${x}+2`];
     const transactions = written(...skew("a", "b"), ...skew("c", "d"));
     expect(conflictsOf(checkIsolation(transactions, { level: "serializable" }))).toHaveLength(2);
   });
 });
 
-describe("of small random histories, the answer is that of the definition", () => {
+describe("an isolation check of small random histories agrees with the definition", () => {
   const cases = isolationLevels
     .filter((level) => level !== "repeatable-read")
     .flatMap((level) => [
       { level, isRepeating: false },
       { level, isRepeating: true },
     ]);
-  test.each(cases)("$level, values of registers repeated: $isRepeating", ({ level, isRepeating }) => {
+  test.each(cases)("at $level, with repeated register values: $isRepeating", ({ level, isRepeating }) => {
     const answers = { satisfied: 0, violated: 0, unknown: 0 };
     const most = level.includes("snapshot") ? 4 : 5;
     const property = fc.property(randomTransactions({ most, isRepeating }), (transactions) => {

@@ -60,7 +60,7 @@ describe("on histories of some dozens of operations", () => {
     expect(seen["not-linearizable"]).toBeGreaterThan(50);
   });
 
-  test("a history that an object made is linearizable with respect to it", () => {
+  test("a history that an object produced is linearizable with respect to that object", () => {
     fc.assert(
       fc.property(fc.integer(), (seed) => {
         const choose = choicesOf(seed);
@@ -105,7 +105,7 @@ describe("histories of broken objects", () => {
     ),
   };
 
-  test.each(Object.entries(mutants))("are found out when %s", (_, mutant) => {
+  test.each(Object.entries(mutants))("are rejected when %s", (_, mutant) => {
     const choose = choicesOf(7);
     const call = () =>
       choose(2) === 0 ? { method: "read", args: [] } : { method: "write", args: [choose(3)] };

@@ -30,12 +30,12 @@ describe("an object whose apply changes the state in place", () => {
   };
   const history = [call("push", [1], null, 0), call("push", [2], null, 1), call("pop", [], 2, 2)];
 
-  test("is told of, and not taken for a history that is not linearizable", () => {
+  test("is reported as a mistake, and not as a history that is not linearizable", () => {
     expect(linearize(history, stack(Number.POSITIVE_INFINITY)).kind).toBe("linearizable");
     expect(() => linearize(history, stack(0))).toThrow("apply of push changed the state that it was given");
   });
 
-  test("is told of where it begins late", () => {
+  test("is reported even if it changes the state only after many calls", () => {
     const pushes = Array.from({ length: 700 }, (_, i) => call("push", [i % 2], null, i));
     const wrong = [...pushes, call("pop", [], 7, 700)];
     expect(linearize(wrong, stack(Number.POSITIVE_INFINITY)).kind).toBe("not-linearizable");

@@ -23,7 +23,7 @@ function told(objects: SequentialObject<unknown>[], ...calls: Call[]): string {
   return explainAnswer({ history, wrong: history.at(-1)!, objects }, spelling)[0]!;
 }
 
-describe("a wrong answer", () => {
+describe("the explanation of a wrong answer", () => {
   test("names the call that it has missed, and not a later one that does not matter", () => {
     expect(told([register()], [0, 1, ["write", 2], null], [2, 3, ["read"], 2], [4, 5, ["read"], null])).toBe(
       "c3's read returned null; expected 2. It began after c1's write(2) had returned.",

@@ -27,7 +27,7 @@ function pending({ client, method, args, invoked }: Operation): Operation {
   return { kind: "pending", client, method, args, invoked };
 }
 
-describe("an explanation", () => {
+describe("the explanation of a history that is not linearizable", () => {
   test("names the return, what was in flight, and how far each order got", () => {
     const recorder = new HistoryRecorder();
     recorder.invoke({ client: "a", method: "write", args: [1] });

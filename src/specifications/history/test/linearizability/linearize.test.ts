@@ -97,7 +97,7 @@ describe("histories of a register", () => {
     expect(linearize(history, register(0)).kind).toBe("not-linearizable");
   });
 
-  test("of two reads during a write the second does not see the older value", () => {
+  test("of two reads during a write, the second does not see an older value than the first", () => {
     const history = historyOf("a write 1", "b read", "b -> 1", "c read", "c -> 0", "a -> null");
     expect(linearize(history, register(0)).kind).toBe("not-linearizable");
   });
@@ -112,7 +112,7 @@ describe("histories of a register", () => {
     expect(linearize(twice, register(0)).kind).toBe("not-linearizable");
   });
 
-  test("many writes that were given up do not hide what nobody wrote", () => {
+  test("many abandoned writes do not hide a read of a value that nobody wrote", () => {
     const lost = Array.from({ length: 60 }, (_, i) => [`a write ${i}`, "a ?"]).flat();
     const { kind, configurations } = linearize(historyOf(...lost, "b read", "b -> 99"), register(0));
     expect(kind).toBe("not-linearizable");
@@ -237,7 +237,7 @@ describe("large histories", () => {
     expect(history).toHaveLength(1000);
   });
 
-  test("so are 1,700 operations when the store is not taken apart by key", () => {
+  test("1,700 operations are answered after few configurations, even without splitting by key", () => {
     const { partition, ...whole } = keyValueStore();
     expect(partition).toBeDefined();
     const history = randomHistory({
@@ -255,7 +255,7 @@ describe("large histories", () => {
   });
 });
 
-describe("savings", () => {
+describe("the shortcuts of the linearizability search", () => {
   const choose = choicesOf(3);
   const call = () => {
     if (choose(2) === 0) return { method: "read", args: [] };
@@ -272,7 +272,7 @@ describe("savings", () => {
   const nobodyWrote = { kind: "complete", client: "z", method: "read", args: [], result: 99 } as const;
   const history = [...made, { ...nobodyWrote, invoked: 1000, returned: 1001 }];
 
-  test("keep the number of configurations of an exhausted search as low as it is", () => {
+  test("keep an exhausted search at its pinned number of configurations", () => {
     const { isReadOnly, ...slow } = register(0);
     expect(isReadOnly).toBeDefined();
     expect(linearize(history, register(0))).toMatchObject({ kind: "not-linearizable", configurations: 224 });
@@ -280,7 +280,7 @@ describe("savings", () => {
   });
 });
 
-describe("limits", () => {
+describe("with limits on the linearizability search", () => {
   /** The last read cannot answer something else than the one before, but to know that takes every set of 30 concurrent writes. */
   const writes = Array.from({ length: 30 }, (_, index) => `c${index} write ${index}`);
   const returns = Array.from({ length: 30 }, (_, index) => `c${index} -> null`);
@@ -295,7 +295,7 @@ describe("limits", () => {
     });
   });
 
-  test("do not matter where a value is read that nobody wrote", () => {
+  test("a read of a value that nobody wrote is still found", () => {
     const made = historyOf(...writes, ...returns, "a read", "a -> 99");
     expect(linearize(made, register(), { maxConfigurations: 10 })).toMatchObject({
       kind: "not-linearizable",

@@ -19,7 +19,7 @@ const read: PendingCall = { method: "read", args: [] };
 const start = possibilitiesOf<Value>([0]);
 const results = (set: Possibilities<Value>, client: number) => possibleResults(set, object, client).sort();
 
-describe("possibilities", () => {
+describe("the possibilities of an online check", () => {
   it("leave open whether a pending call has taken effect", () => {
     const writing = afterInvocation(start, 1, write(1));
     expect(results(afterInvocation(writing, 2, read), 2)).toEqual([0, 1]);

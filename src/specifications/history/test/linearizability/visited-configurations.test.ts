@@ -14,7 +14,7 @@ function linearizedSetOf(operations: Iterable<number>): LinearizedSet {
 }
 
 describe("a set of linearized operations", () => {
-  test("is the same however it came about", () => {
+  test("is the same in whatever order it was built", () => {
     const toggles = fc.array(fc.nat(completeCount + pendingCount - 1), { maxLength: 200 });
     fc.assert(
       fc.property(toggles, (operations) => {
@@ -34,7 +34,7 @@ describe("a set of linearized operations", () => {
     );
   });
 
-  test("is told by the window between its full words and its empty ones", () => {
+  test("is represented by the window between its full words and its empty ones", () => {
     const set = linearizedSetOf(Array.from({ length: 32 }, (_, operation) => operation));
     expect([set.low, set.high]).toEqual([1, 0]);
     set.add(69);
@@ -54,7 +54,7 @@ describe("the visited configurations", () => {
     { maxLength: 300 },
   );
 
-  test("refuse what they hold and what uses more pending operations, and nothing else", () => {
+  test("refuse a configuration only if they hold it, or hold it with fewer pending operations", () => {
     fc.assert(
       fc.property(configurations, (met) => {
         const visited = new VisitedConfigurations();
@@ -111,7 +111,7 @@ describe("the visited configurations", () => {
 });
 
 describe("the table of steps", () => {
-  test("answers what was put in, however many there are", () => {
+  test("returns every step that was stored, however many there are", () => {
     const steps = new StepTable();
     for (let state = 0; state < 3000; state++) steps.add(state, state % 7, state - 1);
     for (let state = 0; state < 3000; state++) {

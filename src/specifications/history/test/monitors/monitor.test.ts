@@ -45,7 +45,7 @@ describe.each(KINDS)("the monitor of a %s", (kind) => {
   });
 });
 
-test("a queue that has an item twice is searched", () => {
+test("a history of a queue that has an item twice goes to the search, not to the monitor", () => {
   const history = collectionHistory(
     { kind: "queue", initial: [] },
     { operations: 3000, clients: 2, lostPerMille: 0, puts: 30 },

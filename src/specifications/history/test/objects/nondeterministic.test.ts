@@ -40,11 +40,11 @@ test.each([
   ["not-linearizable", "put 1, put 2, drop, take → 1, take → 2"],
   ["not-linearizable", "put 1, take → 1, take → 1"],
   ["not-linearizable", "drop"],
-])("a bag is %s for %s", (kind, calls) => {
+])("the history of a bag is %s for %s", (kind, calls) => {
   expect(kindOf(bag, ...calls.split(", "))).toBe(kind);
 });
 
-test("a wrong answer is told with all that were possible", () => {
+test("a wrong answer of a nondeterministic object is reported with all possible answers", () => {
   const history = historyOf("put 1", "put 2", "take → 3");
   const verdict = linearize(history, bag);
   if (verdict.kind !== "not-linearizable") throw new Error(verdict.kind);

@@ -79,7 +79,7 @@ describe("ready-made objects", () => {
       ["0 txn [[:append 1 5]] => [[:append 1 5]]", "1 txn [[:r 1 nil]] => [[:r 1 nil]]"],
     ],
   ];
-  test.for(cases)("%s: a history that it allows, and one that it does not", ([name, good, bad]) => {
+  test.for(cases)("accept a valid history and reject an invalid one: %s", ([name, good, bad]) => {
     expect(judged(name, done(...good))).toBe("linearizable");
     expect(judged(name, done(...bad))).toBe("not-linearizable");
   });
@@ -100,7 +100,7 @@ describe("ready-made objects", () => {
     }
   });
 
-  test("allow what they do themselves", () => {
+  test("accept the histories that they produce themselves", () => {
     const calls: Record<string, (choose: (below: number) => number) => [string, Value[]][]> = {
       lock: () => [
         ["acquire", []],

@@ -7,7 +7,7 @@ function read(client: string, invoked: number, returned: number): CompleteOperat
 }
 
 describe("a history", () => {
-  test("may be told in any order of its operations", () => {
+  test("may list its operations in any order", () => {
     expect(() => requireWellFormed([read("a", 4, 6), read("b", 0, 5), read("a", 1, 2)])).not.toThrow();
   });
 

@@ -21,7 +21,7 @@ const ofStore = (choose: Choose) =>
     { method: "cas", args: ["k", choose(9), choose(9)] },
   ][choose(4)]!;
 
-test("what the object itself answered is never taken for a value from nowhere, and what it could not answer is", () => {
+test("a read is blamed for a value that nobody wrote only if the object could not have answered it", () => {
   let found = 0;
   for (const [object, call] of [
     [register(0), ofRegister],
