@@ -69,13 +69,13 @@ describe("an estimate", () => {
     [5, 3, 16],
     [20, 13, 66],
     [50, 37, 174],
-  ] as const)("counts a check that is done in time: jugs of %i and %i", ([big, small, states]) => {
+  ] as const)("is exact for a check that ends in time: jugs of %i and %i", ([big, small, states]) => {
     const found = estimate(big, small, 5);
     expect(found).toMatchObject({ isExact: true, atLeast: states, measured: [] });
     expect(found.states).toEqual({ value: states, low: states, high: states });
   });
 
-  test("is never far from what two bounds can give, nor above what the types have room for", () => {
+  test("stays above the states already counted, and within what the types have room for", () => {
     for (const [big, small] of [
       [500_001, 4],
       [20_001, 20_000],
@@ -90,7 +90,7 @@ describe("an estimate", () => {
     }
   });
 
-  test("does without smaller bounds that the model is not ready for", () => {
+  test("skips smaller bounds at which the model cannot be built", () => {
     const picky = model({
       ...jugs,
       system: (bounds) => {
@@ -105,7 +105,7 @@ describe("an estimate", () => {
     expect(found.measured.every(({ bounds }) => bounds.small! >= 4)).toBe(true);
   });
 
-  test("is of the check as it is where that ends with a violation", () => {
+  test("is exact for a check that ends early with a violation", () => {
     const broken = model({
       ...jugs,
       system: (bounds) => ({

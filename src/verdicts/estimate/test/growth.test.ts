@@ -9,7 +9,7 @@ const below =
     point.join() === target.join() ? undefined : count(point);
 
 describe("an extrapolation", () => {
-  test("is exact where what it extends is a product of geometric series", () => {
+  test("is exact for a product of geometric series", () => {
     const ratios = fc.array(fc.double({ min: 1.5, max: 14, noNaN: true }), { minLength: 1, maxLength: 3 });
     const property = fc.property(ratios, fc.integer({ min: 2, max: 4 }), (ratio, size) => {
       const target = ratio.map(() => size);
@@ -39,7 +39,7 @@ describe("an extrapolation", () => {
     expect(extrapolate([], () => undefined)).toBeUndefined();
   });
 
-  test("says nothing of what is far away, or where all ways lead elsewhere", () => {
+  test("says nothing about a distant point, or if its estimates disagree widely", () => {
     const known = ([n]: Point): number | undefined => (n! <= 3 ? 10 ** n! : undefined);
     expect(extrapolate([7], known)).toBeDefined();
     expect(extrapolate([8], known)).toBeUndefined();

@@ -39,7 +39,7 @@ const mutant = (run: Run) => ({
   runs: [{ at: {}, run }],
 });
 
-test("a mutant that was cut is no surprise, but one that survived elsewhere is", () => {
+test("a mutant whose search was cut off is not unexpected, unless it survived at other bounds", () => {
   expect(unexpectedResults(mutant(cut))).toEqual([]);
   expect(unexpectedResults(mutant(failed))).toEqual([]);
   const runs = [holding, cut].map((run) => ({ at: {}, run }));
@@ -99,18 +99,18 @@ describe("gates", () => {
   const messages = (run: Run, demands: Parameters<typeof applyGates>[1]): string[] =>
     applyGates(run, demands).failures.map(({ gate: name, message }) => `${name}: ${message}`);
 
-  test("let a run pass of which nothing is asked", () => {
+  test("let a run pass if nothing is required of it", () => {
     expect(messages(holding, {})).toEqual([]);
   });
 
-  test("see vacuity, but for what is listed as absent", () => {
+  test("catch vacuity, except for what is listed as absent", () => {
     expect(messages(vacuous, {})).toEqual(["vacuity: action idle never happened"]);
     expect(applyGates(vacuous, { absent: ["idle"] })).toEqual({ run: holding, failures: [] });
     expect(messages(vacuous, { absent: ["idl"] })).toEqual(["vacuity: action idle never happened"]);
     expect(messages(holding, { absent: ["use", "Push", "seen"] })).toHaveLength(3);
   });
 
-  test("see what happens too rarely, and figures that drift", () => {
+  test("catch actions that happen too rarely, and figures that drift", () => {
     expect(messages(holding, { floor: 2, absent: ["idle"], coverage: { crash: 1, use: 8 } })).toEqual([
       "coverage: use happened 7 times, at least 8 expected",
     ]);
@@ -121,7 +121,7 @@ describe("gates", () => {
     ]);
   });
 
-  test("ask nothing of a run that was cut", () => {
+  test("require nothing of a run that was cut off", () => {
     expect(messages(cut, { floor: 9, counts: { states: 1 } })).toEqual([]);
   });
 });
@@ -130,7 +130,7 @@ describe("a certificate", () => {
   const provenance = { target: "lamp", digest: "sha256:1", tool: { name: "muchado", version: "1.0.0" } };
   const kept = certify(holding, provenance);
 
-  test("of a proof names the sizes that it leaves out, and stands for no others", () => {
+  test("of a proof names the sizes that it leaves out, and is not valid if they differ", () => {
     const scope = { free: ["nodes"], fixed: {}, faults: [], properties: [], uncovered: [], conjuncts: [] };
     const without = (...leftOut: string[]) =>
       certify({ ...holding, proof: { ...blankProof(scope), leftOut } }, provenance);
@@ -142,7 +142,7 @@ describe("a certificate", () => {
     expect(differenceOf({ ...without(), tool: { name: "muchado", version: "0.1.0" } }, odd)).toBeUndefined();
   });
 
-  test("stands for the same model with the same figures, in any time and by any version", () => {
+  test("is valid for the same model with the same figures, whatever the duration and the version", () => {
     const later = certify(
       { ...holding, seconds: 9, workers: 8 },
       { ...provenance, tool: { name: "", version: "2" } },
@@ -151,7 +151,7 @@ describe("a certificate", () => {
     expect(isSameRun(kept, later)).toBe(true);
   });
 
-  test("does not stand for a model that has changed, nor for other figures", () => {
+  test("is not valid for a model that has changed, nor for other figures", () => {
     expect(differenceOf(kept, { ...kept, digest: "sha256:2" })).toMatch(/^the model has changed/);
     expect(differenceOf(kept, { ...kept, depth: 6 })).toMatch(
       /^the certificate has depth 5, and there are 6/,
@@ -159,7 +159,7 @@ describe("a certificate", () => {
     expect(differenceOf(kept, { ...kept, exact: false })).toMatch(/^the certified search was exact/);
   });
 
-  test("is of one choice of bounds, faults, properties and reductions", () => {
+  test("covers one choice of bounds, faults, properties and reductions", () => {
     expect(isSameRun(kept, { ...kept, bounds: { uses: 4 } })).toBe(false);
     expect(isSameRun(kept, { ...kept, faults: {} })).toBe(false);
     expect(isSameRun(kept, { ...kept, properties: [] })).toBe(false);

@@ -103,7 +103,7 @@ describe("a configuration", () => {
     [{ budget: { seconds: 0 } }, "budget.seconds: it must be > 0, and is 0"],
     [{ certificates: true }, "certificates: expected a folder, or false, found true"],
     [{ reporters: [() => {}] }, "reporters[0]: expected text, found a function"],
-  ])("a wrong one is refused, by its place: %o", ([config, message]) => {
+  ])("is refused with the place of its mistake: %o", ([config, message]) => {
     if (typeof message === "string") expect(told(config)).toBe(message);
     else expect(told(config)).toMatch(message);
   });

@@ -61,8 +61,8 @@ function judged(declared: Model): Run {
   return judge(instance, explore(instance, { properties }), circumstances);
 }
 
-describe("a property of whole runs", () => {
-  test("holds where strong fairness ends each loop, and is violated where it is weak", () => {
+describe("a liveness property", () => {
+  test("holds if strong fairness ends each loop, and is violated if the fairness is weak", () => {
     expect(judged(proposer("strong", false)).verdict).toBe("holds");
     const [decides] = judged(proposer("weak", false)).properties;
     expect(decides).toMatchObject({
@@ -95,7 +95,7 @@ describe("a property of whole runs", () => {
     expect(properties[0]!.why).toBe("ballots=2 is used up: with ballots=3, propose() could happen");
   });
 
-  test("is undecided where the bound has a part of the state, if the model says that runs use it up", () => {
+  test("is undecided if a bound sizes a part of the state and the model says that runs use it up", () => {
     const votes = (runsOut?: boolean): Model =>
       model({
         name: "votes",
@@ -183,7 +183,7 @@ describe("a property of whole runs", () => {
   });
 });
 
-describe("the trace of a run that goes round", () => {
+describe("a trace that ends in a loop", () => {
   const run = judged(proposer("weak", false));
   const instance = instantiate(proposer("weak", false));
   const tool = { name: "muchado", version: "0" };
@@ -197,7 +197,7 @@ describe("the trace of a run that goes round", () => {
     expect(lines.filter((line) => /^ *(loop|end)\b/.test(line))).toEqual(["    loop for ever", "    end"]);
   });
 
-  test("still fails when it is run again, and not where the loop is no longer fair", () => {
+  test("still fails when it is replayed, unless the loop is no longer fair", () => {
     expect(replay(instance, document)).toMatchObject({ outcome: "fails", step: 2, why: finding!.why });
     expect(replay(instantiate(proposer("strong", false)), document)).toMatchObject({
       outcome: "holds",

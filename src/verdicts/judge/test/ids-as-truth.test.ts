@@ -29,7 +29,7 @@ test.each([
   "return !s.leader || s.x;",
   "const to = s.leader ? s.leader : at;",
   "while (s.leader && x) {}",
-])("an id is asked as if it were true or false in %s", (text) => {
+])("a warning says that an id is used as a boolean in %s", (text) => {
   const [said, ...others] = saidOf(text);
   expect(said).toBe(
     "s.leader is asked as if it were true or false, and is false for n1, too: compare it with null",
@@ -37,7 +37,7 @@ test.each([
   expect(others).toEqual([]);
 });
 
-test("so it is in a record of an array", () => {
+test("an id in a record of an array gets a warning if it is used as a boolean", () => {
   expect(saidOf("if (!s.peers[at].votedFor) return;")).toEqual([
     expect.stringMatching(/^s\.peers\[at\]\.votedFor /),
   ]);
@@ -52,6 +52,6 @@ test.each([
   "const who = s.leader ?? at;",
   "if (s.round) return;",
   "s.leader = at;",
-])("but not in %s", (text) => {
+])("no warning says that an id is used as a boolean in %s", (text) => {
   expect(saidOf(text)).toEqual([]);
 });

@@ -41,8 +41,8 @@ function counter(goesOn: (count: number) => Answer) {
   return judged(instance);
 }
 
-describe("a property of the states where all ends", () => {
-  test("is violated there, on a shortest way, in words", () => {
+describe("a property of final states", () => {
+  test("is violated in a final state, with a shortest trace and a reason", () => {
     const [refused] = counter(() => false).properties;
     expect(refused).toMatchObject({ verdict: "violated", why: "no action changes this state any more" });
     expect(refused!.trace!.steps.map(({ label }) => label)).toEqual(["countOn()", "countOn()"]);
@@ -50,7 +50,7 @@ describe("a property of the states where all ends", () => {
     expect(explained!.why).toBe("no action changes this state any more: it counts no further");
   });
 
-  test("is not asked anywhere else", () => {
+  test("is not tested in any other state", () => {
     const { verdict, states } = counter((count) => count === 2);
     expect({ verdict, states }).toEqual({ verdict: "holds", states: 6 });
   });
@@ -96,13 +96,13 @@ describe("the events of a refinement", () => {
     expect(judged(tides(true), []).coverage.events).toEqual({});
   });
 
-  test("are missed where one of several properties does not show them", () => {
+  test("count as never seen if one of several properties does not show them", () => {
     expect(judged(tides(true), ["whole"]).vacuous).toEqual([]);
     expect(judged(tides(true), ["whole", "blind"]).vacuous).toEqual(["event Rise was never seen"]);
   });
 });
 
-test("a model without a first state says nothing", () => {
+test("a model without a first state is vacuous", () => {
   const empty = model({
     name: "empty",
     about: "nowhere to begin",

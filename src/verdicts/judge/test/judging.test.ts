@@ -15,7 +15,7 @@ const circumstances = {
   properties: ["short", "still", "far"],
 };
 
-describe("a way of thousands of steps", () => {
+describe("a trace of thousands of steps", () => {
   test("is shown whole, and its states share what did not change", () => {
     const instance = instantiate(longWay, { steps: 2000 });
     const run = judge(instance, explore(instance), circumstances);
@@ -30,7 +30,7 @@ describe("a way of thousands of steps", () => {
     expect((after!.state as Sent).sent.app[0]).toBe((before!.state as Sent).sent.app[0]);
   });
 
-  test("can be broken off anywhere: what was found stands, with the limit and the length of each way", () => {
+  test("can be interrupted anywhere, and the findings stay, with the limit and each trace's length", () => {
     const instance = instantiate(longWay, { steps: 40 });
     const explored = explore(instance);
     for (const [begun, reason, limit] of [
@@ -50,7 +50,7 @@ describe("a way of thousands of steps", () => {
     }
   });
 
-  test("of a simulation keeps its reason when it is broken off", async () => {
+  test("from a simulation keeps its reason when it is interrupted", async () => {
     const instance = instantiate(longWay, { steps: 40 });
     const [properties, simulation] = [["short"], { seed: 1, strategy: "mixed", maxSteps: 100 } as const];
     const result = await simulate(instance, { ...simulation, properties, steps: 100, from: 0, to: 1 });
@@ -62,7 +62,7 @@ describe("a way of thousands of steps", () => {
     ]);
   });
 
-  test("is made while events are heard, until a signal is aborted", async () => {
+  test("is built without blocking the event loop, until a signal is aborted", async () => {
     const controller = new AbortController();
     const endless = function* (): Generator<void, void, void> {
       for (;;) yield;

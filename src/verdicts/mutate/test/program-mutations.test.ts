@@ -40,7 +40,7 @@ test.each([
   ["return votes >= Q;", ["return votes > Q;", "return votes < Q;", "return votes >= Q - 1;"]],
   ["if (a) {} else {}", ["if (true) {} else {}", "if (false) {} else {}"]],
   ["return a && b;", ["return true && b;", "return a && true;"]],
-])("the mistakes in `%s`", (line, mistakes) => {
+])("the program line `%s` gets the expected mutations", (line, mistakes) => {
   const own = mutationsOf(programWith(line))
     .map(showMutation)
     .filter(({ file }) => file === "app.ado");
@@ -48,7 +48,7 @@ test.each([
   for (const shown of own) expect(shown).toMatchObject({ line: 3, before: line });
 });
 
-test("an imported object is changed in its own file, and knows whether a theorem calls it", () => {
+test("an imported object is mutated in its own file, with a note on whether a theorem calls it", () => {
   const [called] = mutationsOf(programWith("c.write(v)!;"));
   const imported = mutationsOf(programWith("c.write(v)!;")).at(-1)!;
   expect([called!.theorems, imported.theorems]).toEqual([["t"], ["t"]]);
@@ -57,12 +57,12 @@ test("an imported object is changed in its own file, and knows whether a theorem
   expect(mutationsOf(programWith(""))).toMatchObject([{ theorems: [] }]);
 });
 
-test("an ADO that is only a specification is not changed", () => {
+test("an ADO that is only a specification is not mutated", () => {
   const text = `${CELL} DApp App() { proc write(v) {} } theorem t: App implements Cell given clients = 1, each write(1);`;
   expect(mutationsOf(text)).toEqual([]);
 });
 
-test("an ADO that is both an object and the specification changes only as the object", () => {
+test("an ADO that is both an object and the specification is mutated only as the object", () => {
   const text = `${CELL} DApp App(c: Cell) { proc write(v) {} } theorem t: App implements Cell given clients = 1, each write(1);`;
   const mutant = withSpecificationsOf(parsed(text), parsed(mutatedText(mutationsOf(text)[0]!)));
   expect(printProgram(mutant)).toMatch(

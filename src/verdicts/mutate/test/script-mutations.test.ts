@@ -19,13 +19,13 @@ test.each([
   ["return s.votes >= q;", ["return s.votes > q;", "return s.votes < q;", "return s.votes >= q - 1;"]],
   ['if (s.x > 3) throw new Error("too large");', []],
   ["return s.x as 1 | 2;", []],
-])("the mistakes in `%s`", (line, mistakes) => {
+])("the script line `%s` gets the expected mutations", (line, mistakes) => {
   const shown = shownOf({ "m.ts": `const actions = { go: action({}, (s) => {\r\n${line}\r\n}) };` });
   expect(shown.map(({ after }) => after)).toEqual(mistakes);
   for (const one of shown) expect(one).toMatchObject({ line: 2, before: line });
 });
 
-test("only code that steps depend on is changed", () => {
+test("only code that steps depend on is mutated", () => {
   const rules = `
     export const majorityOf = (n: number) => (n >> 1) + n; // changed
     export const rules = {
@@ -59,7 +59,7 @@ test("only code that steps depend on is changed", () => {
   expect([...changed]).toEqual(marked.map((line) => line.trim()));
 });
 
-test("the fields of a class are changed if steps read them", () => {
+test("the fields of a class are mutated if steps read them", () => {
   const model = `
     class Replica {
       static window = 2; // changed
@@ -82,7 +82,7 @@ test.each([
   ['import * as rules from "./rules.ts"', "rules.grant(s)", "export function grant(s) { s.x++; }"],
   ['import grant from "./rules.ts"', "grant(s)", "export default function (s) { s.x++; }"],
   ['import grant from "./rules.ts"', "grant(s)", "const own = (s) => { s.x++; }; export default own;"],
-])("`%s` leads to the code of another file", (declaration, call, rule) => {
+])("mutations follow `%s` to the code of another file", (declaration, call, rule) => {
   const shown = shownOf({
     "rules.ts": `${rule}\nexport function other(s) { s.x--; }`,
     "model.ts": `${declaration}; const actions = { go: action({}, (s) => ${call}) };`,
@@ -95,7 +95,7 @@ test.each([
   ["a field of a class is no variable", "return class { grant; };", []],
   ["a hoisted variable hides a function", "{ var grant; } return grant;", []],
   ["a default does not see the body's variables", "return (rule = grant) => { var grant; };", ["s.x++;"]],
-])("%s", (_, body, changed) => {
+])("mutations follow the rules of scope: %s", (_, body, changed) => {
   const code = `function grant(s) {\ns.x++;\n} const actions = { go: action({}, (s) => { ${body} }) };`;
   expect(shownOf({ "m.ts": code }).map(({ before }) => before)).toEqual(changed);
 });

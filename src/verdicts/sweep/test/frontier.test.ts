@@ -23,7 +23,7 @@ const costing =
   ({ choice, work }: Turn): Partial<Report> =>
     costOf(choice) > work ? { ending: "cut", work } : { work: costOf(choice) };
 
-test("a model begins with its least bounds, and a library with its defaults", () => {
+test("a sweep begins with the least bounds of a model, and with the defaults of a library", () => {
   expect(new Frontier(modelSpace([NODES, CRASH])).next()!.choice).toEqual([1, 0]);
   expect(new Frontier(LIBRARY).next()!.choice).toEqual(LIBRARY.axes.map(({ usual }) => usual));
 });
@@ -40,14 +40,14 @@ test("a library's tiny clusters have the default budgets, and its default size a
   expect(texts).not.toContain("1,0");
 });
 
-test("it ends when the largest budgets of each size are complete, and skips what they cover", () => {
+test("a sweep ends when the largest budgets of each size are complete, and skips what they cover", () => {
   const texts = textsOf(turnsOf(new Frontier(modelSpace([NODES, CRASH], { isLibrary: true }))));
   expect(texts).toEqual(expect.arrayContaining(["1,2", "2,2", "3,2"]));
   expect(texts).not.toContain("2,0");
 });
 
 test.for([false, true])(
-  "with properties of progress it searches every choice once; library: %s",
+  "a sweep with properties of progress searches every choice once; library: %s",
   (isLibrary) => {
     const texts = textsOf(
       turnsOf(new Frontier(modelSpace([NODES, CRASH], { isMonotone: false, isLibrary }))),
@@ -56,12 +56,12 @@ test.for([false, true])(
   },
 );
 
-test("it tries variants below and above the default", () => {
+test("a sweep tries variants below and above the default", () => {
   const turns = turnsOf(new Frontier(modelSpace([axis("variant", "variant", [0, 1, 3])])));
   expect(textsOf(turns).sort()).toEqual(["0", "1", "2", "3"]);
 });
 
-test("a search that is cut comes again with a longer slice, and the defaults get most of the work until they end", () => {
+test("a sweep retries a cut search with a longer slice, and favours the defaults until they end", () => {
   const frontier = new Frontier(modelSpace([NODES, axis("crash", "budget", [0, 1, 255])]));
   const turns: Turn[] = [];
   while (!frontier.hasCompletedDefaults) {
@@ -75,14 +75,14 @@ test("a search that is cut comes again with a longer slice, and the defaults get
   expect(workOf(ofDefaults)).toBeGreaterThan(workOf(turns) / 2);
 });
 
-test("it leaves out larger budgets of a choice that has failed, but not other sizes", () => {
+test("a sweep leaves out larger budgets of a choice that has failed, but not other sizes", () => {
   const fails = ({ choice }: Turn): Partial<Report> => (choice.join() === "1,0" ? { ending: "failed" } : {});
   const texts = textsOf(turnsOf(new Frontier(modelSpace([NODES, CRASH])), fails));
   expect(texts.filter((text) => text.startsWith("1,"))).toEqual(["1,0"]);
   expect(texts).toContain("3,2");
 });
 
-test("only a search that is cut is tried with a restriction", () => {
+test("a sweep tries a restriction only on a search that was cut off", () => {
   const space = modelSpace([axis("prepared", "restriction", [0, 0, 1])]);
   expect(textsOf(turnsOf(new Frontier(space)))).toEqual(["0"]);
   expect(

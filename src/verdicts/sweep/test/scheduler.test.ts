@@ -25,12 +25,12 @@ function valuesOf({ choice }: Turn): { readonly [name: string]: number } {
   return { ...bounds, ...faults };
 }
 
-test("a seed fixes the turns", () => {
+test("a seed fixes the turns of a sweep", () => {
   expect(turnsOf(LIBRARY)).toEqual(turnsOf(LIBRARY));
   expect(turnsOf(LIBRARY)).not.toEqual(turnsOf(LIBRARY, { seed: 2 }));
 });
 
-test("each method of a library has its share, and a model has no novelty searches", () => {
+test("each method gets its share of a library's sweep, and a model gets no novelty searches", () => {
   const turns = turnsOf(LIBRARY);
   const parts = (["exhaustive", "novelty", "random"] as const).map((method) => workOf(turns, method) / 300);
   expect(parts).toEqual([0.2, 0.6, 0.2].map((part) => expect.closeTo(part, 0.7)));
@@ -52,7 +52,7 @@ test.for([1, 2, 3])("with seed %i, tiny clusters soon meet every pair of feature
     for (const other of names) expect(tiny.some((at) => at[one] && at[other])).toBe(true);
 });
 
-test("the default size meets each option alone, with all inputs and the optional property", () => {
+test("a sweep tries each option alone at the default size, with all inputs and the optional property", () => {
   const all = turnsOf(LIBRARY).map(valuesOf);
   const full = all.filter((at) => at.nodes === 3 && at.snapshot && at.transfer && at.recovers);
   const options = full.map((at) => LIBRARY.options.flatMap(({ name }) => (at[name] ? name : [])).join());
@@ -128,7 +128,7 @@ test("once a costly violation is known, its property gets less of the work", () 
   expect(partWith([["election"]])).toBeLessThan(0.45);
 });
 
-test("every turn is within the ranges", () => {
+test("every turn of a sweep keeps within the ranges of the bounds", () => {
   const axes = LIBRARY.axes.map((one) =>
     one.kind === "variant" ? one : { ...one, min: one.usual, max: one.usual + 1 },
   );

@@ -54,8 +54,8 @@ function counter({
 const documents = documentsOf(counter());
 const violation = documents.get("small")!;
 
-describe("a trace that is run again", () => {
-  test("fails at its end, on the model that it is from", () => {
+describe("a replayed trace", () => {
+  test("fails at its last step on the model that it came from", () => {
     for (const checked of [pinging, unreliable, motley, counter()]) {
       for (const document of documentsOf(checked).values()) {
         const { why } = document.property;
@@ -70,7 +70,7 @@ describe("a trace that is run again", () => {
     }
   });
 
-  test("holds where the property does, and fails earlier where it is stricter", () => {
+  test("holds if the property does, and fails earlier if the property is stricter", () => {
     expect(violation.trace.steps).toHaveLength(2);
     expect(replay(instantiate(counter({ most: 4 })), violation)).toMatchObject({
       outcome: "holds",
@@ -83,7 +83,7 @@ describe("a trace that is run again", () => {
     });
   });
 
-  test("tells from which step on states are others, and goes on", () => {
+  test("reports the first step at which the states differ, and goes on", () => {
     const { outcome, step, difference } = replay(instantiate(counter({ doubles: 2 })), violation);
     expect([outcome, step]).toEqual(["fails", 1]);
     expect(difference).toEqual({ step: 1, fields: ["count: 2 in the trace, 4 now"] });
@@ -139,7 +139,7 @@ describe("a trace that is run again", () => {
     expect([renamed.step, renamed.refusal]).toEqual([1, { kind: "no action", action: "add" }]);
   });
 
-  test("says where a client of a repaired program stands, and no word of parameters", () => {
+  test("says where a client of a repaired program stands, and does not mention parameters", () => {
     const program = (form: string): Model => {
       const read = theoremsOf(
         "counter.ado",
@@ -181,7 +181,7 @@ theorem t: Counting implements Counter given clients = 1, each add(1), times = 3
     });
   });
 
-  test("begins where the model does, be it elsewhere", () => {
+  test("begins in the model's first state, even if that differs from its own", () => {
     expect(replay(instantiate(counter({ start: 1 })), violation)).toMatchObject({
       outcome: "fails",
       step: 2,
@@ -189,7 +189,7 @@ theorem t: Counting implements Counter given clients = 1, each add(1), times = 3
     });
   });
 
-  test("is a witness still, or no longer", () => {
+  test("of a witness says whether it is still a witness", () => {
     const witness = documentsOf(counter({ most: 9 })).get("five")!;
     expect(replay(instantiate(counter()), witness)).toMatchObject({ outcome: "fails", why: null });
     expect(replay(instantiate(counter({ start: 1 })), witness).outcome).toBe("holds");

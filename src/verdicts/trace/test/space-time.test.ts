@@ -42,7 +42,7 @@ describe("the space-time diagram", () => {
     ]);
   });
 
-  test("has copies set out where they were made, and a lane for what happens at no node", () => {
+  test("starts the arrow of a copy where the copy was made, and has a lane for steps at no node", () => {
     const document = documentsOf(unreliable).get("in/order")!;
     expect(placed(document).lanes.map(({ node }) => node)).toEqual(["p1", "p2", null]);
     expect(arrowTexts(document)).toEqual([

@@ -13,7 +13,7 @@ describe("the file of a trace", () => {
     expect(toStoredTrace(short!)).toBe(short);
   });
 
-  test.each(["msgpack", "json"] as const)("is small beyond that, and read as it was, as %s", (encoding) => {
+  test.each(["msgpack", "json"] as const)("is small beyond 1,000 steps, and reads back as %s", (encoding) => {
     const bytes = encodeTrace(long!, encoding);
     expect(bytes.length).toBeLessThan(1_500_000);
     const read = decodeTrace(bytes);
@@ -21,7 +21,7 @@ describe("the file of a trace", () => {
     if (!isDeepStrictEqual(read, long)) expect(read).toEqual(long);
   });
 
-  test("has what changes in the place of states", () => {
+  test("stores changes instead of whole states if it is long", () => {
     const { version, trace } = toStoredTrace(long!) as LongTrace;
     expect(version).toBe(2);
     expect(trace.steps[1]).toEqual({

@@ -42,7 +42,7 @@ describe("a trace file", () => {
     }
   });
 
-  test("with more behind it is refused", () => {
+  test("with trailing bytes is refused", () => {
     const bytes = encodeTrace(document!, "msgpack");
     expect(complaint(Buffer.concat([bytes, bytes]))).toMatch(/^a damaged trace: /);
   });
@@ -60,7 +60,7 @@ describe("a trace file", () => {
     ["a number", Buffer.from([7])],
     ["nothing that can be decoded", Buffer.from([0xc1, 0xff, 0xfe])],
     ["other MessagePack", new Packr().pack({ format: "else" })],
-  ])("that is something else is refused: %s", (_, bytes) => {
+  ])("that holds something other than a trace is refused: %s", (_, bytes) => {
     expect(complaint(bytes)).toMatch(/^not a trace; /);
   });
 

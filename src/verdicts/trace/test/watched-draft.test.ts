@@ -20,7 +20,7 @@ import { scaled } from "../../../test/fixtures/tiers.ts";
 import { watchedDraft } from "../watched-draft.ts";
 
 describe("a watched draft", () => {
-  test.each(kindsOfStates)("%s does what the draft does that it watches", (_, states) => {
+  test.each(kindsOfStates)("%s behaves like the draft that it watches", (_, states) => {
     const stateAndOperations = states.chain((state) =>
       fc.tuple(fc.constant(state), fc.array(state.operation, { minLength: 1, maxLength: 10 })),
     );

@@ -22,11 +22,11 @@ test.for([
   ["Error: broken at log.ts:1", "Error: broken at disk.ts:1"],
   ["Error: broken at v1.go:1", "Error: broken at v2.go:1"],
   ["TypeError: no (reading 'term') at a.js:1", "TypeError: no (reading 'index') at a.js:1"],
-] as const)("exceptions differ by their files and words: %s", ([one, other]) => {
+] as const)("signatures of exceptions differ by their files and words: %s", ([one, other]) => {
   expect(exceptionIn(one).exception).not.toBe(exceptionIn(other).exception);
 });
 
-test("a reason has its words, however many values it lists", () => {
+test("a signature has the words of the reason, however many values that lists", () => {
   expect(reasonIn('[1:["write",2]] is held only by n1')).toEqual({ reason: "is held only by" });
   expect(reasonIn("[1:r1, 2:r2] is held only by n1, n2 and n4")).toEqual({ reason: "is held only by" });
   expect(reasonIn("PullPre: parent (0,0) < committed (1,1)")).toEqual({ reason: "PullPre parent committed" });
@@ -39,11 +39,11 @@ test.for([
   ["The stock is negative.", "The stock is oversold."],
   ["commit_index went back", "last_applied went back"],
   ["log.length is too large", "queue.length is too large"],
-] as const)("reasons differ after a label, and by any word: %s", ([one, other]) => {
+] as const)("signatures differ if reasons differ after a label, or by any word: %s", ([one, other]) => {
   expect(reasonIn(one)).not.toEqual(reasonIn(other));
 });
 
-test("a violation is a known one if it costs no less, and a bare one if its property has any", () => {
+test("a violation matches a known one if it costs no less, or by property if it has no signature", () => {
   const known = { property: "safe", needs: ["crash"], cost: 2 };
   expect([1, 2, 3].map((cost) => isAmong({ ...known, cost }, [known]))).toEqual([false, true, true]);
   expect([isAmong({ property: "safe" }, [known]), isAmong(known, [{ property: "safe" }])]).toEqual([

@@ -56,7 +56,7 @@ describe("the violations of a model", () => {
     expect(signaturesOf(await check(machine, { all: true, bounds: { ticks } }))).toEqual(all);
   });
 
-  test("pass only if all are known, and a property shows its new one", () => {
+  test("pass only if all are known, and a property shows its new violation", () => {
     expect(exitCodeOf([sorted(instantiate(machine), all)])).toBe(0);
     const run = sorted(instantiate(machine), all.toSpliced(1, 1));
     expect(exitCodeOf([run])).toBe(1);
@@ -64,7 +64,7 @@ describe("the violations of a model", () => {
     expect(run.properties.map(({ isKnown }) => isKnown)).toEqual([undefined, true]);
   });
 
-  test("do not pass if a limit keeps them from being sorted", () => {
+  test("do not pass if a limit stops their triage", () => {
     const run = sorted(instantiate(machine), all, 1);
     expect([run.limit, exitCodeOf([run])]).toEqual(["memory", 2]);
   });
@@ -124,7 +124,7 @@ describe("a known violation of a library", () => {
   const least = { election: 1, request: 1 };
   const known = signaturesOf(sorted(instantiate(library, least), []));
 
-  test("is not taken for a cheaper one, which can then be gone", () => {
+  test("is not taken for a cheaper violation, which can then count as gone", () => {
     const cheaper = { ...known[0]!, cost: known[0]!.cost! - 1 };
     expect(signaturesOf(sorted(instantiate(library, least), [cheaper, ...known]))).toEqual(known);
   });

@@ -105,7 +105,7 @@ describe("a mapping is refused", () => {
   });
 });
 
-test("an event can have changed nothing, and tell of the state", () => {
+test("an event of a log can map to no step, and still test the state", () => {
   const events = [{ at: 0 }, { isDecided: false }, { crashed: 1 }, { at: 1 }];
   const verdict = (isDecided: boolean, orNothing: Known[]): string => {
     const event = (event: (typeof events)[number]): Known | Known[] => {
@@ -122,7 +122,7 @@ test("an event can have changed nothing, and tell of the state", () => {
   expect(verdict(true, [{ action: null }])).toBe("not explained in 1");
 });
 
-test("no step is filled in that the log would have", () => {
+test("validation fills in no step of an action that would have been logged", () => {
   const decided = logOf([{}]);
   const event = (): Known => ({ action: "hearAbort" });
   expect(validate(twoPhaseCommit, decided, { event })).toMatchObject({ verdict: "explained", filled: 1 });
@@ -130,7 +130,7 @@ test("no step is filled in that the log would have", () => {
   expect(verdict).toBe("not explained");
 });
 
-test("what is wrong with the state after a step is an answer as `false` is", () => {
+test("a text from a mapping's `after` refuses the step as `false` does, and is reported", () => {
   const verdict = (after: () => unknown): string => hold(saying({ after })).verdict;
   expect(verdict(() => true)).toBe("explained");
   expect(verdict(() => false)).toBe("not explained");

@@ -50,7 +50,7 @@ const post = model({
 const hold = (known: Known): string =>
   validate(post, logOf([{}]), { event: () => known }, { fill: 0 }).verdict;
 
-describe("what is known of a value", () => {
+describe("a mapping's pattern for a value", () => {
   test.each<[string, Known]>([
     ["some fields of a message", { action: "read", with: { letter: { from: 0, colour: "red" } } }],
     ["a number beyond its range, where the state has it", { action: "read", with: { letter: { size: 5 } } }],
@@ -70,7 +70,7 @@ describe("what is known of a value", () => {
     ["another set", { action: "read", with: { letter: { cc: [0, 1] } } }],
     ["a function that refuses", { action: "look", with: { log: [1, null, (x: number) => x < 9] } }],
     ["another message of the channel", { action: "take", with: { head: { message: { type: "hello" } } } }],
-  ])("does not fit where it is %s", (_, known) => {
+  ])("does not match if it is %s", (_, known) => {
     expect(hold(known)).toBe("not explained");
   });
 
@@ -86,7 +86,7 @@ describe("what is known of a value", () => {
       "ruond is not a field of message bye",
     ],
     [{ with: { who: "n1" } }, 'who: "n1" is not in '],
-  ])("is refused where no value can have it: %j", (known, message) => {
+  ])("is refused if no value can match it: %j", (known, message) => {
     expect(() => hold(known)).toThrow(message);
   });
 });

@@ -52,7 +52,7 @@ const tell = (mode: number) => ({ action: "tell", with: { mode } });
 const [work, rest] = [{ action: "work" }, { action: "rest" }];
 
 describe("an event of several steps", () => {
-  test("is explained by all of them, and the run has each", () => {
+  test("is explained by all its steps, and the run has each", () => {
     const { verdict, filled, run } = validated([{ steps: times(20, work) }, "rest"]);
     expect([verdict, filled, run.steps.map(({ event }) => event!.place)]).toEqual([
       "explained",
@@ -62,7 +62,7 @@ describe("an event of several steps", () => {
     expect(run.steps[4]!.after).toMatchObject({ count: 5 });
   });
 
-  test("may list them for the state before it, or list none", () => {
+  test("may compute its steps from the state before it, or have none", () => {
     const upTo = (count: number) => ({
       steps: (s: { count: number }) => times(count - s.count, work),
       after: (s: { count: number }) => s.count === count,
@@ -90,7 +90,7 @@ describe("an event of several steps", () => {
     );
   });
 
-  test("violates a property in a state between them", () => {
+  test("can violate a property in a state between its steps", () => {
     expect(validated([{ steps: [...times(1000, work), rest] }]).violations).toMatchObject([
       { property: "rested" },
     ]);
@@ -100,12 +100,12 @@ describe("an event of several steps", () => {
     [{ steps: work }, "steps is"],
     [{ steps: () => undefined }, "steps is undefined"],
     [{ steps: [], action: "work" }, "steps with no part `action`"],
-  ])("is checked: %j", (event, message) => {
+  ])("is refused if it is malformed: %j", (event, message) => {
     expect(() => validated([event])).toThrow(message);
   });
 });
 
-describe("a header", () => {
+describe("the header of a log", () => {
   const event: Mapping["event"] = (line) => (line.action ? line : null);
 
   test("sets bounds, though it maps to no step", () => {
@@ -121,7 +121,7 @@ describe("a header", () => {
     );
   });
 
-  test("may be an event for which bounds was not written", () => {
+  test("is ignored by the mapping's `bounds` if that throws on it", () => {
     expect(
       validated([{}, vote(3)], { event, bounds: (line) => ({ voters: line.with.from + 1 }) }).instance.bounds,
     ).toEqual({ voters: 4 });
@@ -147,7 +147,7 @@ describe("lines that contradict their node's vector clock", () => {
       { event: ({ action }) => ({ action }), node: () => "a", clock: ({ clock }) => clock },
     );
 
-  test("are sorted by it", () => {
+  test("are sorted by that clock", () => {
     expect(stamped(["rest", { a: 2 }], ["work", { a: 1 }])).toMatchObject({
       verdict: "explained",
       sorted: ["a"],

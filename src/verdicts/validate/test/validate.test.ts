@@ -37,11 +37,11 @@ function afterTicks(ticks: number, ...last: string[]): Validation["verdict"] {
   return validate(mail, log, { event: (action) => ({ action }), logged }).verdict;
 }
 
-test("A guard sees a message that was sent long before it first looks", () => {
+test("in validation, a guard sees a message that was sent long before it first looks", () => {
   expect(afterTicks(4001, "giveUp")).toBe("not explained");
 });
 
-test("A forgotten message is received though a newer one fits the event too", () => {
+test("in validation, a forgotten message is received though a newer one fits the event too", () => {
   expect(afterTicks(4001, "sendOther", "read")).toBe("explained");
 });
 
@@ -80,7 +80,7 @@ const safe = model({
 const dialled = (log: readonly string[], options?: ValidateOptions): Validation =>
   validate(safe, logOf(log), { event: (action) => ({ action }), logged: ["close", "open"] }, options);
 
-test("An answer claims no more than was searched", () => {
+test("the verdict on a log claims no more than was searched", () => {
   const short = ["close", "open"];
   expect(dialled(short, { places: 400 }).verdict).toBe("explained");
   expect(dialled(short, { places: 50 })).toMatchObject({ verdict: "inconclusive", limit: "places" });
@@ -91,7 +91,7 @@ test("An answer claims no more than was searched", () => {
   });
 });
 
-test("Clocks that contradict each other leave the rest of the order as it is", () => {
+test("clocks that contradict each other leave the rest of a log's order as it is", () => {
   const stamps = [
     { node: "a", time: 10, clock: { a: 1 } },
     { node: "b", time: 9, clock: { a: 1, b: 1 } },
@@ -114,12 +114,12 @@ test("Clocks that contradict each other leave the rest of the order as it is", (
   expect(verdictOf("read", "tick", "send")).toBe("not explained");
 });
 
-test("The violations are those of the run, and not of a way that was given up", () => {
+test("validation reports the violations of the explaining run, and not of an abandoned attempt", () => {
   const { verdict, violations } = dialled(["left", "right", "close", "open"], { fill: 0 });
   expect([verdict, violations.map(({ property }) => property)]).toEqual(["explained", ["notFive"]]);
 });
 
-test("A property that would not be looked at cannot be asked for", () => {
+test("validation refuses a property that is unknown, or that a log cannot decide", () => {
   expect(() => dialled([], { properties: ["closes"] })).toThrow('a log cannot decide the property "closes"');
   expect(() => dialled([], { properties: ["notTwo"] })).toThrow('safe has no property "notTwo"');
 });
