@@ -110,15 +110,15 @@ const large = {
 
 const OF_RUNS = ["leadsTo", "infinitelyOften"];
 
-describe("the theorem", () => {
+describe("a bundled theorem", () => {
   it.each(Object.entries(holding))("%s holds, and nothing of it is vacuous", expectToHold);
 });
 
-describe("the counterexample or mutant", () => {
+describe("a bundled counterexample or mutant", () => {
   it.each(Object.entries(violated))("%s is violated", expectViolated);
 });
 
-describe("the large theorem", () => {
+describe("a large bundled theorem", () => {
   const tried = Object.entries(large).filter(([, { states }]) => isLong || states < 100_000);
 
   it.each(sampleOf(tried, 1))("%s holds", async (name, figures) => {
@@ -129,11 +129,11 @@ describe("the large theorem", () => {
   });
 });
 
-describe("every other theorem, and every mutant", () => {
+describe("a bundled theorem or mutant", () => {
   const others = entries.filter(({ model }) => !(model.name in large));
   const tried = sampleOfEach(others, ({ kind }) => kind, 4).map(({ model }) => model.name);
 
-  it.each(tried)("%s is the same to one worker and to two", async (name) => {
+  it.each(tried)("%s gives the same result with one worker and with two", async (name) => {
     const [alone, together] = [await search(name, 1), await search(name, 2)];
     const figures = ({ ending, states, transitions, depth }: typeof alone) => [
       ending,
@@ -165,6 +165,6 @@ it.each([
   expect(violations.map(({ depth }) => depth)).toEqual([length]);
 });
 
-describe("an application by name", () => {
-  it.each(entries.map(({ model }) => model.name))("is the same as among all of them: %s", expectFoundByName);
+describe("an application that is loaded by name", () => {
+  it.each(entries.map(({ model }) => model.name))("equals its entry in the catalog: %s", expectFoundByName);
 });

@@ -33,19 +33,19 @@ const violated = {
   "tapir-told-before-push": 5,
 };
 
-describe("an application by name", () => {
-  it.each(["mutex", "kv-remembers-client"])("is the same as among all of them: %s", expectFoundByName);
+describe("an application that is loaded by name", () => {
+  it.each(["mutex", "kv-remembers-client"])("equals its entry in the catalog: %s", expectFoundByName);
 
-  it("is found by the name of its program, too, with all others", async () => {
+  it("comes with all other applications if the name is that of its program", async () => {
     expect(await loadCatalog("kv-lock")).toHaveLength((await loadCatalog()).length);
   });
 });
 
-describe("the theorem", () => {
+describe("a bundled theorem", () => {
   it.each(Object.entries(holding))("%s holds, and nothing of it is vacuous", expectToHold);
 });
 
-describe("the counterexample or mutant", () => {
+describe("a bundled counterexample or mutant", () => {
   it.each(Object.entries(violated))("%s is violated", expectViolated);
 });
 

@@ -48,7 +48,7 @@ function done(instance: Instance, enoughStates = 400): Account[] {
 describe("docs/reference/faults.md", () => {
   const protocols = catalog.filter(({ kind }) => kind === "protocol" || kind === "reference");
   test.each(protocols.map(({ model }): [string, Model] => [model.name, model]))(
-    "tells what the faults of %s do",
+    "describes what the faults of %s do",
     (name, model) => {
       expect(told(name)).toEqual(done(instantiate(model, bounds[name])));
     },

@@ -9,7 +9,7 @@ const circumstances = { target: "", workers: 1, seconds: 0, repeat: "", properti
 const models = [...catalog, ...applications(overOf)].filter(({ kind }) => kind !== "mutant");
 
 test.each(sampleOfEach(models, ({ kind }) => kind, 2).map(({ model }) => [model.name, model] as const))(
-  "%s, which ends, is not said to grow without end where it is stopped",
+  "a stopped search of the finite model %s does not report endless growth",
   (_, model) => {
     const instance = instantiate(model);
     for (const maxStates of [500, 5000, 20_000]) {

@@ -35,7 +35,7 @@ test("the model of Raft refines the ADO without a look at its history variables"
   expect((await check(observed(raft))).holds).toBe(true);
 });
 
-test.for(["raft/votes-for-any-log", "raft/forgets-vote"])("%s does not", async (name) => {
+test.for(["raft/votes-for-any-log", "raft/forgets-vote"])("observed, %s fails refinement", async (name) => {
   const { model, at } = mutants.find(({ model }) => model.name === name)!;
   expect((await check(observed(model), { ...at, properties: ["refines-ado"] })).verdict).toBe("violated");
 });

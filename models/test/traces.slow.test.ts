@@ -20,7 +20,7 @@ const mutants = killable(all.flatMap(({ mutant }) => mutant ?? [])).filter(
 
 describe("the trace of every mutant", () => {
   test.each(sampleOfEach(mutants.filter(isAffordable), ({ of }) => of, 1))(
-    "$model.name is shown, exported, run again, and parts from the repaired model",
+    "$model.name is shown, exported and replayed, and diverges on the repaired model",
     (mutant) => {
       const document = traceOf(mutant);
       expect(presentationProblems(document)).toEqual([]);

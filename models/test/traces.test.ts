@@ -28,7 +28,7 @@ describe("the trace of a mutant", () => {
     });
   });
 
-  test.each(some)("$model.name diverges on the repaired model, at a step that is told", (mutant) => {
+  test.each(some)("$model.name diverges on the repaired model, and the replay names the step", (mutant) => {
     const document = traceOf(mutant);
     const replayed = replayOn(parentOf(mutant), document);
     expect(replayed.outcome).not.toBe("fails");

@@ -43,7 +43,7 @@ const prepareSpending = "balances := prepare(tx, payer, -amount, other, 0);";
 const prepareTotal = "balances := prepare(tx, checking, 0, savings, 0);";
 const commitTotal = "commit(tx, checking, savings);";
 
-test("every two procedures overlap in TM_any_two, and each with itself", () => {
+test("in TM_any_two, every procedure overlaps with every other and with itself", () => {
   const theorem = theoremOf(instanceOf("TM_any_two"))!.compiled;
   const procedures = calledProcedures(theorem);
   expect(

@@ -44,7 +44,7 @@ describe("the log of a cluster", () => {
     });
   });
 
-  test("is explained where it is longer than a search could ever have it, without keeping all of it", () => {
+  test("is explained even if it is longer than any search could go, without being kept whole", () => {
     const { verdict, explained, run } = held(take(2500, 1, 400));
     expect([verdict, explained]).toEqual(["explained", 2500]);
     expect(run.forgotten + run.steps.length).toBe(2500);
@@ -62,7 +62,7 @@ describe("the log of a cluster", () => {
     ["invoke", 3, 1],
     ["accept", 1, 0],
     ["accept", 5, 0],
-  ])("without a line is explained with as many steps filled in: %s %i, %i", (action, n, filled) => {
+  ])("is explained without a line of %s (number %i), by filling in %i steps", (action, n, filled) => {
     const log = events.toSpliced(nth(action, n), 1);
     expect(held(log)).toMatchObject({ verdict: "explained", filled });
     expect(held(log, { fill: 0 }).verdict).toBe(filled === 0 ? "explained" : "not explained");
@@ -84,7 +84,7 @@ describe("the log of a cluster", () => {
     expect(refusals.map(({ event }) => event.place)).toContain(`log:${at + 1}`);
   });
 
-  test("names the event that it is stuck at when time runs out", () => {
+  test("gets an answer that names the event where validation was stuck when time ran out", () => {
     const at = nth("invoke", 3);
     const work = validating(multiPaxos, logOf(changed(at, { index: 77 })), serverMapping, { properties: [] });
     for (let turn = 0; turn < 3 * events.length; turn++) work.next();
@@ -158,7 +158,7 @@ describe("the logs of a manager and three participants", () => {
   });
 });
 
-test("a log of client calls alone is decided", () => {
+test("a log that has only client calls gets a verdict", () => {
   const decide = (events: readonly string[]): string =>
     validate(
       multiPaxos,
@@ -172,7 +172,7 @@ test("a log of client calls alone is decided", () => {
 
 // The next leader learns of a method that nobody but the old one has stored, some events ago.
 test.runIf(isLong)(
-  "The log of a silent leader is explained where it was killed before it told its last method, and not where there is none",
+  "a silent leader's log is explained if its last method is not logged, but not if a method is lost",
   () => {
     const invoke = { action: "invoke", with: { ballot: 1 } };
     const log = (length: number, ...last: Known[]) => [

@@ -8,7 +8,7 @@ test("the C code of Multi-Paxos refines the ADO, with a crash at every point", (
   expect(outcome(check(multiPaxosC, { bounds: { clients: 1 } }))).toEqual([2357, 11648, 16]);
 });
 
-test("a violation tells the C function in which a server crashed, and its fields by their names in C", () => {
+test("a violation names the C function in which a server crashed, and gives fields their C names", () => {
   const { model, at } = mutants.find(({ model }) => model.name.endsWith("replies-before-persist"))!;
   const run = check(model, at);
   const { steps } = run.properties.find(({ verdict }) => verdict === "violated")!.trace!;

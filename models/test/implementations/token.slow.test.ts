@@ -21,11 +21,11 @@ async function compiled(source: string): Promise<Uint8Array> {
   return module!;
 }
 
-test("code in AssemblyScript is checked like code in C", async () => {
+test("a token protocol in AssemblyScript is checked like code in C", async () => {
   expect(outcome(check(tokenModel(await compiled(source))))).toEqual([9, 8, 8]);
 });
 
-test("a token that is taken twice is held by two", async () => {
+test("two servers hold the token if a server accepts the same token twice", async () => {
   const forgetful = source.replace("if (message.number <= self.seen) return;", "");
   expect(outcome(check(tokenModel(await compiled(forgetful))))).toBe(
     "exclusive, 5 steps: 2 servers hold the token",

@@ -10,7 +10,7 @@ import { features, runs } from "./etcd-features.ts";
 
 describe.skipIf(lacksGo).each(sampleOf(runs, 4))("etcd's raft with $title", ({ names, at }) => {
   // Without `recovers`, whose own calls would count too.
-  test("uses these features", () => {
+  test("uses these features in its runs", () => {
     const { model, calls } = watchedModel(deployedOptions());
     check(model, at);
     expect(names.filter((name) => !features[name].happens(calls))).toEqual([]);

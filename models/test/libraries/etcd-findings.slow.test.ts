@@ -10,8 +10,8 @@ import { check, outcome } from "../fixtures/check.ts";
 
 const outcomeOf = (name: string) => outcome(check(findings.find((one) => one.name === `etcd-raft/${name}`)!));
 
-describe.skipIf(lacksGo)("the findings in etcd's raft", () => {
-  test("are confirmed without Muchado", () => {
+describe.skipIf(lacksGo)("a finding in etcd's raft", () => {
+  test("is confirmed without Muchado", () => {
     const { stdout } = spawnSync("go", ["test", "./findings"], {
       cwd: folderAt(harnessFolder),
       encoding: "utf8",
@@ -21,7 +21,7 @@ describe.skipIf(lacksGo)("the findings in etcd's raft", () => {
 
   // These need the command, which drops ignored messages. Their searches with the precaution are too long for a test.
   test.runIf(isLong).for(["read-removed-leader", "term-led-twice", "torn-change"])(
-    "%s is violated",
+    "is reproduced by a check: %s",
     async (name) => {
       const { exitCode, stdout } = await muchado(["check", `etcd-raft/${name}`, "--workers", "1"], {
         cwd: folder(),
@@ -37,7 +37,7 @@ describe.skipIf(lacksGo)("the findings in etcd's raft", () => {
     ["ignored-leader", /^recovers, 12 steps/],
     ["lost-snapshot", /^recovers, 9 steps/],
     ...(isLong ? ([["lagging-leader", /^recovers, 17 steps/]] as const) : []),
-  ] as const)("%s is violated, and holds with its precaution", ([name, violation]) => {
+  ] as const)("is reproduced, and goes away with its precaution: %s", ([name, violation]) => {
     expect(outcomeOf(name)).toMatch(violation);
     expect(outcomeOf(`${name}-avoided`)).toEqual(expect.any(Array));
   });

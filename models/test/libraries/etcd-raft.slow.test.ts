@@ -12,7 +12,7 @@ import etcdRaft, { folder, options } from "../../libraries/etcd-raft/etcd-raft.t
 import { mutants } from "../../libraries/etcd-raft/mutants.ts";
 import { check, outcome } from "../fixtures/check.ts";
 
-test("the harness and its model have at most 150 lines", () => {
+test("the harness of etcd's raft and its model have at most 150 lines", () => {
   const files = ["main.go", "etcd-raft.ts"].map((file) => join(folderAt(folder), file));
   const text = files.map((file) => readFileSync(file, "utf8")).join("");
   expect(text.match(/\n/g)!.length).toBeLessThanOrEqual(150);
@@ -60,7 +60,7 @@ describe.skipIf(lacksGo)("etcd's raft", () => {
       "commit-stored-first",
       /^no-trap, \d+ steps: .*panic: .*state.commit 2 is out of range .* at raft.go:\d+/,
     ],
-  ] as const)("is used wrongly by %s", ([defect, caught]) => {
+  ] as const)("fails a check if the harness has the defect %s", ([defect, caught]) => {
     const { model, at } = mutants.find((mutant) => mutant.model.name === `etcd-raft/${defect}`)!;
     expect(outcome(check(model, at))).toMatch(caught);
   });

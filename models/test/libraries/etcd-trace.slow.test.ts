@@ -49,7 +49,7 @@ describe.skipIf(lacksGo)("the state trace of etcd's raft", () => {
       expect(texts.join()).toContain(word);
   });
 
-  test("is explained by the command", async () => {
+  test("is explained by muchado validate", async () => {
     const cwd = emptyFolder({ "trace.ndjson": textOf(1, 300) });
     const words = [
       "trace.ndjson",
@@ -90,7 +90,7 @@ describe.skipIf(lacksGo)("the state trace of etcd's raft", () => {
       ({ name, state }) => name === "Ready" && state.term > 1,
       ({ state }) => ({ state: { ...state, term: state.term - 1 } }),
     ],
-  ])("has an error planted in it found at its line: %s", (_, isVictim, changed) => {
+  ])("is refused at the line of a planted error: %s", (_, isVictim, changed) => {
     const log = logOf(textOf(3, 500));
     const victim = log.findLast(({ value }) => isVictim(value.event))!;
     Object.assign(victim.value.event, changed(victim.value.event));

@@ -43,12 +43,12 @@ describe.skipIf(lacksGo)("hashicorp/raft", () => {
   test.for([
     ["fast-heartbeat", /^one-leader, 8 steps/],
     ["stuck-transfer", /^recovers, 7 steps/],
-  ] as const)("is violated by %s", ([name, violation]) => {
+  ] as const)("violates a property in %s", ([name, violation]) => {
     expect(outcome(check(findingOf(name)))).toMatch(violation);
   });
 });
 
-describe.skipIf(lacksGo || !isLong)("hashicorp/raft, at length,", () => {
+describe.skipIf(lacksGo || !isLong)("hashicorp/raft, in long checks,", () => {
   test("has findings that are confirmed without Muchado", () => {
     const cwd = folderAt(harness.folder);
     expect(spawnSync("go", ["test", "./findings"], { cwd, encoding: "utf8" }).stdout).toMatch(/^ok/);
@@ -64,7 +64,7 @@ describe.skipIf(lacksGo || !isLong)("hashicorp/raft, at length,", () => {
     ["removed-longest-log", /^recovers, 13 steps/],
     ["snapshot-conflict", /^recovers, 14 steps/],
     ["failed-write", /^recovers, 13 steps/],
-  ] as const)("is violated by %s", ([name, violation]) => {
+  ] as const)("violates a property in %s", ([name, violation]) => {
     expect(outcome(check(findingOf(name)))).toMatch(violation);
   });
 
@@ -129,7 +129,7 @@ describe.skipIf(lacksGo || !isLong)("hashicorp/raft, at length,", () => {
     ["vote-not-stored", /^one-leader, 7 steps/],
     ["log-written-late", /^committed-on-quorum, 6 steps/],
     ["lost-leadership-ignored", /^linearizable, 8 steps/],
-  ] as const)("is used wrongly by %s", ([defect, caught]) => {
+  ] as const)("fails a check if the harness has the defect %s", ([defect, caught]) => {
     const { model, at } = mutants.find((mutant) => mutant.model.name === `hashicorp-raft/${defect}`)!;
     expect(outcome(check(model, at))).toMatch(caught);
   });

@@ -18,7 +18,7 @@ test("liferaft commits two values at one index, as the manual shows", async () =
   for (const excerpt of shown!.split(/ *…\n/)) expect(stdout).toContain(excerpt);
 });
 
-test("liferaft does so without Muchado, on LevelDB: an empty log claims the current term for its last entry", async () => {
+test("liferaft commits two values at one index without Muchado, too, on LevelDB", async () => {
   const require = createRequire(import.meta.url);
   const [Raft, Log] = [require("@markwylde/liferaft"), require("@markwylde/liferaft/log.js")];
   const names = ["a", "b", "c"];

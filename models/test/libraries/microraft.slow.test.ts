@@ -51,7 +51,7 @@ describe.skipIf(lacksMaven)("MicroRaft", () => {
     expect(outcome(check(microraft, { bounds: { election: 1 } }))).toEqual([9795, 26029, 20]);
   });
 
-  test("gives the same replies again and again, in another JVM", () => {
+  test("gives the same replies to repeated calls, also in another JVM", () => {
     const calls = callsOfRun(options.host as Host);
     expect(calls.at(-1)![1]).toMatchObject({ observed: { term: 3, committed: 6 } });
     const other = javaProgram(harness);
@@ -66,12 +66,12 @@ describe.skipIf(lacksMaven)("MicroRaft", () => {
   });
 });
 
-describe.skipIf(lacksMaven || !isLong)("MicroRaft, at length,", () => {
+describe.skipIf(lacksMaven || !isLong)("MicroRaft, in long checks,", () => {
   test.for([
     ["vote-not-stored", /^one-leader, 13 steps/],
     ["log-not-flushed", /^committed-on-quorum, 11 steps/],
     ["entries-not-truncated", /^committed-on-quorum, 16 steps/],
-  ] as const)("is used wrongly by %s", ([defect, caught]) => {
+  ] as const)("fails a check if the harness has the defect %s", ([defect, caught]) => {
     const { model, at } = mutants.find((mutant) => mutant.model.name === `microraft/${defect}`)!;
     expect(outcome(check(model, at))).toMatch(caught);
   });

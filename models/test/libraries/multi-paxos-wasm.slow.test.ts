@@ -31,8 +31,8 @@ test("Multi-Paxos in C holds as a black box, and not vacuously", () => {
 });
 
 // A mutant is compiled for each of its bounds, so a short run tries only one.
-describe.each(sampleOf(mutants, 1))("$model.name", ({ model, at, survivesAt = [] }) => {
-  test("is caught", () => {
+describe.each(sampleOf(mutants, 1))("the C mutant $model.name", ({ model, at, survivesAt = [] }) => {
+  test("is caught as a black box", () => {
     expect(outcome(check(model, at))).toBe(catches[model.name.replace("multi-paxos-wasm/", "")]);
   });
 

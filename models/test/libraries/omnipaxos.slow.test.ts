@@ -48,7 +48,7 @@ describe.skipIf(lacksCargo || !isLong)("omnipaxos", () => {
     expect(calls.some((call) => fires(call, "election") && sends(call, /^Promise /))).toBe(true);
   });
 
-  test("shows the same with its dump as the unchanged crate does without one", () => {
+  test("gives the same observations with its dump as the unchanged crate does without one", () => {
     const [dumped, plain] = [optionsOf().host, rustProgram({ folder })].map((host) => {
       const instance = instantiate(nodeModel({ ...optionsOf(), host }), { election: 1 }, { crash: 0 });
       const sights = [...sightsIn(instance, searchWhole(instance))];
@@ -65,13 +65,13 @@ describe.skipIf(lacksCargo || !isLong)("omnipaxos", () => {
     expect(await printed("omnipaxos/delta-snapshot-avoided")).toMatch(/^holds /);
   });
 
-  test("has the defect without Muchado, too", () => {
+  test("loses entries by a delta snapshot without Muchado, too", () => {
     expect(new Cargo(join(folderAt(folder), "findings"), []).run("test", "--locked")).toContain(
       "1 passed; 0 failed",
     );
   });
 
-  test("builds on a kit that passes its tests of reports", () => {
+  test("uses a Rust kit whose own tests of Paxos reports pass", () => {
     const words = ["test", "--locked", "--package=muchado-node", "--lib", "paxos"];
     expect(new Cargo(folderAt(folder), []).run(...words)).toContain("1 passed; 0 failed");
   });

@@ -13,7 +13,7 @@ import { check, outcome } from "../fixtures/check.ts";
 const outcomeOf = (name: string) => outcome(check(findings.find((one) => one.name === `pysyncobj/${name}`)!));
 
 describe.skipIf(lacksPip)("PySyncObj", () => {
-  test("deletes a committed entry that it gets again", () => {
+  test("deletes a committed entry that it receives again", () => {
     expect(outcomeOf("repeated-append")).toMatch(/^committed-on-quorum, 11 steps/);
   });
 
@@ -34,7 +34,7 @@ describe.skipIf(lacksPip)("PySyncObj", () => {
     expect(outcome(check(model, at))).toMatch(caught);
   });
 
-  test.skipIf(!isLong)("holds with the precaution", () => {
+  test.skipIf(!isLong)("holds with the precaution against a repeated append", () => {
     expect(outcomeOf("repeated-append-avoided")).toEqual([1328, 3154, 13]);
     expect(outcome(check(pySyncObj))).toEqual([1925, 5790, 15]);
   });

@@ -18,7 +18,7 @@ const TOO_LARGE = ["raft-js/reads-alone", "raft-js/transfer-trusted", "raft-js/o
 test.each([
   ["raft-js/joint-not-inherited", "the change of members does not end"],
   ["raft-js/learner-deposes", "the cluster keeps no leader"],
-])("%s commits again, and yet %s", async (name, reason) => {
+])("%s commits again, but fails because %s", async (name, reason) => {
   const { at } = mutants.find(({ model }) => model.name === name)!;
   expect((await check(name, at)).stdout).toContain(reason);
 });

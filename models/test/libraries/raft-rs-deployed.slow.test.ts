@@ -14,12 +14,12 @@ import { features, runs } from "./raft-rs-features.ts";
 
 // The harness takes minutes to build.
 describe.skipIf(lacksCargo || !isLong)("the deployed raft-rs", () => {
-  test("has the defects without Muchado, too", () => {
+  test("shows its defects without Muchado, too", () => {
     const printed = new Cargo(folderAt(crate), []).run("test", "--locked", "--test=findings");
     expect(printed).toContain("11 passed; 0 failed");
   });
 
-  test.each(findings)("$name ends as expected", async ({ name, expected }) => {
+  test.each(findings)("gives the expected verdict for $name", async ({ name, expected }) => {
     const { stdout } = await muchado(["check", name, "--workers", "1"], { cwd: folder() });
     expect(stdout).toMatch(expected === "violated" ? /^refuted / : /^holds /);
   });
@@ -48,7 +48,7 @@ describe.skipIf(lacksCargo || !isLong)("the deployed raft-rs", () => {
 
   describe.each(runs)("with $title", ({ names, at }) => {
     // Without `recovers`, whose own calls would count too.
-    test("uses these features", () => {
+    test("uses these features in its runs", () => {
       const { model, calls } = watchedModel(withFeatures());
       check(model, at);
       expect(names.filter((name) => !features[name].happens(calls))).toEqual([]);

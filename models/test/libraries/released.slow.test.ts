@@ -96,7 +96,7 @@ describe("a released certificate", () => {
   });
 
   test.for(sampleOf(config.runs, 1))(
-    "that 3383f2e wrote of $target passes a new search",
+    "of $target, written by 3383f2e, passes a new search",
     async (run, { skip }) => {
       skip(IS_SKIPPED[run.target] ?? false);
       const certificates = join(released, "3383f2e/certificates");

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { type Exploration, explore, exploreParallel, instantiate, judge } from "../../../src/index.ts";
 import duellingProposers from "../../liveness/duelling-proposers.ts";
 
-test("a loop is the same for any number of workers", async () => {
+test("the loop of a liveness counterexample is the same for any number of workers", async () => {
   const reference = {
     module: new URL("../../liveness/duelling-proposers.js", import.meta.url).href,
     export: "default",

@@ -21,8 +21,8 @@ function violated(model: Model): { readonly [property: string]: boolean } {
   );
 }
 
-describe("known results", () => {
-  test("the alternating bit protocol delivers if receipts are strongly fair, and not if they are weakly", () => {
+describe("known results about liveness", () => {
+  test("the alternating bit protocol delivers with strongly fair receipts, but not weakly fair ones", () => {
     expect(violated(alternatingBitDefault)).toEqual({});
     expect(violated(alternatingBit("weak", "", { receipts: "weak" }))).toEqual({
       delivers: true,
@@ -47,12 +47,12 @@ test.each([
   ["peterson/favours-first", "p2 gets its turn"],
   ["peterson/favours-second", "p1 gets its turn"],
   ["unopposed-proposer/promises-once", "decides"],
-])("%s breaks only: %s", (name, property) => {
+])("%s violates only these liveness properties: %s", (name, property) => {
   const { model } = mutants.find((mutant) => mutant.model.name === name)!;
   expect(Object.keys(violated(model))).toEqual([property]);
 });
 
-test("two-phase commit whose participants never hear of an abort breaks only: settles", () => {
+test("two-phase commit whose participants never hear of an abort violates only the property settles", () => {
   const without = (lacking: string): Model => ({
     ...twoPhaseCommit,
     system(bounds) {
@@ -75,7 +75,7 @@ test.each([
   [[1, 3, 3, 4, 3], ["goesOn"]],
   [[1, 2, 3, 3, 3], ["recurs"]],
   [[1, 2, 3, 4, 2], ["stays"]],
-])("each kind of property of runs can be broken alone: the jumps %j break %j", (jumps, broken) => {
+])("each kind of liveness property can be violated alone: the jumps %j violate %j", (jumps, broken) => {
   const jumping = model({
     name: "jumping",
     about: "goes from each number to the one that stands there",

@@ -16,7 +16,7 @@ const mutants = catalog
   .flatMap(({ mutant }) => mutant ?? [])
   .filter(({ of, survives }) => PROTOCOLS.includes(of) && survives === undefined);
 
-test("each of the protocols has mutants", () => {
+test("each protocol has mutants", () => {
   expect(new Set(mutants.map(({ of }) => of))).toEqual(new Set(PROTOCOLS));
 });
 

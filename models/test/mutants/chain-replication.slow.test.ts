@@ -4,7 +4,7 @@ import chainReplication from "../../protocols/chain-replication.ts";
 import { check } from "../fixtures/check.ts";
 
 describe("a defect in Chain Replication", () => {
-  test.each(mutants)("is what is wrong where it is caught: $model.name", ({ at }) => {
+  test.each(mutants)("is the only cause: the original holds at the bounds of $model.name", ({ at }) => {
     expect(check(chainReplication, at).verdict).toBe("holds");
   });
 });

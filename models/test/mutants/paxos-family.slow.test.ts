@@ -66,12 +66,12 @@ describe("a defect in a protocol of the Paxos family", () => {
       mutants.filter(({ survives }) => !survives),
       8,
     ),
-  )("$model.name is caught", ({ model, at }) => {
+  )("is caught: $model.name", ({ model, at }) => {
     expect(outcome(check(model, at))).toBe(catches[model.name]);
   });
 });
 
-test.runIf(isLong)("a log merged slot by slot is no branch, with three ballots of two entries", () => {
+test.runIf(isLong)("merging logs slot by slot violates log-match, with three ballots of two entries", () => {
   const { model, at } = ofMultiPaxos.find(({ model }) => model.name.endsWith("merges-slot-by-slot"))!;
   expect(outcome(check(model, at))).toBe(
     'log-match, 17 steps: leader n3 holds ["m2.1","m1.2"] at (3,0), where the branch says ["m2.1"]',

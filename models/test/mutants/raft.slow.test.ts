@@ -19,7 +19,7 @@ describe("a defect in Raft", () => {
     expect(outcome(check(model, at))).toBe(catches[model.name.replace("raft/", "")]);
   });
 
-  test.each(mutants)("is what is wrong where it is caught: $model.name", ({ at }) => {
+  test.each(mutants)("is the only cause: the original holds at the bounds of $model.name", ({ at }) => {
     expect(check(raft, at).verdict).toBe("holds");
   });
 });

@@ -30,6 +30,6 @@ test.each(sampleOf(common, 5))(
   },
 );
 
-test.runIf(isLong)("random runs find a log merged slot by slot at last", async () => {
+test.runIf(isLong)("long random runs find the mutant that merges logs slot by slot", async () => {
   await expectFound(mutants.find(isRare)!, 1, 200_000);
 });

@@ -14,7 +14,7 @@ const LARGEST = "KV_correct";
 const affordable = runs.filter(([name]) => isLong || name !== LARGEST);
 
 test.each(sampleOfEach(affordable, ([, over]) => over.split("(")[0], 1))(
-  "%s over %s comes to the same verdict as on the ADO",
+  "%s over %s has the same verdict as on the ADO",
   (_, over, one) => {
     for (const world of [undefined, over]) {
       const { ending, fault, violations } = explore(instantiate(theoremOf(one, world).model));
@@ -26,7 +26,7 @@ test.each(sampleOfEach(affordable, ([, over]) => over.split("(")[0], 1))(
 );
 
 describe("a program over a protocol", () => {
-  test("keeps its promises, at states that are many more than on the ADO", () => {
+  test("holds, with many more states than on the ADO", () => {
     const mutex = find("mutex");
     const [onAdo, onNetwork] = [undefined, "multi-paxos(nodes = 3, ballots = 2, entries = 1)"].map((over) =>
       run(mutex, over),
@@ -35,7 +35,7 @@ describe("a program over a protocol", () => {
     expect(onNetwork).toMatchObject({ ending: "complete", violations: [], states: 11_764 });
   });
 
-  test("is found again by a worker thread", async () => {
+  test("can be loaded and searched by worker threads", async () => {
     const { model, reference } = theoremOf(find("mutex"), small);
     const found = await exploreParallel(instantiate(model), { workers: 2, reference });
     expect(found).toMatchObject({
@@ -45,7 +45,7 @@ describe("a program over a protocol", () => {
     });
   });
 
-  test("times out as often as may fail or be lost, and without end where neither is bounded", () => {
+  test("times out as often as `fails` and `lost` allow, and without limit if neither is given", () => {
     const bounded = (more: string) => {
       const mutex = find("mutex");
       const { model } = theoremOf({ ...mutex, given: `${mutex.given}${more}` }, small);
@@ -63,13 +63,13 @@ describe("a program over a protocol", () => {
     expect(once!.states).toBeLessThan(twice!.states);
   });
 
-  test("is found out as on the ADO, also where it has several objects", () => {
+  test("has the same violation as on the ADO, also with several objects", () => {
     const mutant = find("tm-decide-not-pushed");
     for (const over of [undefined, mutant.over[0]]) expect(run(mutant, over).violations).toHaveLength(1);
   });
 });
 
-test("The account of calls over a protocol: a pull that fails out of turn does not lack a ballot", () => {
+test("a pull over a protocol that fails out of turn is not reported as lacking a ballot", () => {
   const over = "vertical-paxos(ballots = 2, entries = 1)";
   const { remarks } = account("return o.inc()?;", over, "clients = 2, each inc(), fails = 0");
   expect(remarks).toEqual([expect.stringMatching(/^steps that end a call: inc [1-9].* and [1-9]/)]);
@@ -79,6 +79,6 @@ test.each<[string, Parameters<typeof expectViolatedOver>[0]]>([
   ["one acceptor is enough to commit", (_, bounds) => paxosRules(bounds, { commit: 1 })],
   ["one promise is enough to lead", (_, bounds) => paxosRules(bounds, { election: 1 })],
   ["a leader adopts nothing", (rules) => ({ ...rules, adopt: ([nothing]) => nothing! })],
-])("A protocol with a defect shows in the program that runs over it: %s", (_, vary) => {
+])("a defect in a protocol shows in the program that runs over it: %s", (_, vary) => {
   expectViolatedOver(vary);
 });

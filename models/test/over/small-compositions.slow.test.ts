@@ -9,7 +9,7 @@ import { paxosRules } from "../../protocols/paxos-rules.ts";
 import { account, expectViolatedOver, find, run, small } from "../fixtures/compositions.ts";
 
 describe("a program over a protocol", () => {
-  test("is found out as on the ADO", () => {
+  test("has the same violation as on the ADO", () => {
     for (const over of [undefined, small])
       expect(run(find("lock-taken-over"), over).violations).toHaveLength(1);
   });
@@ -27,7 +27,7 @@ describe("a program over a protocol", () => {
     expect(explore(instantiate(read.entries[0]!.model)).ending).toBe(ending);
   });
 
-  test("is told step by step: what the client asks, and what the nodes do", () => {
+  test("has a trace that tells what the client asks and what the nodes do", () => {
     const { model } = theoremOf(find("lock-taken-over"), small);
     const instance = instantiate(model);
     const properties = instance.defaultProperties;
@@ -74,10 +74,10 @@ describe("a program over a protocol", () => {
   });
 });
 
-describe("a theorem over a protocol gives an account of its calls:", () => {
+describe("the report on the calls of a theorem over a protocol", () => {
   const one = "multi-paxos(nodes = 1, ballots = 1, entries = 1)";
 
-  test("how many end with an answer and with FAIL", () => {
+  test("says how many calls end with an answer and how many with FAIL", () => {
     const { vacuous, remarks } = account("return o.inc()?;", one, "clients = 1, each inc(), fails = 0");
     expect(vacuous).toEqual([]);
     expect(remarks).toEqual(["steps that end a call: inc 1 with an answer and 0 with FAIL"]);
@@ -86,7 +86,7 @@ describe("a theorem over a protocol gives an account of its calls:", () => {
   test.each([
     ["multi-paxos(nodes = 1, ballots = 2, entries = 1)", "ballot", "ballots"],
     ["raft(servers = 2, terms = 2, entries = 1)", "term", "terms"],
-  ])("that none succeeds for want of a further round, over %s", (over, round, bound) => {
+  ])("says that no call succeeds because the rounds run out, over %s", (over, round, bound) => {
     const { vacuous, remarks } = account(
       "if (o.get()? == FAIL || o.get()? == FAIL) { return; } return o.inc()?;",
       over,
@@ -100,13 +100,13 @@ describe("a theorem over a protocol gives an account of its calls:", () => {
     );
   });
 
-  test("a call may end as its election is won", () => {
+  test("counts a call that ends in the step that wins its election", () => {
     const { vacuous, remarks } = account("if (o.pull() == FAIL) { return; } return 1;", one);
     expect(vacuous).toEqual(["action o.accept never happened"]);
     expect(remarks?.[0]).toMatch(/^steps that end a call: inc 1 with an answer/);
   });
 
-  test("that a leader has no room for a method", () => {
+  test("says that a leader has no room for a method", () => {
     expect(account("o.pull(); o.inc(); o.get(); return o.push();", one).vacuous).toEqual([
       "no invocation of get ever succeeded: its client may invoke no more methods from one pull to the next",
     ]);
@@ -123,7 +123,7 @@ function expectToShowOnTheNetworkOnly(source: string): void {
   expect(read.entries[0]!.model.composes).toBeUndefined();
 }
 
-test("a program that reads at a leader without a push reads what is old, over a protocol and not on the ADO", () => {
+test("a read at a leader without a push can be stale over a protocol, but not on the ADO", () => {
   const source = `
     ADO R { shared v : int := 0; method set(n) { this.v := n; } method get() { return this.v; } }
     DApp Local(x: R) {
@@ -138,7 +138,7 @@ test("a program that reads at a leader without a push reads what is old, over a 
   expectToShowOnTheNetworkOnly(source);
 });
 
-test("a client learns late what it has done, over a protocol and not on the ADO", () => {
+test("a client can learn late that its call took effect over a protocol, but not on the ADO", () => {
   const claim = "always Telling x.v == 1 ==> (exists c: c.done || c.failed)";
   const source = `
     ADO R { shared v : int := 0; method set(n) { this.v := n; } }
@@ -152,7 +152,7 @@ test("a client learns late what it has done, over a protocol and not on the ADO"
   expectToShowOnTheNetworkOnly(source);
 });
 
-test("A protocol with a defect shows in the program that runs over it: one acceptor is enough to commit", () => {
+test("a protocol that commits with one acceptor breaks the program that runs over it", () => {
   expectViolatedOver((_, bounds) => paxosRules(bounds, { commit: 1 }));
 });
 
@@ -172,15 +172,15 @@ function refusal(over: string, { claim = "KVDirect implements KV", bounds = "" }
   throw new Error(`nothing is wrong with ${over}`);
 }
 
-describe("what makes no sense over a protocol is refused, and why is said:", () => {
-  test("protocols that serve no clients, or that there are not", () => {
+describe("a theorem over a protocol", () => {
+  test("is refused if the protocol serves no clients or does not exist", () => {
     expect(refusal("single-paxos")).toContain("it decides one value once");
     expect(refusal("chain-replication")).toContain("cannot become its owner by pulling");
     expect(refusal("paxos")).toContain("there is no protocol called paxos that programs can run over");
     expect(refusal("hope")).toContain("there is no protocol called hope");
   });
 
-  test("bounds that the protocol does not have, or cannot take", () => {
+  test("is refused with bounds that the protocol does not have or cannot take", () => {
     expect(refusal("multi-paxos(rounds = 2)")).toBe(
       'composed: over multi-paxos: there is no bound "rounds"; its bounds: nodes, ballots, entries',
     );
@@ -189,11 +189,11 @@ describe("what makes no sense over a protocol is refused, and why is said:", () 
     expect(refusal("multi-paxos", { bounds: ", times = 2" })).toContain("`times` bounds the ADO");
   });
 
-  test("a claim that calls return", () => {
+  test("is refused if it claims that calls return", () => {
     expect(refusal("multi-paxos", { claim: "KVDirect returns" })).toContain("a question about the ADO");
   });
 
-  test("every protocol of the catalog is one or the other", async () => {
+  test("can ask every protocol of the catalog whether it serves clients", async () => {
     const protocols = (await loadCatalog("multi-paxos")).filter(({ kind }) => kind === "protocol");
     for (const { model, over } of protocols)
       expect([model.name, over?.kind]).toEqual([model.name, expect.any(String)]);

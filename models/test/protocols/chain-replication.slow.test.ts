@@ -22,13 +22,13 @@ describe("Chain Replication refines the ADO at many bounds, whatever the master 
   });
 });
 
-test.runIf(isLong)("what follows from refinement holds with two updates an epoch", () => {
+test.runIf(isLong)("what follows from refinement holds of Chain Replication with two updates", () => {
   const properties = ["sorts-to-ado-21", "refines-smr"];
   const run = { bounds: { updates: 2 }, faults: { crash: 2, suspect: 2 }, properties };
   expect(outcome(check(chainReplication, run))).toEqual([261971, 1315376, 36]);
 });
 
-test("what follows from refinement is also checked by itself", () => {
+test("Chain Replication passes a direct check of the properties that follow from refinement", () => {
   const properties = ["sorts-to-ado-21", "refines-smr"];
   expect(outcome(check(chainReplication, { properties }))).toEqual(expect.any(Array));
 });

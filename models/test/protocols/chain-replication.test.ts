@@ -9,25 +9,25 @@ const runs: readonly (readonly [PinnedRun, readonly number[]])[] = [
   [{ faults: { suspect: 0 } }, [2966, 11119, 21]],
 ];
 
-describe("Chain Replication refines the ADO without being vacuous, in as many states as ever", () => {
+describe("Chain Replication refines the ADO without being vacuous, with the pinned number of states", () => {
   test.each(runs)("at %j", (run, counts) => {
     expect(outcome(check(chainReplication, run))).toEqual(counts);
   });
 });
 
-test("At its default bounds it refines the ADO, and every kind of event occurs, late ones and failures included", () => {
+test("Chain Replication refines the ADO at its default bounds, with every kind of event", () => {
   const run = check(chainReplication);
   expect(outcome(run)).toEqual([15408, 63908, 23]);
   const events = ["PullOk", "InvokeOk", "PushOk", "LatePull", "LatePush", "ReadFail", "PushFail", "PullFail"];
   for (const event of events) expect(run.coverage.events[event], event).toBeGreaterThan(0);
 });
 
-describe("bounds that make no sense are refused in one line", () => {
+describe("Chain Replication", () => {
   test.each([
     ["servers", 1, "2..5"],
     ["epochs", 1, "2..4"],
     ["updates", 0, "1..2"],
-  ])("%s=%i", (bound, value, range) => {
+  ])("refuses the bound %s=%i in one line", (bound, value, range) => {
     const build = () => instantiate(chainReplication, { [bound]: value });
     expect(build).toThrow(BoundsError);
     expect(build).toThrow(`chain-replication: ${bound}=${value} is not an integer in ${range}`);

@@ -48,7 +48,7 @@ const tried = sampleOf(
   2,
 );
 
-describe("the Paxos family refines the ADO without being vacuous, in as many states as ever", () => {
+describe("the Paxos family refines the ADO without being vacuous, with the pinned numbers of states", () => {
   test.each(tried)("$model.name with $run", ({ model, run, counts }) => {
     expect(outcome(check(model, run))).toEqual(counts);
   });
@@ -59,19 +59,19 @@ test("every kind of ADO event occurs in cas-paxos", () => {
 });
 
 test.each([singlePaxos, multiPaxos, casPaxos, verticalPaxos])(
-  "what follows from refinement is also checked by itself for $name",
+  "$name passes a direct check of the properties that follow from refinement",
   (model) => {
     expectWhatFollows(model);
   },
 );
 
-test("Every kind of ADO event occurs in Vertical Paxos II but for a late pull: it elects only who was activated last", () => {
+test("Vertical Paxos II has every kind of ADO event but a late pull, as it elects only the latest", () => {
   const { coverage } = check(verticalPaxos, { bounds: { variant: 2, ballots: 3 } });
   expect(coverage.events.LatePush).toBeGreaterThan(0);
   expect(coverage.events.LatePull ?? 0).toBe(0);
 });
 
-test.each([1, 2, 4])("bounds of %i nodes make sense too", (nodes) => {
+test.each([1, 2, 4])("Multi-Paxos holds with %i nodes too", (nodes) => {
   expect(outcome(check(multiPaxos, { bounds: { nodes, ballots: 2 }, faults: noCrash }))).toEqual(
     expect.any(Array),
   );

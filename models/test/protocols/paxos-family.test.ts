@@ -13,7 +13,7 @@ const runs = [
   { model: verticalPaxos, counts: [12922, 58400, 19] },
 ];
 
-describe("the Paxos family refines the ADO without being vacuous, in as many states as ever", () => {
+describe("the Paxos family refines the ADO without being vacuous, with the pinned numbers of states", () => {
   test.each(runs)("$model.name with two ballots", ({ model, counts }) => {
     expect(outcome(withTwoBallots(model))).toEqual(counts);
   });
@@ -23,7 +23,7 @@ test.each([singlePaxos, multiPaxos, verticalPaxos])("every kind of ADO event occ
   expectEveryEvent(model);
 });
 
-describe("bounds", () => {
+describe("the bounds of the Paxos family", () => {
   test("allow logs of more than six methods, and more than four ballots", () => {
     const instance = instantiate(multiPaxos, { nodes: 1, ballots: 5, entries: 2 }, { crash: 0 });
     const { ending, depth } = explore(instance, { maxDepth: 8, auditWork: 0 });
@@ -37,7 +37,7 @@ describe("bounds", () => {
     expect(root.load(pack(instance, state), address)).toEqual(state);
   });
 
-  test("of one ballot are too few for Vertical Paxos, which would have nothing to read", () => {
+  test("must give Vertical Paxos more than one ballot, or it has nothing to read", () => {
     expect(() => instantiate(verticalPaxos, { ballots: 1 })).toThrow("ballots=1 is not an integer in 2..8");
   });
 });

@@ -9,7 +9,7 @@ test("Raft refines the ADO while one server at a time is added or removed", () =
   expect(outcome(check(raftReconfiguration, { faults: { crash: 0 } }))).toEqual([25014, 147453, 20]);
 });
 
-test("Adore refines the ADO: that configurations overlap is enough", () => {
+test("Adore refines the ADO, which needs only that configurations overlap", () => {
   expect(outcome(check(adore))).toEqual(expect.any(Array));
 });
 

@@ -8,7 +8,7 @@ test("Raft refines the ADO with three terms, without a crash and with one", () =
   expect(outcome(check(raft, { bounds }))).toEqual([139437, 664095, 23]);
 });
 
-test("what follows from refinement is also checked by itself", () => {
+test("Raft passes a direct check of the properties that follow from refinement", () => {
   const properties = ["sorts-to-ado-21", "refines-smr"];
   expect(outcome(check(raft, { properties }))).toEqual(expect.any(Array));
 });

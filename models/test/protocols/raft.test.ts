@@ -9,13 +9,13 @@ const runs: readonly Pinned[] = [
   { model: raft, run: { bounds: { servers: 2 } }, counts: [238, 422, 11] },
 ];
 
-describe("Raft refines the ADO without being vacuous, in as many states as ever", () => {
+describe("Raft refines the ADO without being vacuous, with the pinned number of states", () => {
   test.each(runs)("with $run", ({ model, run, counts }) => {
     expect(outcome(check(model, run))).toEqual(counts);
   });
 });
 
-test("terms, entries and servers must be enough for two leaders", () => {
+test("Raft refuses bounds that are too small for two leaders", () => {
   expect(() => instantiate(raft, { terms: 1 })).toThrow("raft: terms=1 is not an integer in 2..6");
   expect(() => instantiate(raft, { servers: 1 })).toThrow("raft: servers=1 is not an integer in 2..7");
 });

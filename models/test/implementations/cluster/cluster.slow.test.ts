@@ -21,7 +21,7 @@ const cluster = (...words: readonly string[]) =>
 /** Where a run that nobody looks at leaves its files. */
 const unread = ["--out", join(folder, "unread")];
 
-test("servers that are killed, on a network that drops, delays and repeats, answer as one store would", () => {
+test("a cluster answers like one store, despite kills and lost, delayed and repeated messages", () => {
   const out = join(folder, "disturbed");
   const words = ["--requests", "20", "--kills", "4", "--seconds", "600", "--seed", "1"];
   const { status, stdout } = cluster(...words, "--out", out);
@@ -40,7 +40,7 @@ test("servers that are killed, on a network that drops, delays and repeats, answ
   expect(explained.stdout).toMatch(/^explained /);
 });
 
-test("a program that reads without its lock is found out", () => {
+test("a real cluster exposes a program that reads without its lock", () => {
   const mutant = join(root, "models/applications/mutants/kv-lock-read-without-lock.ado");
   const program = join(folder, "torn.ado");
   writeFileSync(
@@ -56,7 +56,7 @@ theorem torn: KVLock implements KV given clients = 2, times = 3,
   expect(seeds.some(shows)).toBe(true);
 });
 
-test("a method that a log has no room for ends the run", () => {
+test("a method that is too large for the log ends the cluster's run with a message", () => {
   const program = join(folder, "long.ado");
   writeFileSync(
     program,
@@ -72,7 +72,7 @@ theorem long: KVDirect implements KV given clients = 2, times = 2, each set("a",
 });
 
 test.runIf(isLong)(
-  "the counterexample of a server that replies before it persists happens on real ones",
+  "the counterexample of a server that replies before it persists also happens on real servers",
   () => {
     const found = run(
       "bin/muchado.js",
@@ -87,7 +87,7 @@ test.runIf(isLong)(
   },
 );
 
-test("what makes no sense is said in one line", () => {
+test("the cluster command refuses a wrong option or program in one line", () => {
   expect(cluster("--kills", "many")).toEqual({
     status: 64,
     stdout: "cluster: --kills is a whole number from 0 to 100, not many\n",
