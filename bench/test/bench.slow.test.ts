@@ -25,7 +25,7 @@ test.runIf(isLong)("the benchmark runs, and all explorers count the same states 
   expect(stdout).toMatch(/two workers that had nothing to share would be \d+\.\d\d times as fast/);
 });
 
-test("a process is measured with all its threads", async () => {
+test("the measurement of a process includes all its threads", async () => {
   const busy = "while (process.cpuUsage().user < 200_000); console.log('done');";
   const { wallSeconds, cpuSeconds, output, peakBytes } = await measure([process.execPath, "-e", busy]);
   expect(output).toBe("done\n");
@@ -39,7 +39,7 @@ test("a process that fails is not measured, unless its exit code is expected", a
   await expect(measure(["false"], [0, 1])).resolves.toMatchObject({ output: "" });
 });
 
-test("figures replace those of the last time and leave the text around them", () => {
+test("new figures replace the old ones on the page, and leave the text around them", () => {
   const text = "before\n<!-- figures of spin -->\n\nold\n\n<!-- end of spin -->\nafter\n";
   expect(insert(insert(text, "spin", "first"), "spin", "new")).toBe(text.replace("old", "new"));
   expect(() => insert(text, "liveness", "new")).toThrow("no place for the figures");

@@ -6,7 +6,7 @@ import { root } from "../contenders.ts";
 const bench = (...words: readonly string[]) =>
   spawnSync(process.execPath, [`${root}dist/bench/bench.js`, ...words], { encoding: "utf8" });
 
-test("without a name, the benchmarks are listed, among them all that have figures on the page", () => {
+test("without a name, bench lists the benchmarks, including all that have figures on the page", () => {
   const { stdout, status } = bench();
   const listed = [...stdout.matchAll(/^ {2}(\w+) /gm)].map(([, name]) => name);
   const page = readFileSync(`${root}bench/README.md`, "utf8");
@@ -15,7 +15,7 @@ test("without a name, the benchmarks are listed, among them all that have figure
   expect(status).toBe(0);
 });
 
-test("a wrong name is refused with the same list", () => {
+test("an unknown name is refused with the list of benchmarks", () => {
   const { stderr, status } = bench("spinn");
   expect(stderr).toMatch(/^there is no benchmark "spinn"\n.*\n {2}spin /);
   expect(status).toBe(64);

@@ -12,7 +12,7 @@ test.for([
   ["go", "if a, ok := b[c]; ok {", []],
   ["go", 'if a > b {\n\tpanic("never")', []],
 ] as const)(
-  "a condition in %s, as in %j, is dropped and turned unless it is left alone",
+  "a condition in %s, as in %j, is mutated by dropping and negating it, unless it is exempt",
   ([language, source, texts]) => {
     expect(changedConditions(source, language).map(({ text }) => text)).toEqual(texts);
   },

@@ -4,7 +4,7 @@ import { buildOf, compare, type Run, rowsWith, sentence, type Turn } from "../tw
 
 const run = (cpuSeconds: number, states = 1000): Run => ({ cpuSeconds, states });
 
-test("two builds take turns, and each row has its ratio", async () => {
+test("two builds are measured in turns, and each row shows the ratio of their times", async () => {
   const lines: string[] = [];
   await compare({ ours: root, theirs: root, rows: ["ado-r"], pairs: 1 }, (line) => lines.push(line));
   expect(lines).toEqual([
@@ -28,16 +28,16 @@ test("a row in which one build differs from itself by more than 0.02 is too nois
   expect(sentence([[run(1), run(1), run(1.03)]])).toContain("too noisy: says nothing");
 });
 
-test("builds that search other states are not compared in silence", () => {
+test("a comparison of two builds says so if they search different numbers of states", () => {
   expect(sentence([[run(1, 1200), run(1), run(1)]])).toMatch(/other searches: 1,200 states, 1,000 before$/);
 });
 
-test("rows are chosen by words that they have", () => {
+test("the rows of a comparison are selected by words in their names", () => {
   expect(rowsWith("paxos --bound ballots=4, ado-r")).toEqual(["paxos --bound ballots=4", "ado-r"]);
   expect(() => rowsWith("raft")).toThrow('no row has "raft" in it; there are\n  two-phase-commit');
 });
 
-test("a commit that is not there cannot be compared with", () => {
+test("a comparison with a commit that does not exist is refused", () => {
   expect(() => buildOf("no-such-commit", () => {})).toThrow('this repository has no commit "no-such-commit"');
   expect(() => buildOf("--all", () => {})).toThrow('this repository has no commit "--all"');
 });

@@ -9,7 +9,7 @@ test("the reference of the exports is current; `npm run exports` writes it again
   expect(readFileSync(PAGE_FILE, "utf8")).toBe(exportsPage());
 });
 
-test("it has exactly the values that the module has when it runs", () => {
+test("the reference of the exports lists exactly the values that the module exports at run time", () => {
   const values = [...current.get("muchado")!].filter(([, { keyword }]) => !/interface|type/.test(keyword));
   expect(values.map(([name]) => name).sort()).toEqual(Object.keys(muchado).sort());
 });

@@ -13,7 +13,7 @@ function reachable<S>(instance: Instance, view: (state: S) => readonly unknown[]
   return new Set([...states.values()].map((state) => view(state as S).join()));
 }
 
-test("the program and the hand-written model reach the same counters and tickets", () => {
+test("the tickets program and its hand-written model reach the same counters and tickets", () => {
   const source = readFileSync(`${root}bench/programs/tickets.ado`, "utf8");
   const read = theoremsOf("tickets.ado", source.replaceAll("= 3,", "= 2,"));
   if ("errors" in read) throw new Error(read.errors[0]!.message);
