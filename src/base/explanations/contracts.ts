@@ -5,15 +5,15 @@
 
 export const CONTRACTS = {
   javascript: "nodes of the host `javascript` have their own state, clock and timers",
-  go: "nodes of `goProgram` keep their state where the dump sees it",
-  goroutines: "goroutines and timers of Go run in one order within an input",
-  java: "nodes of `javaProgram` run on the kit's scheduler, and share nothing",
-  python: "nodes of `python` keep their state where the dump sees it",
-  rust: "nodes of `rustProgram` show their state by `Debug`, and send JSON",
+  go: "nodes of `goProgram` keep all their state where the dump shows it",
+  goroutines: "a Go node's goroutines and timers run in one fixed order for each input",
+  java: "nodes of `javaProgram` run on Muchado's scheduler, and share no state",
+  python: "nodes of `python` keep all their state where the dump shows it",
+  rust: "nodes of `rustProgram` show all their state in `Debug`, and send JSON",
   program: "nodes of `program` share a process, and show their state in a dump",
-  webassembly: "nodes of `webassembly` do the same as your native build",
+  webassembly: "nodes of `webassembly` behave like your native build",
   nodes: "how the network, storage, clients and options of `nodeModel` behave",
-  compiled: "compiled code with one struct of state does the same as your native build",
+  compiled: "code that is compiled to WebAssembly behaves like your native build",
   observer: "`withObserver` sees every leader, commit and change of members",
 };
 

@@ -6,25 +6,25 @@ export const PROPERTIES: { readonly [id: string]: Requirement } = {
   "refines-ado": {
     summary: "the protocol acts like an atomic distributed object (ADO)",
     detail:
-      "Every step must be some pulls, invokes and pushes that the ADO allows, or none. A pull is an election: a leader opens a round, and adopts a log. An invoke appends an entry to its round, and a push commits entries. The rules are PullPre, InvokePre and PushPre, and R1, R2 and R3 where members change.",
+      "Each step of the protocol must amount to a sequence of operations that the ADO allows, which may be empty. A pull is an election: a leader opens a round (a term or ballot) and adopts a log. An invoke appends an entry in that round, and a push commits entries. Their rules are PullPre, InvokePre and PushPre. Changes of members must also obey R1, R2 and R3.",
     example: "A node wins an election although it lacks a committed entry.",
     remedy:
-      'Look up the rule that the report names. For nodes that keep no log, write `without: ["refines-ado"]`.',
+      'Run `muchado explain` on the rule that the report names, such as PullPre. If your nodes keep no log, write `without: ["refines-ado"]` in the model.',
   },
   linearizable: {
     summary: "clients get answers that a single copy of the object could give",
     detail:
-      "There must be one order of all calls that explains their answers, and in which a call comes after each that had returned before it began. A call without an answer may or may not have taken effect. In a library, no request may get two different answers.",
+      "The calls of all clients must fit one sequential order that gives the same answers. If one call returned before another began, it must come first in that order. A call without an answer may or may not have taken effect. In the check of a library, no request may get two different answers.",
     example: "A new leader answers a read from its old state, after a write has returned.",
     remedy:
-      "Answer only from committed state, confirm the leadership before a read, and apply a retried request once.",
+      "Answer only from committed state. Have a leader confirm that it still leads before it answers a read, and apply a retried request only once.",
   },
   agreement: {
     summary: "all nodes commit and apply the same values",
     detail:
-      "No two nodes may commit or apply different values at one index, and no node may apply or commit what it should not have yet.",
+      "No two nodes may commit or apply different values at the same index of the log. A node must hold every entry that it counts as committed. It may apply only committed entries, in the order of the log, and may compact only committed entries.",
     example:
-      "A follower takes over the leader's count of commits while it still holds an entry of an older leader.",
+      "A follower adopts the leader's commit index while its log still holds a conflicting entry from an older leader, and so commits that entry.",
     remedy: "Let a follower commit only as far as its log is known to match the leader's.",
   },
   "one-leader": {
@@ -38,69 +38,75 @@ export const PROPERTIES: { readonly [id: string]: Requirement } = {
     detail:
       "At least a quorum of nodes must hold each entry that is committed. That is a majority of the voters, unless the option `quorum` says otherwise.",
     example: "A follower acknowledges an entry before it stores it, and crashes.",
-    remedy: "Store before you acknowledge, and never let a stale message cut the log.",
+    remedy: "Store an entry before you acknowledge it, and never let a stale message truncate the log.",
   },
   "log-match": {
     summary: "each node's log is one that some leader has had",
     detail:
-      "The logs of all leaders form a tree. The log of every node must be a branch of that tree, or the beginning of one.",
+      "The logs of all leaders form a tree, which branches where two logs differ. The log of every node must be a path in that tree from its root, that is, a prefix of some leader's log.",
     example: "A follower appends a new leader's entry behind a stale entry of its own.",
     remedy: "Compare the index and the term of the previous entry before you append.",
   },
   "term-grows": {
     summary: "a node's term never falls",
-    detail: "The observed `term` of a node may fall only in a crash.",
-    example: "A node takes over the term of a delayed message.",
+    detail: "The `term` that a node reports may decrease only when the node crashes.",
+    example: "A node adopts the lower term of a delayed message.",
     remedy: "Ignore or refuse the messages of earlier terms.",
   },
   "commit-grows": {
-    summary: "a node takes back no commit",
+    summary: "a node's count of committed entries never falls",
     detail:
-      "The observed `committed` of a node may fall only in a crash. If a node does not show that count, the same is true of how much it has `applied`. A leader that steps down may drop its count to 0, since in many forms of Paxos only leaders keep one, but not what it has applied.",
-    example: "A follower takes over the lower count of commits from a new leader, or from a delayed message.",
-    remedy: "Keep the larger of the two counts, and ignore a snapshot that is older than the node's commit.",
+      "The count `committed` that a node reports may decrease only when the node crashes. If a node does not report that count, the rule applies to `applied` instead. A leader that steps down may reset `committed` to 0, since in many forms of Paxos only leaders keep it, but its `applied` must not decrease.",
+    example: "A follower adopts a lower commit index from a new leader, or from a delayed message.",
+    remedy:
+      "Keep the larger of the node's commit index and the message's. Ignore a snapshot that ends before the node's commit index.",
   },
   "no-trap": {
     summary: "no node throws, panics, exits or hangs",
     detail:
-      "Every call of a node must return without a failure, and answer only requests that were made. In compiled code, undefined behaviour that clang detects, a failed assertion and a field out of range are failures too.",
+      "A node must handle every input without an exception, a panic, an exit or an endless loop, and may answer only requests that a client has made. In compiled code, undefined behaviour that clang detects, a failed assertion and a field outside its declared range are violations too.",
     example: "A delayed message names an index that the node has compacted, and the lookup throws.",
     remedy:
-      "Mend the line that the report names. To look behind a known failure, use `--property` or `--all`.",
+      "Fix the line that the report names. To find other violations meanwhile, select other properties with `--property`, or pass `--all`.",
   },
   recovers: {
     summary: "once faults stop, the cluster commits again and keeps a leader",
     detail:
-      "From every state, and with any nodes down that the voters can spare, the others must elect a leader and commit a new request. They must not lose leader after leader, and with `leavesJoint`, a change of members must end. This is a bounded test under fair schedules: see recovery-test, leader-test and change-test. The option `recovery` adds it.",
+      "Muchado stops all faults in each reachable state, and keeps down any set of nodes that still leaves a quorum. The other nodes must then elect a leader and commit a new request, and must not lose one leader after another. With `leavesJoint`, they must also leave a joint configuration. This is a bounded test under fair schedules, whose limits are explained under recovery-test, leader-test and change-test. The model's option `recovery` adds this property.",
     example: "A leader waits for ever for the answer to a snapshot that was lost.",
     remedy:
-      "Retry what the report shows the nodes waiting for. Check that `recovery` names all timers that they need.",
+      "The report shows what the nodes keep doing or waiting for. If they wait for a lost message, have its sender retry. Also check that the option `recovery` lists every timer that the nodes need to make progress.",
   },
   answered: {
     summary: "some request gets an answer",
     detail:
-      "A history without answers is always linearizable. So a run with an `object` is vacuous unless some state has an answer.",
+      "A history without answers is always linearizable, so `linearizable` would pass without testing anything. If the model has an `object`, some request must therefore be answered in some reachable state. Otherwise the check fails as vacuous.",
     example: "The harness never passes the library's results on to the client.",
-    remedy: "Answer requests in the harness, and allow enough timers for a leader to commit.",
+    remedy:
+      "Have the harness pass each result to the client, and raise the bounds of the timers until a leader can be elected and commit.",
   },
   "refines-smr": {
     summary: "the protocol acts like one replicated log",
-    detail: "Seen as state machine replication (SMR), the committed log may only grow, and never change.",
+    detail:
+      "The protocol must refine state machine replication (SMR): a step may append entries to the committed log, but may never change or remove one.",
     example: "A new leader overwrites a committed entry.",
-    remedy: "Have a new leader adopt all that may have been committed.",
+    remedy: "Have a new leader adopt every entry that an earlier leader may have committed.",
   },
   "sorts-to-ado-21": {
     summary: "the rounds, in their order, are a run of the published ADO",
     detail:
-      "The rounds of every state, listed in their order, must be a run of the ADO as it was published in 2021, with the same log at its end. It shares no guard with refines-ado, and so is a second opinion.",
-    example: "A later round starts from a log that lacks what an earlier one has committed.",
-    remedy: "Check refines-ado too, which names the step and the rule.",
+      "In every state, Muchado sorts the protocol's rounds (terms or ballots) and replays them on the ADO as it was published in 2021. That ADO must allow the replay, and end with the same log. This check shares no rule with refines-ado, so it confirms that property independently.",
+    example:
+      "The leader of a later round starts from a log that lacks an entry which an earlier round has committed.",
+    remedy:
+      "Also check `--property refines-ado`, whose report names the offending step and the rule that it breaks.",
   },
   always: {
     summary: "a program's predicate holds in every state",
     detail:
       "The claim `always App predicate` is violated by any reachable state in which the predicate is false.",
-    example: "A transfer is cut short between two objects, and the sum of the accounts is wrong.",
+    example:
+      "A client crashes after it has debited one account and before it credits the other, so the sum of the accounts is wrong.",
     remedy:
       "Follow the trace to the step that makes the predicate false. A call that answers FAIL may still have taken effect.",
   },
@@ -115,15 +121,17 @@ export const PROPERTIES: { readonly [id: string]: Requirement } = {
   sometimes: {
     summary: "a program's predicate holds in some state",
     detail:
-      "The claim `sometimes App predicate` needs a reachable state as its witness. Without one, it is false within the bounds.",
+      "The claim `sometimes App predicate` holds if the predicate is true in at least one reachable state, its witness. If there is no such state within the bounds, the claim fails.",
     example: "No run lets both clients succeed.",
-    remedy: "Raise the bounds, or look for the step that is missing with `muchado explore`.",
+    remedy:
+      "Raise the bounds, or step through the program with `muchado explore` to see which step you expected and is not possible.",
   },
   returns: {
     summary: "the calls of a program return",
     detail:
-      "`App returns` claims that from every state, each call of a live client can still return. `every App returns` claims that each does, `some App returns` that one does as long as there are calls, and `unopposed App returns` that a call does once the other clients are done.",
+      "`App returns` claims that from every reachable state, each call of a client that has not crashed can still return. `every App returns` claims that each such call does return. `some App returns` claims that while calls are pending, one of them returns. `unopposed App returns` claims that a call returns once the other clients have crashed or made their last call.",
     example: "A client waits for a lock whose holder has crashed.",
-    remedy: "Give the loop a way out, or let another client finish the work of one that has crashed.",
+    remedy:
+      "Let the waiting loop give up, or let another client finish the work of the one that has crashed.",
   },
 };

@@ -12,33 +12,37 @@ interface Restriction extends Entry {
 
 export const RESTRICTIONS = {
   deviations: {
-    summary: "only runs that are close to a calm schedule are searched",
+    summary: "only runs that are close to in-order delivery are searched",
     sentence:
       "only runs that depart at most {times} from {hasJobs?delivering messages and finishing jobs in one order|delivering in order}, with inputs, faults and delayed or repeated messages only when all is quiet; the nodes start together, in the order of their numbers{canCrash?, and restart at once}{isSymmetric?; the first timer or failed send is at n1}",
     brief: "a calm schedule, left at most {times}",
-    example: "A defect needs three delayed messages, and the bound allows two.",
-    remedy: "Raise `--bound deviations`, or set it to 0 to search all runs.",
+    example:
+      "A defect shows only if three messages are delayed. Each delay is one deviation from the calm schedule, in which messages arrive in the order of sending, and the bound allows only two.",
+    remedy: "Raise `--bound deviations`, or set it to 0 to lift the restriction.",
   },
   inputs: {
     summary: "only runs with few timers, requests and failed sends are searched",
     sentence: "only runs with at most {most} of all timers, requests and failed sends together",
     brief: "inputs limited to {most}",
     example: "A defect needs two elections and two requests, and the bound allows three inputs.",
-    remedy: "Raise `--bound inputs`, or set it to 0 to leave each input to its own bound.",
+    remedy:
+      "Raise `--bound inputs`, or set it to 0 to lift the restriction. Timers, requests and failed sends are then limited only by their own bounds.",
   },
   prepared: {
     summary: "only runs that begin with the model's script are searched",
     sentence:
       "only runs that begin with {script}, each when all is quiet, with no fault, deviation or other input until all is quiet again, and in which no node meanwhile ignores a message that it would heed later",
     brief: "a prepared start",
-    example: "Two candidates compete in the very first election.",
+    example:
+      "A defect shows only if two candidates compete in the very first election, but the script always elects one leader undisturbed.",
     remedy: "Also search without `--bound prepared=1`.",
   },
   "empty-requests": {
-    summary: "a client with nothing to ask holds up all later ones",
+    summary: "an empty `requests(id)` blocks all requests with later ids",
     sentence: "only runs without the requests from {id} on, since `requests({id})` is empty",
     brief: "no requests from number {id} on",
-    example: "Only the third client reads, and the second has nothing to ask, so no read is ever made.",
+    example:
+      "Only request 3 is a read, and `requests(2)` is empty. Requests are made in the order of their ids, so no read is ever checked.",
     remedy: "Have `requests` return at least one request for each id.",
   },
 } satisfies { readonly [id: string]: Restriction };

@@ -8,17 +8,20 @@ export const GUARDS: { readonly [id: string]: Entry } = {
     summary: "a new leader must keep every committed entry",
     example: "A node with an empty log wins an election after an entry was committed.",
     remedy:
-      "Let every quorum of an election meet every quorum of a commit, and let the winner have or adopt the latest log in it.",
+      "Make every election quorum intersect every commit quorum. The winner must have, or adopt, the most up-to-date log among the nodes that elect it.",
   },
   InvokePre: {
     summary: "only the leader of a round adds entries to it",
-    example: "A candidate appends a request before it has won.",
-    remedy: "Propose only after a quorum has answered for that round.",
+    example: "A candidate appends a request to its log before it has won the election.",
+    remedy:
+      "Let a node propose entries only after a quorum has elected it for that round (its term or ballot).",
   },
   PushPre: {
-    summary: "a leader cannot commit what a later leader has passed over",
-    example: "A node acknowledges an old leader's entry after it has voted for a new leader that lacks it.",
-    remedy: "Refuse the entries of earlier rounds once you have voted, and store that vote.",
+    summary: "a leader cannot commit entries that a later leader has not adopted",
+    example:
+      "A node votes for a new leader that lacks an entry, and then still acknowledges that entry to the old leader, which commits it.",
+    remedy:
+      "Once a node has voted in a round (a term or ballot), have it refuse entries from leaders of earlier rounds. Store the vote, so that it survives a crash.",
   },
 };
 
@@ -27,25 +30,25 @@ export const MEMBER_RULES: { readonly [id: string]: Requirement } = {
   R1: {
     summary: "the quorums of old and new voters must share a node",
     detail:
-      "Every quorum of a leader's old voters must share a node with every quorum of its new ones. So must the quorums of a new leader and of the latest commit.",
+      "When a leader changes the voters, every quorum of the old voters must intersect every quorum of the new ones. Likewise, the quorums of a new leader's voters must intersect those of the voters that made the latest commit.",
     example:
-      "A leader replaces two of three voters at once, and the old and the new ones each elect a leader.",
+      "A leader replaces two of three voters at once. The old voters and the new voters can then each elect a leader.",
     remedy: "Add or remove one voter at a time, or go through a joint configuration.",
   },
   R2: {
     summary: "a change of members waits until the last one is committed",
     detail:
-      "A leader must not act on a change that it appends while an earlier such change in its log is not committed.",
+      "A leader must not append a change of members and start to use the new configuration while an earlier change in its log is still uncommitted.",
     example:
-      "A leader removes two voters in quick succession, and commits with a quorum that the old voters need not meet.",
-    remedy: "Refuse a change while another is open.",
+      "A leader removes two voters in quick succession, and then commits with a quorum that does not intersect every quorum of the original voters.",
+    remedy: "Have the leader refuse a change of members until the previous change is committed.",
   },
   R3: {
     summary: "a leader commits in its own term before it changes members",
     detail:
-      "A leader must not act on a change that it appends before it has committed an entry of its own term, unless one of the two configurations is joint.",
+      "A leader must not append a change of members and start to use the new configuration before it has committed an entry of its own term. The rule does not apply if the old or the new configuration is joint.",
     example:
-      "Two leaders of different terms each remove another of four voters, and their quorums no longer meet.",
-    remedy: "Have a new leader commit a no-op first.",
+      "In a cluster of four voters, two leaders of different terms each remove a different voter. Their quorums then no longer intersect.",
+    remedy: "Have a new leader commit a no-op entry before it accepts a change of members.",
   },
 };
