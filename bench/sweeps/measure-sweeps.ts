@@ -95,7 +95,7 @@ function copyLibraries(build: string, project: string): string {
   for (const name of readdirSync(libraries, { recursive: true, encoding: "utf8" })) {
     if (!name.endsWith(".ts")) continue;
     const text = readFileSync(join(libraries, name), "utf8")
-      .replaceAll(/"[./]+src\/nodes\/nodes.ts"/g, '"muchado/nodes"')
+      .replaceAll(/"[./]+src\/(systems\/)?nodes\/nodes.ts"/g, '"muchado/nodes"')
       .replaceAll(/"[./]+src\/index.ts"/g, '"muchado"')
       // The options that shorten the search of a finding give it away, and with other bounds they cause violations of their own.
       .replaceAll("...narrowed,", "");
