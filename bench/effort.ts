@@ -3,7 +3,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { catalog } from "../models/catalog.ts";
 import { implementations } from "../models/implementations.ts";
-import { withInvariant } from "../properties/proofs.ts";
+import { withInvariant } from "../models/proofs/with-invariant.ts";
 import { type CatalogEntry, exploreParallel, instantiate, prove } from "../src/index.ts";
 import { theoremsOf } from "../src/systems/language/load.ts";
 import { startCpuClock } from "./measure.ts";
@@ -101,7 +101,7 @@ async function proofRow([name, file, coq, ...more]: (typeof invariants)[number])
   const result = await prove(withInvariant(name), { fresh: true });
   if (!result.isProved) throw new Error(`${result}`);
   const { free, conjuncts, obligations } = result;
-  const paths = [file, ...more].map((one) => `properties/invariants/${one}.ts`);
+  const paths = [file, ...more].map((one) => `models/proofs/${one}.ts`);
   const lines = paths.map((path) => `[${linesOf(path)}](../../${path})`).join(" + ");
   return `| ${[name, free.join(", "), lines, coq, conjuncts.length, obligations, `${secondsSoFar().toFixed(0)} s`].join(" | ")} |`;
 }

@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { loadCatalog } from "../models/all.ts";
-import { withInvariant } from "../properties/proofs.ts";
+import { withInvariant } from "../models/proofs/with-invariant.ts";
 import { instantiate, type ProofResult } from "../src/index.ts";
 import { type Measurement, measure } from "./measure.ts";
 
@@ -60,7 +60,7 @@ async function repeat(protocol: string): Promise<void> {
 async function drop(protocol: string): Promise<void> {
   const file = join(folder, "without.js");
   for (const conjunct of instantiate(withInvariant(protocol)).conjuncts) {
-    const module = JSON.stringify(fileURLToPath(new URL("lib/properties/proofs.js", root)));
+    const module = JSON.stringify(fileURLToPath(new URL("lib/models/proofs/with-invariant.js", root)));
     writeFileSync(
       file,
       `import { withInvariant } from ${module};\nexport default withInvariant("${protocol}", "${conjunct}");\n`,

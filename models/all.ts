@@ -4,7 +4,7 @@ import type { CatalogEntry } from "../src/index.ts";
 import { loadCatalog as loadModels } from "./catalog.ts";
 import { entry } from "./entries.ts";
 
-/** The protocols for which `properties/proofs.ts` has an invariant. */
+/** The protocols for which `models/proofs/with-invariant.ts` has an invariant. */
 const PROVED = [
   "two-phase-commit",
   "paxos",
@@ -19,7 +19,7 @@ const PROVED = [
 function withProof(entry: CatalogEntry): CatalogEntry {
   const { model, mutant, reference } = entry;
   if (!PROVED.includes(mutant?.of ?? model.name)) return entry;
-  const module = new URL("../properties/proofs.js", import.meta.url).href;
+  const module = new URL("./proofs/with-invariant.js", import.meta.url).href;
   // A certificate never replaces a proof, so an invariant needs no revision of its own.
   const identity = `${reference.identity} with its invariant`;
   return { ...entry, proof: { module, export: "withInvariant", argument: model.name, identity } };

@@ -1,6 +1,6 @@
 /**
  * The rounds of every state, listed in their order, are a run of ADO-21, the ADO as it was published, with the same log at
- * its end. A second opinion on {@link ./refines-ado.ts}: it shares no guard with it.
+ * its end. A second opinion on `refines-ado`: it shares no guard with it.
  */
 
 import { type AdoView, replaySorted, type Specification } from "../src/index.ts";

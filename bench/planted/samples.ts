@@ -1,7 +1,7 @@
 /** The models on which planted faults are tried, and their formulas. */
 
 import { createHash } from "node:crypto";
-import { withInvariant } from "../../properties/proofs.ts";
+import { withInvariant } from "../../models/proofs/with-invariant.ts";
 import { type Instance, instantiate } from "../../src/modelling/model/instance.ts";
 import type { Model } from "../../src/modelling/model/model.ts";
 import { withinSteps } from "../../src/proofs/prove/logic/work.ts";

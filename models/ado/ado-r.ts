@@ -1,6 +1,5 @@
 /** ADO-R by itself, the abstract machine that protocols are checked against: rounds won and committed in any order. */
 
-import { refinesSmr } from "../../properties/refines-smr.ts";
 import { sortsToAdo21 } from "../../properties/sorts-to-ado-21.ts";
 import {
   type AdoEvent,
@@ -16,6 +15,7 @@ import {
   record,
   refusal,
   type State,
+  smrSpecification,
   system,
 } from "../../src/index.ts";
 
@@ -96,7 +96,7 @@ const adoR: Model = model({
         }),
       },
       properties: {
-        "refines-smr": refines(refinesSmr, (s) => persist(roundsOf(s))),
+        "refines-smr": refines(smrSpecification, (s) => persist(roundsOf(s))),
         "sorts-to-ado-21": refines(sortsToAdo21, viewOf),
       },
     }));

@@ -4,9 +4,10 @@
  * the tree. No more nodes take part than are needed, since who does so in vain can only do less afterwards. That two owners cannot pass one another is no guard here: it follows, and the refinement of the ADO says so.
  */
 
-import { refinesAdo } from "../../properties/refines-ado.ts";
+import { consequencesOfAdo } from "../../properties/consequences-of-ado.ts";
 import {
   type AdoView,
+  adoSpecification,
   array,
   type Model,
   model,
@@ -28,7 +29,7 @@ import {
   isSettled,
   nameWithChanges,
 } from "../protocols/memberships.ts";
-import { consequences, historyFields, roundOf } from "../protocols/past-rounds.ts";
+import { historyFields, roundOf } from "../protocols/past-rounds.ts";
 
 /** The decisions of the model, one by one. */
 const properRules = {
@@ -132,8 +133,8 @@ function adoreSystem(
           support(s, at, { round, index });
         }),
       },
-      properties: { "refines-ado": refines(refinesAdo({ leastPush: 1, isAbstract: true }), view) },
-      extraProperties: consequences(refines, view),
+      properties: { "refines-ado": refines(adoSpecification({ leastPush: 1, isAbstract: true }), view) },
+      extraProperties: consequencesOfAdo(refines, view),
     };
   });
 }

@@ -1,8 +1,8 @@
 /** Servers that run `multi-paxos.c`: their structs, their messages, and how both are seen as the ADO. */
 
-import { refinesAdo } from "../../properties/refines-ado.ts";
 import {
   type AdoView,
+  adoSpecification,
   array,
   matchesBranch,
   messages,
@@ -98,7 +98,7 @@ export function multiPaxosSystem(
       faults: { crash: crash("on_restart") },
       properties: {
         "refines-ado": refines(
-          refinesAdo({
+          adoSpecification({
             leastPush: 1,
             result: (methods) => methods.at(-1)!,
             events: ballots > 1 && nodes > 2 ? ["LatePull", "LatePush"] : [],

@@ -9,8 +9,9 @@
  * answered in one step, for less is asked of one that began earlier.
  */
 
-import { refinesAdo } from "../../properties/refines-ado.ts";
+import { consequencesOfAdo } from "../../properties/consequences-of-ado.ts";
 import {
+  adoSpecification,
   array,
   channels,
   flag,
@@ -30,7 +31,6 @@ import {
   system,
   volatile,
 } from "../../src/index.ts";
-import { consequences } from "./past-rounds.ts";
 
 /** The place of a server in the chain of its epoch. It is the tail if it is the last and does not wait for the log. Its
  *  lease is the master's leave to answer reads; those of one epoch run out before the next begins. */
@@ -237,7 +237,7 @@ function chainSystem(bounds: ChainBounds, rules: ChainRules) {
       suspect: fault({ at: server }, (s, { at }) => canMove(s, at) && handOut(s, others(s, at))),
     },
     properties: {
-      "refines-ado": refines(refinesAdo({ leastPush: 1, outcomes }), view),
+      "refines-ado": refines(adoSpecification({ leastPush: 1, outcomes }), view),
       "log-match": alwaysEach(servers, (s, at) => {
         const { log } = s.servers[at]!;
         const held = { where: name(at), at: positionOf(log.at(-1)), content: log };
@@ -255,7 +255,7 @@ function chainSystem(bounds: ChainBounds, rules: ChainRules) {
         return s.stale !== at || `${name(at)} answered a read with [${log}], without ${missing(s, at)}`;
       }),
     },
-    extraProperties: consequences(refines, view),
+    extraProperties: consequencesOfAdo(refines, view),
   }));
 }
 

@@ -3,18 +3,7 @@
  * continued, how many methods it invoked, and how many are committed. Of it, actions read what an owner or its client knows.
  */
 
-import { refinesSmr } from "../../properties/refines-smr.ts";
-import { sortsToAdo21 } from "../../properties/sorts-to-ado-21.ts";
-import {
-  type AdoView,
-  type Method,
-  persist,
-  type Round,
-  range,
-  record,
-  type State,
-  type Vocabulary,
-} from "../../src/index.ts";
+import { type Method, type Round, range, record, type State } from "../../src/index.ts";
 
 /** What is kept of each of some rounds, whose owners invoke at most so many methods. */
 export function historyFields(rounds: number, methods: number) {
@@ -43,13 +32,5 @@ export function roundOf(
     parent: { round: parent.round, index: parent.index },
     methods: Array.from({ length: invoked }, (_, i) => method(round, i + 1)),
     committed,
-  };
-}
-
-/** What follows from the refinement of the ADO, checked by itself where it is asked for. */
-export function consequences<S>(refines: Vocabulary<S>["refines"], view: (s: S) => AdoView) {
-  return {
-    "sorts-to-ado-21": refines(sortsToAdo21, view),
-    "refines-smr": refines(refinesSmr, (s) => persist(view(s).rounds)),
   };
 }

@@ -9,9 +9,10 @@
  * either, so the abstraction has every answer that a client could get by now.
  */
 
-import { refinesAdo } from "../../properties/refines-ado.ts";
+import { consequencesOfAdo } from "../../properties/consequences-of-ado.ts";
 import {
   type AdoView,
+  adoSpecification,
   array,
   flag,
   forget,
@@ -35,7 +36,7 @@ import {
   type Vocabulary,
   volatile,
 } from "../../src/index.ts";
-import { consequences, historyFields, roundOf as roundOfHistory } from "./past-rounds.ts";
+import { historyFields, roundOf as roundOfHistory } from "./past-rounds.ts";
 
 export interface PaxosBounds {
   readonly nodes: number;
@@ -254,7 +255,7 @@ export function paxosParts(
     },
     properties: {
       "refines-ado": refines(
-        refinesAdo({
+        adoSpecification({
           leastPush: instance.proposesInherited ? 0 : 1,
           outcomes: { electionTimesOut: "PullFail", pushTimesOut: "PushFail" },
           events: instance.events ?? lateEvents(bounds),
@@ -271,7 +272,7 @@ export function paxosParts(
         return matches(s, `leader n${at + 1}`, { ballot: tried, index, data: held });
       }),
     },
-    extraProperties: consequences(refines, view),
+    extraProperties: consequencesOfAdo(refines, view),
   };
 
   function hasAccepted(s: PaxosState, ballot: number, least: number, from: number): boolean {

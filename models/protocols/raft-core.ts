@@ -9,9 +9,10 @@
  * hear of a later term otherwise than by voting or storing, for what a server can do there, it can do after standing there.
  */
 
-import { refinesAdo } from "../../properties/refines-ado.ts";
+import { consequencesOfAdo } from "../../properties/consequences-of-ado.ts";
 import {
   type AdoView,
+  adoSpecification,
   array,
   type Bound,
   forget,
@@ -35,7 +36,7 @@ import {
   type Vocabulary,
   volatile,
 } from "../../src/index.ts";
-import { consequences, historyFields, methodName, roundOf } from "./past-rounds.ts";
+import { historyFields, methodName, roundOf } from "./past-rounds.ts";
 
 export interface RaftBounds {
   readonly servers: number;
@@ -283,7 +284,11 @@ export function raftParts(
     },
     properties: {
       "refines-ado": refines(
-        refinesAdo({ leastPush: 1, outcomes: { electionTimesOut: "PullFail" }, events: lateEvents(bounds) }),
+        adoSpecification({
+          leastPush: 1,
+          outcomes: { electionTimesOut: "PullFail" },
+          events: lateEvents(bounds),
+        }),
         view,
       ),
       "log-match": alwaysEach(servers, (s, at) => {
@@ -293,7 +298,7 @@ export function raftParts(
         return matchesBranch(view(s).rounds, held, (methods) => methods);
       }),
     },
-    extraProperties: consequences(refines, view),
+    extraProperties: consequencesOfAdo(refines, view),
   };
 }
 

@@ -95,10 +95,14 @@ describe("the house", () => {
     const wrong = outside.flatMap((file) =>
       importsOf(file)
         .filter((imported) => !DOORS.includes(imported) && !/^(models|properties)\//.test(imported))
-        .filter((imported) => !(file.startsWith("properties/") && imported.startsWith("models/")))
         .map((imported) => `${file} imports ${imported}`),
     );
     expect(wrong).toEqual([]);
+  });
+
+  test("has properties that know no model", () => {
+    const imported = filesIn("properties", ".ts").flatMap(importsOf);
+    expect(imported.filter((file) => file.startsWith("models/"))).toEqual([]);
   });
 
   // Every model imports the index, in the main thread and again in every worker thread.

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { loadCatalog } from "../../models/all.ts";
-import { withInvariant } from "../../properties/proofs.ts";
+import { withInvariant } from "../../models/proofs/with-invariant.ts";
 import { instantiate } from "../modelling/model/instance.ts";
 
 test("the catalog offers a proof for exactly the models that have an invariant", async () => {

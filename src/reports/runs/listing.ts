@@ -1,9 +1,9 @@
 /** Formats the catalog and single targets for `muchado list`, as text and as JSON. */
 
 import type { CatalogEntry } from "../../modelling/model/catalog.ts";
+import { unnamedFaultsOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Bound, Model } from "../../modelling/model/model.ts";
-import { unnamedFaultsOf } from "../../modelling/model/unnamed-faults.ts";
 import { plural } from "../text/figures.ts";
 import { printable } from "../text/printable.ts";
 import { wrap } from "../text/wrap.ts";

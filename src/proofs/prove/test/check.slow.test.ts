@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { withInvariant } from "../../../../properties/proofs.ts";
+import { withInvariant } from "../../../../models/proofs/with-invariant.ts";
 import { prove } from "../../../index.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { sampleOf } from "../../../test/fixtures/tiers.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { withInvariant } from "../../../../properties/proofs.ts";
+import { withInvariant } from "../../../../models/proofs/with-invariant.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { Model, System } from "../../../modelling/model/model.ts";
 import { circleIn } from "../check/circles.ts";

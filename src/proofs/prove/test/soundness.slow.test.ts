@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { catalog } from "../../../../models/catalog.ts";
-import { withInvariant } from "../../../../properties/proofs.ts";
+import { withInvariant } from "../../../../models/proofs/with-invariant.ts";
 import { type Instance, instantiate } from "../../../modelling/model/instance.ts";
 import { isLong, randomSeeds } from "../../../test/fixtures/tiers.ts";
 import { discharge } from "../solver/discharge.ts";

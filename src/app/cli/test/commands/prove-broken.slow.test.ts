@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { catalog } from "../../../../../models/catalog.ts";
-import { withInvariant } from "../../../../../properties/proofs.ts";
+import { withInvariant } from "../../../../../models/proofs/with-invariant.ts";
 import { prove } from "../../../../index.ts";
 import { sampleOf } from "../../../../test/fixtures/tiers.ts";
 

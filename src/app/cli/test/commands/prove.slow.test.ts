@@ -2,7 +2,7 @@ import { chmodSync, readdirSync, readFileSync, rmSync, writeFileSync } from "nod
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
-import { withInvariant } from "../../../../../properties/proofs.ts";
+import { withInvariant } from "../../../../../models/proofs/with-invariant.ts";
 import { prove } from "../../../../index.ts";
 import { schemaErrors } from "../../../../reports/test/fixtures/schemas.ts";
 import { isLong } from "../../../../test/fixtures/tiers.ts";

@@ -1,7 +1,7 @@
 /** The first layer of the proof of Chain Replication: the chains that the master hands out, and which a server is in. */
 
-import type { ChainBounds } from "../../models/protocols/chain-replication.ts";
 import { range } from "../../src/index.ts";
+import type { ChainBounds } from "../protocols/chain-replication.ts";
 import { seatOf, type WithPast } from "./chain-history.ts";
 import { atTail, hasLeft, type Layer, quantifiers } from "./chain-words.ts";
 

@@ -6,8 +6,6 @@
  * merely name an entry that the solver would not think of.
  */
 
-import { methodName } from "../../models/protocols/past-rounds.ts";
-import type { Log, RaftBounds, RaftState, Server } from "../../models/protocols/raft-core.ts";
 import {
   type AdoView,
   branch,
@@ -17,6 +15,8 @@ import {
   type Position,
   range,
 } from "../../src/index.ts";
+import { methodName } from "../protocols/past-rounds.ts";
+import type { Log, RaftBounds, RaftState, Server } from "../protocols/raft-core.ts";
 import {
   ackedBy,
   baseOf,

@@ -1,6 +1,5 @@
 /** What the servers of Chain Replication forget and its proof needs: who held what in each epoch, and since when. */
 
-import { type ChainBounds, type ChainState, updatesOf } from "../../models/protocols/chain-replication.ts";
 import {
   array,
   flag,
@@ -12,6 +11,7 @@ import {
   sequence,
   set,
 } from "../../src/index.ts";
+import { type ChainBounds, type ChainState, updatesOf } from "../protocols/chain-replication.ts";
 
 export function pastFields(bounds: ChainBounds) {
   const [server, epoch] = [node(bounds.servers), range(0, bounds.epochs)];

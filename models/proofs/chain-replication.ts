@@ -3,13 +3,8 @@
  * holds a prefix of what those before it hold. So whoever acts in a later epoch holds all that the tail of an earlier one did.
  */
 
-import {
-  type ChainBounds,
-  type ChainState,
-  ROOT,
-  updatesOf,
-} from "../../models/protocols/chain-replication.ts";
 import { type AdoView, equal, matchesBranch, type Position } from "../../src/index.ts";
+import { type ChainBounds, type ChainState, ROOT, updatesOf } from "../protocols/chain-replication.ts";
 import { flow } from "./chain-flow.ts";
 import { pastFields, pastUpdates, seatOf, type WithPast } from "./chain-history.ts";
 import { order } from "./chain-order.ts";

@@ -1,9 +1,9 @@
 /** The inductive invariant of Vertical Paxos I and II. */
 
-import { replicatedLog } from "../../models/protocols/multi-paxos.ts";
-import type { Stamped } from "../../models/protocols/paxos-core.ts";
-import type { VerticalState } from "../../models/protocols/vertical-paxos.ts";
 import { type AdoView, type Invariant, matchesBranch, range } from "../../src/index.ts";
+import { replicatedLog } from "../protocols/multi-paxos.ts";
+import type { Stamped } from "../protocols/paxos-core.ts";
+import type { VerticalState } from "../protocols/vertical-paxos.ts";
 import { isUpTo, replayOf, type Stamp } from "./paxos-family.ts";
 
 type S = VerticalState;

@@ -1,7 +1,7 @@
 /** The second layer of the proof of Chain Replication: how updates flow down a chain, and on to later ones. */
 
-import type { ChainBounds } from "../../models/protocols/chain-replication.ts";
 import { equal } from "../../src/index.ts";
+import type { ChainBounds } from "../protocols/chain-replication.ts";
 import { donorVia, seatOf, type WithPast } from "./chain-history.ts";
 import {
   atTail,

@@ -1,7 +1,7 @@
 /** The inductive invariant of single-decree Paxos. */
 
-import type { SynodState } from "../../models/protocols/paxos.ts";
 import { type Invariant, majority, node } from "../../src/index.ts";
+import type { SynodState } from "../protocols/paxos.ts";
 
 export function synodInvariant({ acceptors }: { acceptors: number }): Invariant<SynodState> {
   const quorums = majority(node(acceptors)).values();

@@ -1,6 +1,5 @@
 /** Gives the bundled protocols, and their mutants, the invariants with which `muchado prove` proves them. */
 
-import { catalog } from "../models/catalog.ts";
 import {
   type AdoView,
   type HistoryParts,
@@ -8,13 +7,14 @@ import {
   type Model,
   type Refines,
   withHistory,
-} from "../src/index.ts";
-import { chainProof } from "./invariants/chain-replication.ts";
-import { synodInvariant, synodRestsOn } from "./invariants/paxos.ts";
-import { casPaxosInvariant, multiPaxosInvariant, singlePaxosInvariant } from "./invariants/paxos-family.ts";
-import { raftProof } from "./invariants/raft.ts";
-import { twoPhaseInvariant } from "./invariants/two-phase-commit.ts";
-import { verticalInvariant } from "./invariants/vertical-paxos.ts";
+} from "../../src/index.ts";
+import { catalog } from "../catalog.ts";
+import { chainProof } from "./chain-replication.ts";
+import { synodInvariant, synodRestsOn } from "./paxos.ts";
+import { casPaxosInvariant, multiPaxosInvariant, singlePaxosInvariant } from "./paxos-family.ts";
+import { raftProof } from "./raft.ts";
+import { twoPhaseInvariant } from "./two-phase-commit.ts";
+import { verticalInvariant } from "./vertical-paxos.ts";
 
 /** What a proof adds to a protocol. It takes the bounds, and the view of the refinement if there is one. */
 type Addition<T> = (bounds: never, view: never) => T;

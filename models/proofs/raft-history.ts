@@ -1,6 +1,5 @@
 /** What Raft's servers forget and its proof needs: the log of each term's leader, and who has acknowledged how much of it. */
 
-import type { Log, RaftBounds, RaftState } from "../../models/protocols/raft-core.ts";
 import {
   array,
   type HistoryParts,
@@ -11,6 +10,7 @@ import {
   type State,
   sequence,
 } from "../../src/index.ts";
+import type { Log, RaftBounds, RaftState } from "../protocols/raft-core.ts";
 
 export function pastFields({ servers, terms, entries }: RaftBounds) {
   const term = range(1, terms);

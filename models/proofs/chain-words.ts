@@ -1,7 +1,7 @@
 /** What the layers of the proof of Chain Replication share. */
 
-import type { ChainBounds } from "../../models/protocols/chain-replication.ts";
 import { type HistoryParts, node, range } from "../../src/index.ts";
+import type { ChainBounds } from "../protocols/chain-replication.ts";
 import { seatOf, type WithPast } from "./chain-history.ts";
 
 export type Layer = Required<Pick<HistoryParts<WithPast>, "invariant" | "restsOn">>;

@@ -1,7 +1,7 @@
 /** The inductive invariant of two-phase commit. */
 
-import type { TwoPhaseState } from "../../models/protocols/two-phase-commit.ts";
 import { type Invariant, node } from "../../src/index.ts";
+import type { TwoPhaseState } from "../protocols/two-phase-commit.ts";
 
 export function twoPhaseInvariant({ participants }: { participants: number }): Invariant<TwoPhaseState> {
   const all = node(participants).values();

@@ -1,10 +1,10 @@
 /** The inductive invariant of the Paxos family. With it, each member refines the ADO and its logs match. */
 
-import { changingRegister } from "../../models/protocols/cas-paxos.ts";
-import { replicatedLog } from "../../models/protocols/multi-paxos.ts";
-import type { PaxosBounds, PaxosInstance, PaxosState, Stamped } from "../../models/protocols/paxos-core.ts";
-import { writeOnceRegister } from "../../models/protocols/single-paxos.ts";
 import { type AdoView, type Invariant, type Method, matchesBranch, node, range } from "../../src/index.ts";
+import { changingRegister } from "../protocols/cas-paxos.ts";
+import { replicatedLog } from "../protocols/multi-paxos.ts";
+import type { PaxosBounds, PaxosInstance, PaxosState, Stamped } from "../protocols/paxos-core.ts";
+import { writeOnceRegister } from "../protocols/single-paxos.ts";
 
 export type Stamp = Pick<Stamped, "ballot" | "index">;
 type View = (s: PaxosState) => AdoView;
