@@ -26,7 +26,6 @@ export {
   type Parts,
   type State,
   type System,
-  system,
   type Vocabulary,
 } from "./modelling/model/model.ts";
 export type {
@@ -38,6 +37,7 @@ export type {
   Refines,
   Specification,
 } from "./modelling/model/property.ts";
+export { system } from "./modelling/model/vocabulary.ts";
 export type { Domain } from "./modelling/schema/domain.ts";
 export { isBoundless } from "./modelling/schema/drafts/boundless.ts";
 export { OutOfRange } from "./modelling/schema/drafts/errors.ts";

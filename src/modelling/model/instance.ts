@@ -18,8 +18,9 @@ import { choiceMaker, type MakeChoice } from "./choice.ts";
 import { chooseBounds, chooseBudgets, MAX_BUDGET, modelAt, statedBounds } from "./chosen-bounds.ts";
 import { declarationOf, wrapped } from "./declared.ts";
 import { foreignWarningsIn } from "./foreign-code.ts";
-import { type Action, BoundsError, type Fairness, type Model, type System, vocabulary } from "./model.ts";
+import { type Action, BoundsError, type Fairness, type Model, type System } from "./model.ts";
 import type { DrawnObject, Property } from "./property.ts";
+import { vocabulary } from "./vocabulary.ts";
 
 /** An action with its ordered parameters. A fault also counts its occurrences in the state. */
 export interface Transition {

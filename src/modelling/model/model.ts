@@ -3,21 +3,16 @@
  * actions, faults with budgets, and properties. `instance.ts` fixes the bounds and budgets, and lays out the state. `plain.ts` takes the
  * steps of that *instance* on plain data, and `violation.ts` judges them. These two are the reference with which a search must agree.
  *
+ * `vocabulary.ts` has the functions with which an author builds a system.
+ *
  * Every verdict assumes that actions and properties depend only on the state and their parameters. `audit/` looks for code that does not.
  */
 
-import type { AnyFunction } from "../../base/javascript/function-source.ts";
-import { ONE_OBJECT, requireFlag, requireNamed, requireNoMore, requireOptions } from "../schema/arguments.ts";
+import { ONE_OBJECT, requireNoMore } from "../schema/arguments.ts";
 import type { Domain } from "../schema/domain.ts";
-import { requireArity, requirePrinter, requireWholeChoice } from "../schema/drafts/callbacks.ts";
-import { isCallback, show } from "../schema/drafts/errors.ts";
 import type { AnyType, ValueOf } from "../schema/drafts/type.ts";
-import { asDomain, Chosen, Where } from "../schema/received.ts";
-import type { Fields, RecordDraft } from "../schema/schema.ts";
-import { RecordPlace } from "../schema/types/record.ts";
-import { requireStateKept } from "./audit/reassigned-state.ts";
-import type { Plain } from "./choice.ts";
-import { noteDeclaration, wrapped } from "./declared.ts";
+import type { RecordDraft } from "../schema/schema.ts";
+import type { RecordPlace } from "../schema/types/record.ts";
 import type {
   Always,
   Answer,
@@ -194,132 +189,6 @@ export interface Vocabulary<D> {
 }
 
 type Body<D, P> = (state: D, choice: Arguments<P>) => boolean | undefined | void;
-
-export const vocabulary: Vocabulary<unknown> = Object.freeze<Vocabulary<unknown>>({
-  action(parameters, body, options = {}, ...more) {
-    if ("budget" in Object(options))
-      throw new TypeError("an action has no budget: one that has is a fault(…)");
-    const { fair, per } = requireOptions("an action", options, ["fair", "per"]);
-    requireNoMore("action(parameters, body, options)", more, ONE_OBJECT);
-    return { parameters, body: asBody(body, parameters), ...(fair && { fair }), ...(per && { per }) };
-  },
-  fault(parameters, body, options = {}, ...more) {
-    const { budget = 1 } = requireOptions("a fault", options, ["budget"]);
-    requireNoMore("fault(parameters, body, options)", more, ONE_OBJECT);
-    return { parameters, body: asBody(body, parameters), budget };
-  },
-  always(test, options, ...more) {
-    requireNoMore("always(test, options)", more, "join tests by &&");
-    requireArity(
-      test,
-      1,
-      "the test of always",
-      "the state: for two states write step, and for parts alwaysEach",
-    );
-    // Pass only the state: the user's test may have further parameters with defaults.
-    const ofState: typeof test = (state) => test(state);
-    wrapped.set(ofState, test);
-    return vocabulary.alwaysEach(1, ofState, options);
-  },
-  alwaysEach(parts, test, options = {}, ...more) {
-    requireNoMore("alwaysEach(parts, test, options)", more, "join tests by &&");
-    const { isStable = false } = requireOptions("a property", options, ["isStable"]);
-    requireFlag("isStable", isStable);
-    if (!Number.isSafeInteger(parts) || parts < 0)
-      throw new TypeError(
-        "alwaysEach takes the number of its parts: write alwaysEach(3, …) or alwaysEach(client.size, …)",
-      );
-    requireArity(test, 2, "the test of alwaysEach", "the state and the number of a part");
-    return noteDeclaration({ kind: "always", parts, isStable, test });
-  },
-  atEnd: (test, ...more) => ofStates("atEnd", test, more),
-  sometimes: (test, ...more) => ofStates("sometimes", test, more),
-  step(test, ...more) {
-    requireArity(test, 2, "the test of step", "the states before and after");
-    return only("step(test)", more, { kind: "step", test });
-  },
-  eventually: (test, ...more) => ofStates("eventually", test, more),
-  leadsTo(from, test, ...more) {
-    for (const one of [from, test]) requireArity(one, 1, "a test of leadsTo", "the state");
-    return only("leadsTo(from, test)", more, { kind: "leadsTo", from, test });
-  },
-  infinitelyOften: (test, ...more) => ofStates("infinitelyOften", test, more),
-  stable: (test, ...more) => ofStates("stable", test, more),
-  where(domain, test, ...more) {
-    requireArity(test, 2, "the test of where", `the state and one value: ${INDEPENDENT}`);
-    return only("where(domain, test)", more, new Where(asDomain(domain), test as never) as never);
-  },
-  chosen(choose, print = show, ...more) {
-    if (isCallback([choose, print, ...more])) return vocabulary.chosen(choose);
-    requireArity(choose, 1, "the function of chosen", `the state: ${INDEPENDENT}`);
-    if (typeof choose !== "function" || typeof print !== "function")
-      throw new TypeError("chosen takes a function of the state, and perhaps one that prints a value");
-    requireNoMore("chosen(choose, print)", more, "filter within the first function");
-    requirePrinter(print, "the second function of chosen");
-    return new Chosen(choose, print);
-  },
-  refines(specification, view, ...more) {
-    requireArity(view, 1, "a view", "the state");
-    requireArity(specification?.explain, 2, "explain", "the views before and after", "explain");
-    for (const name of ["initial", "invariant", "print", "tree"] as const)
-      requireArity(specification?.[name], 1, `a specification's ${name}`, "one view", name);
-    return only("refines(specification, view)", more, { kind: "refines", specification, view });
-  },
-});
-
-const INDEPENDENT = "compare parameters with each other in the body";
-
-function asBody<B extends AnyFunction>(body: B, parameters: Parameters): B {
-  requireArity(body, 2, "a body", "the state and one object with all parameters: write (s, { a, b }) => …");
-  requireWholeChoice(body, Object.keys(parameters ?? {}));
-  requireStateKept(body);
-  return noteDeclaration(body);
-}
-
-/** A property that has only a test of one state. */
-function ofStates<const K extends string, T>(
-  kind: K,
-  test: T,
-  more: readonly unknown[],
-): { kind: K; test: T } {
-  requireArity(test, 1, `the test of ${kind}`, "the state");
-  return only(`${kind}(test)`, more, { kind, test });
-}
-
-/** Returns `made`.  @throws TypeError if the builder `call` got further arguments, which it would ignore */
-function only<const T>(call: string, more: readonly unknown[], made: T): T {
-  requireNoMore(call, more, "join tests by &&, and give fairness to actions");
-  return noteDeclaration(made);
-}
-
-/** Builds a system from its state fields and a function that defines its actions, faults and properties. */
-export function system<const F extends Fields, A = Parts<State<F>>["actions"], L = unknown>(
-  fields: F,
-  parts: (words: Vocabulary<State<F>>) => Parts<State<F>> & { readonly actions: A; readonly faults?: L },
-  ...more: []
-): System<State<F>, ChoicesOf<A & L>> {
-  requireNoMore("system(state, parts)", more, "return the actions, faults and properties from one function");
-  const made: Parts<State<F>> | undefined = parts(vocabulary as Vocabulary<State<F>>);
-  if (typeof made !== "object")
-    throw new TypeError("system(state, …) takes a function that returns the actions and properties");
-  return noteDeclaration({
-    state: new RecordPlace(requireNamed("the fields of the state", fields)),
-    ...requireNamed("the parts of a system", made),
-  });
-}
-
-/**
- * The parameter types of each action: `{ grant: { to: number } }`. Actions, systems and models carry these as phantom
- * types for code that refers to their steps. No value has this type, so they remain assignable to one another when
- * their parameters differ.
- */
-type ChoicesOf<Actions> = {
-  readonly [A in keyof Actions]-?: NonNullable<Actions[A]> extends
-    | Action<infer _, infer C>
-    | Fault<infer _, infer C>
-    ? Plain<C>
-    : never;
-};
 
 /** An integer parameter of a model, from `min` to `max`: `--bound name=number`. */
 export interface Bound {

@@ -12,16 +12,16 @@
  * `memory` look for state that is kept elsewhere and for results that depend on uninitialized memory, and report both as errors.
  */
 
-import {
-  type Action,
-  type Fault,
-  type Parameters,
-  type Parts,
-  type State,
-  type System,
-  system,
-  type Vocabulary,
+import type {
+  Action,
+  Fault,
+  Parameters,
+  Parts,
+  State,
+  System,
+  Vocabulary,
 } from "../../modelling/model/model.ts";
+import { system } from "../../modelling/model/vocabulary.ts";
 import { requireNoMore } from "../../modelling/schema/arguments.ts";
 import type { array, Fields, interned, Messages, MessageTypes } from "../../modelling/schema/schema.ts";
 import type { RecordPlace } from "../../modelling/schema/types/record.ts";

@@ -14,16 +14,10 @@ import {
   noteForeignCode,
 } from "../../modelling/model/foreign-code.ts";
 import { setGeneratedParts } from "../../modelling/model/generated-parts.ts";
-import {
-  BoundsError,
-  type Model,
-  type System,
-  system,
-  type Vocabulary,
-  vocabulary,
-} from "../../modelling/model/model.ts";
+import { BoundsError, type Model, type System, type Vocabulary } from "../../modelling/model/model.ts";
 import { asCostly, isOfProgress, type Property } from "../../modelling/model/property.ts";
 import { setExplanation } from "../../modelling/model/violation.ts";
+import { system, vocabulary } from "../../modelling/model/vocabulary.ts";
 import { asJson } from "../../modelling/schema/plain/json.ts";
 import { possibleOf } from "../../modelling/schema/types/counters.ts";
 import { InboxType } from "../../modelling/schema/types/inbox.ts";

@@ -2,7 +2,8 @@
 
 import { assume } from "../../base/explanations/assumptions.ts";
 import { ASSUMED, type RunChoice } from "../../modelling/model/foreign-code.ts";
-import { type Account, type System, vocabulary } from "../../modelling/model/model.ts";
+import type { Account, System } from "../../modelling/model/model.ts";
+import { vocabulary } from "../../modelling/model/vocabulary.ts";
 import type { ClusterRules } from "./steps/cluster.ts";
 import type { Properties } from "./verify/own-properties.ts";
 

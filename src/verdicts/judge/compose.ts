@@ -1,6 +1,6 @@
 /**
  * Derives theorems from two runs: a program whose claim holds on the ADO, and a protocol that refines the ADO.
- * `docs/design.md` gives the argument, and `docs/reference/composition.md` its conditions.
+ * `verdicts/README.md` gives the argument, and `docs/reference/composition.md` its conditions.
  */
 
 import { unnamedFaultsOf } from "../../modelling/model/generated-parts.ts";

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { type Model, model, type State, system } from "../../../modelling/model/model.ts";
+import { type Model, model, type State } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, range, record } from "../../../modelling/schema/schema.ts";
 import { explore } from "../../../search/explore/explore.ts";
 import { simulate } from "../../../search/simulate/simulate.ts";

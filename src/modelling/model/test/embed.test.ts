@@ -5,7 +5,8 @@ import { received } from "../../schema/received.ts";
 import { messages, node, range, record } from "../../schema/schema.ts";
 import { embedAction } from "../embed.ts";
 import { instantiate } from "../instance.ts";
-import { model, system } from "../model.ts";
+import { model } from "../model.ts";
+import { system } from "../vocabulary.ts";
 
 /** Counts up to its limit, by sending itself what is to be added; every way to draw a parameter is in it. */
 function counter() {

@@ -2,9 +2,10 @@ import { describe, expect, test } from "vitest";
 import { received } from "../../schema/received.ts";
 import { channels, messages, range } from "../../schema/schema.ts";
 import { instantiate } from "../instance.ts";
-import { BoundsError, model, system, type Vocabulary } from "../model.ts";
+import { BoundsError, model, type Vocabulary } from "../model.ts";
 import { initialStates, openChoices, steps } from "../plain.ts";
 import type { Specification } from "../property.ts";
+import { system } from "../vocabulary.ts";
 
 /** A counter that may be lost twice, or stuck once. */
 const counter = model({

@@ -1,6 +1,6 @@
 /** The engine's own functions, for symbolic values: `system` with its words, and what bodies and properties import. */
 
-import { system, vocabulary } from "../../../modelling/model/model.ts";
+import { system, vocabulary } from "../../../modelling/model/vocabulary.ts";
 import type { Domain } from "../../../modelling/schema/domain.ts";
 import { isBoundless } from "../../../modelling/schema/drafts/boundless.ts";
 import { equal as equalValues } from "../../../modelling/schema/equal.ts";

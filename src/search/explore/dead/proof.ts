@@ -7,7 +7,7 @@
  * 3. No step does anything with a dead message that it could receive; see `ghosts.ts`.
  * 4. Nothing but its budget reads the count of a fault that could take a dead message.
  *
- * `docs/design.md` has the argument.
+ * `search/reductions.md` has the argument.
  */
 
 import { Abandoned } from "../../../modelling/model/abandoned.ts";

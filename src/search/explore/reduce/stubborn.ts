@@ -8,7 +8,7 @@
  *
  * The steps of the set must also be invisible: they change no bit that a property reads. And they must lie on no cycle,
  * so that no step is postponed for ever: each adds to a set that only grows, or raises a number that only rises.
- * Otherwise all steps are taken. `docs/design.md` has the argument.
+ * Otherwise all steps are taken. `search/reductions.md` has the argument.
  */
 
 import type { Instance } from "../../../modelling/model/instance.ts";

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { model, system } from "../../../modelling/model/model.ts";
+import { model } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, range, record } from "../../../modelling/schema/schema.ts";
 import { run } from "./fixtures/counters.ts";
 

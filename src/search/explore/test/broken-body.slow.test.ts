@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { model, system } from "../../../modelling/model/model.ts";
+import { model } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, flag, majority, node, option, range, record } from "../../../modelling/schema/schema.ts";
 import { explore } from "../explore.ts";
 import { findIndependence } from "../order.ts";

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { check } from "../../../app/embed/check.ts";
-import { type Model, model, system } from "../../../modelling/model/model.ts";
+import { type Model, model } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { flag, messages, record, set } from "../../../modelling/schema/schema.ts";
 
 const modelOf = (build: Model["system"]): Model =>

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { type Model, model, type State, system } from "../../../modelling/model/model.ts";
+import { type Model, model, type State } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import {
   array,
   flag,

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { findCachedAnswers } from "../../../modelling/model/audit/audit.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { model, system } from "../../../modelling/model/model.ts";
+import { model } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, range, record } from "../../../modelling/schema/schema.ts";
 import { auditBeforeSearch } from "../explore-briefly.ts";
 import { counters, type Draft } from "./fixtures/counters.ts";

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { model, system } from "../../../modelling/model/model.ts";
+import { model } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { range } from "../../../modelling/schema/schema.ts";
 import { counters, run } from "./fixtures/counters.ts";
 

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { type Model, model, system, type Vocabulary } from "../../../modelling/model/model.ts";
+import { type Model, model, type Vocabulary } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { elementOf } from "../../../modelling/schema/received.ts";
 import {
   array,

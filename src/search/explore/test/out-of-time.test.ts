@@ -1,8 +1,9 @@
 import { describe, expect, test, vi } from "vitest";
 import { throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { type Model, model, system } from "../../../modelling/model/model.ts";
+import { type Model, model } from "../../../modelling/model/model.ts";
 import { asCostly } from "../../../modelling/model/property.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { range } from "../../../modelling/schema/schema.ts";
 import { Search } from "../breadth-first/search.ts";
 import { explore } from "../explore.ts";

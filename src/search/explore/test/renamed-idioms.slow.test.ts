@@ -2,7 +2,8 @@
 
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { model, system } from "../../../modelling/model/model.ts";
+import { model } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { rename, sortsOf } from "../../../modelling/schema/renaming.ts";
 import { interned, node, option } from "../../../modelling/schema/schema.ts";
 import { explore } from "../explore.ts";

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { type Model, model, type Parts, system, type Vocabulary } from "../../../modelling/model/model.ts";
+import { type Model, model, type Parts, type Vocabulary } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, oneOf, range } from "../../../modelling/schema/schema.ts";
 import { explore } from "../explore.ts";
 import { countTuples } from "../kernel/tuples.ts";

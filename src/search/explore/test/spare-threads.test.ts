@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { type Instance, instantiate } from "../../../modelling/model/instance.ts";
-import { model, system } from "../../../modelling/model/model.ts";
+import { model } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { flag } from "../../../modelling/schema/schema.ts";
 import { SpareThreads } from "../threads/spare-threads.ts";
 import { WORKER } from "../threads/worker-group.ts";

@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Instance, instantiate } from "../../../modelling/model/instance.ts";
-import { type Model, model, type Parts, system, type Vocabulary } from "../../../modelling/model/model.ts";
+import { type Model, model, type Parts, type Vocabulary } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, node, range } from "../../../modelling/schema/schema.ts";
 import { explore } from "../../explore/explore.ts";
 import { following } from "../../explore/paths/find-paths.ts";

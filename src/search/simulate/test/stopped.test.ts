@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { model, system } from "../../../modelling/model/model.ts";
+import { model } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { range } from "../../../modelling/schema/schema.ts";
 import { SharedAt, startControl, startThread } from "../shared.ts";
 import { Simulation } from "../simulation.ts";

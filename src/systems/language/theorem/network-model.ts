@@ -10,10 +10,10 @@ import {
   BoundsError,
   type Model,
   type System,
-  system,
   type Vocabulary,
 } from "../../../modelling/model/model.ts";
 import { draftOf } from "../../../modelling/model/plain.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { byNode, byObject, interned, range, record } from "../../../modelling/schema/schema.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import { printState } from "../compile/print-state.ts";

@@ -9,9 +9,9 @@ import {
   type Model,
   model,
   type System,
-  system,
   type Vocabulary,
 } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { byNode, byObject, node } from "../../../modelling/schema/schema.ts";
 import { type IdsWithin, InternedType } from "../../../modelling/schema/types/interned.ts";
 import type { NodeType } from "../../../modelling/schema/types/values.ts";

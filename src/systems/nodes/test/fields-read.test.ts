@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { vocabulary } from "../../../modelling/model/model.ts";
+import { vocabulary } from "../../../modelling/model/vocabulary.ts";
 import { fieldsReadBy } from "../fields-read.ts";
 
 test.each([

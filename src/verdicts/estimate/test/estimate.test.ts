@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { loadModel } from "../../../modelling/model/load.ts";
-import { model, system } from "../../../modelling/model/model.ts";
+import { model } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { range } from "../../../modelling/schema/schema.ts";
 import { commit } from "../../../search/explore/test/fixtures/parallel.ts";
 import { type CostEstimate, estimateCost } from "../estimate.ts";

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { type Fairness, type Model, model, system } from "../../../modelling/model/model.ts";
+import { type Fairness, type Model, model } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, flag, oneOf, range } from "../../../modelling/schema/schema.ts";
 import { itfText } from "../../../reports/exports/export-itf.ts";
 import { mermaidText } from "../../../reports/exports/export-mermaid.ts";

@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { type Instance, instantiate } from "../../../modelling/model/instance.ts";
-import { model, system } from "../../../modelling/model/model.ts";
+import { model } from "../../../modelling/model/model.ts";
 import type { Answer, Specification } from "../../../modelling/model/property.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { range } from "../../../modelling/schema/schema.ts";
 import { explore } from "../../../search/explore/explore.ts";
 import { judge } from "../judge.ts";

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { model, system } from "../../../modelling/model/model.ts";
+import { model } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, flag, messages, node, range, record } from "../../../modelling/schema/schema.ts";
 import type { Elements } from "../../../modelling/schema/types/set-drafts.ts";
 import { nodesOf } from "../acting-nodes.ts";

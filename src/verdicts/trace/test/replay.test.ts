@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { type Model, model, system } from "../../../modelling/model/model.ts";
+import { type Model, model } from "../../../modelling/model/model.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
 import { elementOf } from "../../../modelling/schema/received.ts";
 import { bags, node, oneOf, range, set } from "../../../modelling/schema/schema.ts";

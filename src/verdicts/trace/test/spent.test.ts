@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { type Instance, instantiate } from "../../../modelling/model/instance.ts";
-import { model, system } from "../../../modelling/model/model.ts";
+import { model } from "../../../modelling/model/model.ts";
 import { draftOf, Stage, steps } from "../../../modelling/model/plain.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { equal } from "../../../modelling/schema/equal.ts";
 import { range, record } from "../../../modelling/schema/schema.ts";
 import { explore } from "../../../search/explore/explore.ts";

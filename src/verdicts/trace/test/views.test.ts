@@ -1,8 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { model, type State, system } from "../../../modelling/model/model.ts";
+import { model, type State } from "../../../modelling/model/model.ts";
 import { draftOf } from "../../../modelling/model/plain.ts";
 import { type Refines, type Specification, viewIn } from "../../../modelling/model/property.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { equal } from "../../../modelling/schema/equal.ts";
 import { array, flag, list, node, range, record, set } from "../../../modelling/schema/schema.ts";
 import { explore } from "../../../search/explore/explore.ts";

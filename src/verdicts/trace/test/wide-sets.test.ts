@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { instantiate, pack } from "../../../modelling/model/instance.ts";
-import { model, system } from "../../../modelling/model/model.ts";
+import { model } from "../../../modelling/model/model.ts";
 import { initialStates, steps } from "../../../modelling/model/plain.ts";
+import { system } from "../../../modelling/model/vocabulary.ts";
 import { elementOf } from "../../../modelling/schema/received.ts";
 import { range, set } from "../../../modelling/schema/schema.ts";
 import { EnabledSteps } from "../../../search/explore/steps/enabled-steps.ts";

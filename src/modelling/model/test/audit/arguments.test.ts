@@ -5,7 +5,7 @@ import * as muchado from "../../../../index.ts";
 import { compiledSystem } from "../../../../systems/compiled/compiled-system.ts";
 import { muted } from "../../../schema/drafts/alarm.ts";
 import { auditStates } from "../../audit/audit.ts";
-import { vocabulary } from "../../model.ts";
+import { vocabulary } from "../../vocabulary.ts";
 
 /** Evaluates code that the types would not allow. */
 function evaluate<T>(code: string): T {

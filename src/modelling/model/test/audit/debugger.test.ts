@@ -5,7 +5,8 @@ import { expect, test } from "vitest";
 import { explore } from "../../../../search/explore/explore.ts";
 import { array, list, range, record, set } from "../../../schema/schema.ts";
 import { instantiate } from "../../instance.ts";
-import { model, type State, system } from "../../model.ts";
+import { model, type State } from "../../model.ts";
+import { system } from "../../vocabulary.ts";
 
 const digit = range(0, 3);
 const state = {

@@ -21,8 +21,9 @@ import {
 } from "../../../schema/schema.ts";
 import { forget } from "../../../schema/types/record.ts";
 import { instantiate } from "../../instance.ts";
-import { model, type Parts, type State, system, type Vocabulary } from "../../model.ts";
+import { model, type Parts, type State, type Vocabulary } from "../../model.ts";
 import { steps } from "../../plain.ts";
+import { system } from "../../vocabulary.ts";
 
 /** Calls a function with arguments that its type does not allow. */
 const loosely = <R>(call: (...given: never[]) => R, ...given: unknown[]): R => call(...(given as never[]));

@@ -4,8 +4,9 @@ import { array, flag, list, option, range, record, sequence, set, subset } from 
 import { auditStates } from "../../audit/audit.ts";
 import { probesOfFile } from "../../audit/sensors.ts";
 import { instantiate } from "../../instance.ts";
-import { model, type State, system } from "../../model.ts";
+import { model, type State } from "../../model.ts";
 import { steps } from "../../plain.ts";
+import { system } from "../../vocabulary.ts";
 
 const state = { a: record({ x: range(0, 3) }), b: record({ x: range(0, 3) }), ready: range(0, 1) };
 type Draft = State<typeof state>;

@@ -3,8 +3,9 @@ import { received } from "../../../schema/received.ts";
 import { array, messages, option, range, record, set } from "../../../schema/schema.ts";
 import { auditStates } from "../../audit/audit.ts";
 import { instantiate } from "../../instance.ts";
-import { model, type State, system } from "../../model.ts";
+import { model, type State } from "../../model.ts";
 import { steps } from "../../plain.ts";
+import { system } from "../../vocabulary.ts";
 
 const votes = range(0, 2);
 const sent = messages({ vote: { from: votes }, ask: { to: votes } });

@@ -5,7 +5,8 @@ import { equal } from "../../../schema/equal.ts";
 import { array, bags, interned, list, option, range, record, set } from "../../../schema/schema.ts";
 import { auditStates } from "../../audit/audit.ts";
 import { instantiate } from "../../instance.ts";
-import { model, type State, system } from "../../model.ts";
+import { model, type State } from "../../model.ts";
+import { system } from "../../vocabulary.ts";
 
 const digit = range(0, 3);
 const fields = {

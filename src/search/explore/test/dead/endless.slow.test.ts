@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { folder, muchado, PATIENCE } from "../../../../app/cli/test/fixtures/command.ts";
 import { checkInHand } from "../../../../app/runner/check-in-hand.ts";
-import { model, system } from "../../../../modelling/model/model.ts";
+import { model } from "../../../../modelling/model/model.ts";
+import { system } from "../../../../modelling/model/vocabulary.ts";
 import { flag, range } from "../../../../modelling/schema/schema.ts";
 import { sampleOf } from "../../../../test/fixtures/tiers.ts";
 

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../../modelling/model/instance.ts";
-import { model, type Parts, type State, system, type Vocabulary } from "../../../../modelling/model/model.ts";
+import { model, type Parts, type State, type Vocabulary } from "../../../../modelling/model/model.ts";
+import { system } from "../../../../modelling/model/vocabulary.ts";
 import { received } from "../../../../modelling/schema/received.ts";
 import {
   array,

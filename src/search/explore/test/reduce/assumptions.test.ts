@@ -7,9 +7,9 @@ import {
   model,
   type Parts,
   type State,
-  system,
   type Vocabulary,
 } from "../../../../modelling/model/model.ts";
+import { system } from "../../../../modelling/model/vocabulary.ts";
 import { alarm } from "../../../../modelling/schema/drafts/alarm.ts";
 import {
   array,

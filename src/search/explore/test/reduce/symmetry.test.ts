@@ -2,7 +2,8 @@ import { describe, expect, test } from "vitest";
 import singlePaxos from "../../../../../models/protocols/single-paxos.ts";
 import twoPhaseCommit from "../../../../../models/protocols/two-phase-commit.ts";
 import { instantiate } from "../../../../modelling/model/instance.ts";
-import { type Model, model, system } from "../../../../modelling/model/model.ts";
+import { type Model, model } from "../../../../modelling/model/model.ts";
+import { system } from "../../../../modelling/model/vocabulary.ts";
 import {
   array,
   byNode,

@@ -1,8 +1,9 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { instantiate, pack } from "../../../../modelling/model/instance.ts";
-import { model, system } from "../../../../modelling/model/model.ts";
+import { model } from "../../../../modelling/model/model.ts";
 import { steps as plainSteps } from "../../../../modelling/model/plain.ts";
+import { system } from "../../../../modelling/model/vocabulary.ts";
 import { range } from "../../../../modelling/schema/schema.ts";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { searchPlainly } from "../../plain-search.ts";

@@ -3,7 +3,8 @@
 import { describe, expect, test } from "vitest";
 import { checkInHand } from "../../../../app/runner/check-in-hand.ts";
 import { type Instance, instantiate, instantiateInHand } from "../../../../modelling/model/instance.ts";
-import { model, type State, system } from "../../../../modelling/model/model.ts";
+import { model, type State } from "../../../../modelling/model/model.ts";
+import { system } from "../../../../modelling/model/vocabulary.ts";
 import { array, list, option, range, record, set } from "../../../../modelling/schema/schema.ts";
 import { sampleOf } from "../../../../test/fixtures/tiers.ts";
 import { simulateAndReplay } from "../../../simulate/test/fixtures/simulated.ts";

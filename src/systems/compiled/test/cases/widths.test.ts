@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { instantiate } from "../../../../modelling/model/instance.ts";
-import { model, system } from "../../../../modelling/model/model.ts";
+import { model } from "../../../../modelling/model/model.ts";
+import { system } from "../../../../modelling/model/vocabulary.ts";
 import { array, range } from "../../../../modelling/schema/schema.ts";
 import { compile } from "../../compile.ts";
 import type { WidthFinding } from "../../widths/width-analysis.ts";
