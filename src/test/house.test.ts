@@ -144,11 +144,18 @@ describe("the house", () => {
     expect(long).toEqual([]);
   });
 
-  test("has every file and folder that its design names", () => {
-    const named = [...read("docs/design.md").matchAll(/`([a-z-]+\/[a-z0-9./-]+)`/g)].map(([, path]) => path!);
+  const maps = ["docs/design.md", "models/README.md", "properties/README.md", ...filesIn("src", ".md")];
+
+  test.for(maps)("has every file and folder that %s names", (page) => {
+    const named = [...read(page).matchAll(/`([a-z-]+\/[a-z0-9./-]+)`/g)].map(([, path]) => path!);
     const isThere = (path: string): boolean =>
-      existsSync(join(root, "src", path)) || existsSync(join(root, path));
-    expect(named.filter((path) => !/^(muchado|test\/fixtures)/.test(path) && !isThere(path))).toEqual([]);
+      [dirname(page), "src", "."].some((folder) => existsSync(join(root, folder, path)));
+    expect(named.filter((path) => !path.startsWith("muchado/") && !isThere(path))).toEqual([]);
+  });
+
+  test("has a README in each part", () => {
+    const parts = new Set(engine.flatMap((file) => /^src\/[a-z]+\//.exec(file) ?? []));
+    expect([...parts].filter((part) => !existsSync(join(root, part, "README.md")))).toEqual([]);
   });
 
   test("writes files atomically, unless there is a reason", () => {

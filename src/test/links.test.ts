@@ -44,7 +44,7 @@ const filesBelow = (folder: string): string[] =>
     (file) => `${folder}/${file.replaceAll("\\", "/")}`,
   );
 
-const pages = ["docs", "harness", "models", "properties"]
+const pages = ["docs", "harness", "models", "properties", "src"]
   .flatMap(filesBelow)
   .concat(patterns)
   .filter((file) => file.endsWith(".md") && isPackaged(file));
