@@ -39,6 +39,8 @@ export interface Entry {
 }
 
 const FORMAT = 1;
+/** The first version whose results still stand. Raise it when a release corrects a search that could hold falsely. */
+const RESULTS_SINCE = "0.2.0";
 const HEAD_START = '{"format":';
 const MAX_NAME_BYTES = 160;
 
@@ -52,10 +54,10 @@ export class KeptResults {
   /** After a failed write, the file may lack its head or end within a line. So this sweep adds nothing more to it. */
   #canAppend = true;
 
-  /** Results of another model or another version of Muchado are dropped.  @throws UsageError */
+  /** Results of another model, or of a version before {@link RESULTS_SINCE}, are dropped.  @throws UsageError */
   static async open(folder: string, plan: PlannedRun): Promise<KeptResults> {
-    const { version, code, inputs } = await identityOf(plan);
-    const model = sha256(JSON.stringify([version, code, inputs]));
+    const { code, inputs } = await identityOf(plan);
+    const model = sha256(JSON.stringify([RESULTS_SINCE, code, inputs]));
     const mayHaveChanged = await canChangeUnseen(plan);
     try {
       makeFolder(folder);

@@ -8,7 +8,7 @@ import { folder, launcher } from "../../cli/test/fixtures/command.ts";
 test.runIf(process.platform === "linux").each([
   [["paxos", "two-phase-commit", "--max-memory", "7G"], /^2 of 2 passed/m],
   [["paxos", "--disk", "states"], /^holds/],
-  [[`${packageFolder}models/applications/kv-lock.ado`], /^10 of 10 passed/m],
+  [[`${packageFolder}models/applications/kv-lock.ado`], /^11 of 11 passed/m],
 ])("under ulimit -v, a check reserves what is allowed: %j", async (words, answer) => {
   const script = 'ulimit -v 8000000 && exec "$@"';
   const command = ["-c", script, "sh", process.execPath, launcher, "check", ...words];

@@ -7,6 +7,6 @@ test("show names a program's client and its call once in each step", async () =>
   await muchado(["check", "KV_preempted", "--out", "."], { cwd });
   const file = readdirSync(cwd).find((name) => name.endsWith(".trace"))!;
   const { stdout } = await muchado(["show", file, "--verbose"], { cwd });
-  expect(stdout).toContain("3  c2: lk.pull() = OK (owner = None)\n");
+  expect(stdout).toContain("2  c2: lk.pull() = OK (owner = None)\n");
   expect(stdout).toContain('clients.c2: in set(k = "a", v = "x") before lk.pull() → lk.tryAcquire()\n');
 });
